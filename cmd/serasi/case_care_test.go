@@ -22,6 +22,15 @@ func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 
 	b.Open("Dewi", nil)
 	worker("case settle Dewi --given informasi --destination rumah", "closed")
+	worker("case ending Dewi --reason lainnya", "closed")
+	worker("case reopen Dewi", "open")
+	head("case unregister Dewi --why ganda", "closed")
+	var year struct{ Hash string }
+	b.Must("head", http.MethodGet, "/reports/2025", nil, &year)
+	head("report check 2025", year.Hash)
+	head("report sign 2025 "+year.Hash, "2025 +1")
+	head("report show 2025 --revision 1", "settled +0")
+	head("report changes 2025 -o json", `"total": ?0`)
 	head("report show 2025-01", "settled +0")
 	head("report register 2025-01 --format json", "serasi-register/1")
 }

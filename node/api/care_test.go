@@ -134,7 +134,7 @@ func everyCareCall(w *world, do doer) {
 	do(w, "budi", "PUT", at+"/visits/"+string(visit.ID), `{"day":"2026-03-02","way":"telepon","condition":"cukup"}`, 200, ifMatch(v.Header().Get("ETag")))
 	do(w, "budi", "GET", at+"/visits", "", 200)
 	do(w, "budi", "GET", at+"/tasks", "", 200)
-	do(w, "budi", "POST", at+"/services", `{"day":"2026-03-02","component":"K1","activity":"makan","base":"residensial"}`, 409)
+	do(w, "budi", "POST", at+"/services", `{"day":"2026-03-02","component":"K1","activity":"makan","base":"residensial"}`, 201)
 
 	cal := do(w, "budi", "GET", base+"/calendar", "", 200)
 	body := `{"holidays":[{"day":"2026-03-03","name":"Hari jadi","kind":"libur balai"}],"deadlines":{"access":1,"agreement":3,"assessment":14,"planning":7,"review":30,"consent":3}}`

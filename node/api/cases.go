@@ -82,11 +82,13 @@ func (a caseCalls) caseRoutes() {
 		withBody(func(c call, b closeInBody) (casework.Case, error) {
 			return cases.Close(c, c.by, c.caseID(), c.version, b.Reason, b.Day)
 		}))
-	r.post("/cases/{id}/reopen", "reopenCase", casework.WriteCase, ifMatch, caseETag).does("Open a closed case again; if a death closed it, that is taken back",
+	r.post("/cases/{id}/reopen", "reopenCase", casework.WriteCase, ifMatch, caseETag).does(
+		"Open a closed case again. With a later day, the person came back then; otherwise the closure, or the death, is cancelled",
 		withBody(func(c call, b *OnDay) (casework.Case, error) {
 			return cases.Reopen(c, c.by, c.caseID(), c.version, orZero(b).Day)
 		}))
 	deathRoutes(r, cases)
+	mistakeRoutes(r, cases)
 	sendBackRoutes(r, cases)
 	r.post("/cases/{id}/dates", "redateCase", casework.WriteCase, ifMatch, caseETag).does(
 		"Correct the day on which a step of a case happened, or on which the person came",

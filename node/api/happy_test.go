@@ -221,6 +221,7 @@ func everyCaseCall(w *world, do doer) {
 	do(w, "budi", "GET", at+"/household/doubts", "", 200)
 	do(w, "budi", "POST", at+"/death", `{"day":"2026-02-21","note":"di rumah"}`, 200)
 	do(w, "budi", "POST", at+"/death/take-back", `{"why":"salah orang"}`, 200)
+	mistakeCalls(w, do, at)
 	do(w, "head", "POST", at+"/worker", `{"worker":"`+string(w.users["budi"].ID)+`"}`, 204)
 	do(w, "audit", "GET", base+"/audit?case="+string(opened.Case.ID), "", 200)
 	do(w, "audit", "GET", base+"/audit?user="+string(w.users["budi"].ID), "", 200)

@@ -22,6 +22,7 @@ var pathSchemas = map[string]*huma.Schema{
 	"holder":    matching(`^[A-Z0-9]{2,8}$`, "the code of a balai or a partner"),
 	"month":     matching(`^2[0-9]{3}-(0[1-9]|1[0-2])$`, "a month such as 2026-11"),
 	"partner":   matching(`^[A-Z0-9]{2,8}$`, "the code of a partner, such as M00001"),
+	"revision":  matching(`^[1-9][0-9]{0,2}$`, "a number from 1 to 999"),
 	"staff":     matching(`^P[0-9]{5}$`, "a number such as P00001"),
 	"ticket":    ticketSchema,
 }
@@ -45,6 +46,9 @@ func pathParams(path string, input reflect.Type) (params []*huma.Param) {
 		declares := func(f reflect.StructField) bool { return f.Tag.Get("path") == name }
 		if name != segment && !slices.ContainsFunc(reflect.VisibleFields(input), declares) {
 			schema := cmp.Or(pathSchemas[name], pathSchemas["id"])
+			if name == "month" && takesPeriod(path) {
+				schema = periodSchema
+			}
 			params = append(params, &huma.Param{Name: name, In: "path", Required: true, Schema: schema})
 		}
 	}

@@ -1,6 +1,9 @@
 package api
 
 import (
+	"strconv"
+	"strings"
+
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/exchange"
@@ -12,6 +15,7 @@ func ReportCalls(reports *report.Service, imports *exchange.Service) Calls {
 	return func(a *API) {
 		calls := reportCalls{a, reports, imports}
 		calls.reportRoutes()
+		calls.revisionRoutes()
 		calls.officeRoutes()
 	}
 }
@@ -31,7 +35,7 @@ func (a reportCalls) reportRoutes() {
 			return reports.Months(c, c.by, report.Month(q.Last))
 		}))
 	r.get("/reports/{month}", "getReport", casework.ReadReport).does(
-		"The monthly report (form F12): as signed, with corrections since, or live",
+		"The report (form F12) of a month, quarter or year: as last signed, with corrections since, or live",
 		withParams(func(c call, q Audience) (report.Report, error) {
 			return reports.Get(c, c.by, c.month(), q.outsiders())
 		}))
@@ -81,6 +85,42 @@ func (a reportCalls) reportRoutes() {
 			order.Month = c.month()
 			return sendFile(a.imports.Feed(c, c.by, order))
 		}))
+}
+
+func (a reportCalls) revisionRoutes() {
+	r, reports := a.chapter("reports"), a.reports
+	r.get("/reports/{month}/changes", "listReportChanges", casework.ReadReport).does(
+		"Why today's count differs from the signed report: the cases that count differently, 25 a page",
+		withParams(func(c call, q reportChangesQuery) (report.ChangedCases, error) {
+			return reports.Changes(c, c.by, c.month(), q.Cursor)
+		}))
+	r.post("/reports/{month}/corrections", "signReportCorrection", casework.SignReport).does(
+		"Sign today's count as the next revision of a signed report; correctOwnMonth sends it to the national totals",
+		withBody(func(c call, b signCorrectionInBody) (report.Report, error) {
+			return reports.SignCorrection(c, c.by, c.month(), b.Hash, b.Reason)
+		}))
+	r.get("/reports/{month}/revisions/{revision}", "getReportRevision", casework.ReadReport).does(
+		"A report exactly as it was signed; revision 1 is the first, and each signed correction adds one",
+		noInput(func(c call) (report.Report, error) {
+			revision, _ := strconv.Atoi(c.param("revision")) // the schema of the path admits only numbers
+			return reports.AsSigned(c, c.by, c.month(), revision)
+		}))
+}
+
+var periodSchema = matching(`^2[0-9]{3}(-(0[1-9]|1[0-2]|Q[1-4]))?$`, "a month, quarter or year such as 2026-11, 2026-Q4 or 2026")
+
+// takesPeriod reports whether the month in a path may also be a quarter or a year.
+func takesPeriod(path string) bool {
+	return strings.Contains(path, "/reports/") && !strings.Contains(path, "/companion") && !strings.HasSuffix(path, "/register")
+}
+
+type reportChangesQuery struct {
+	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
+}
+
+type signCorrectionInBody struct {
+	Hash   string `json:"hash" maxLength:"128" doc:"currentHash of the report as it was read"`
+	Reason string `json:"reason" doc:"Every reader of the report sees it, so name nobody"`
 }
 
 // Audience says whom a report is for.

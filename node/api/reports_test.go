@@ -58,6 +58,18 @@ func everyReportCall(w *world, do doer) {
 	if r.Signed == nil || r.Signed.Hash != r.Hash {
 		t.Errorf("signed %+v", r.Signed)
 	}
+	do(w, "head", "PATCH", last+"/entries", `{"values":{"budget":"90"}}`, 200, ifMatch(`"1"`))
+	do(w, "head", "GET", last, "", 200).into(&r)
+	do(w, "head", "GET", last+"/changes", "", 200)
+	do(w, "head", "POST", last+"/corrections", `{"hash":"`+r.CurrentHash+`","reason":"anggaran"}`, 200).into(&r)
+	var first report.Report
+	do(w, "head", "GET", last+"/revisions/1", "", 200).into(&first)
+	if first.Figure("budget").Value != 83.5 || r.Figure("budget").Value != 90 {
+		t.Errorf("budget: first %v, corrected %v", first.Figure("budget"), r.Figure("budget"))
+	}
+	do(w, "head", "GET", base+"/reports/2026-Q1", "", 200)
+	do(w, "head", "GET", base+"/reports/2026/file?format=csv", "", 200)
+	w.do("head", "GET", base+"/reports/2026-Q5", "").want(422).fault("path.month")
 	var b report.Behind
 	do(w, "head", "GET", last+"/list?figure=in", "", 200).into(&b)
 	w.do("head", "GET", last+"/list?figure=budget", "").want(404)

@@ -47,7 +47,7 @@ func (cs *Cases) addition(c casework.Case, addendum bool) (additionMode, error) 
 // the caller knows the case is on its way.
 //
 // The error is Frozen if the case is on offer or arriving and n is no addendum,
-// Conflict if it is closed or elsewhere, Invalid, Forbidden or NotFound.
+// Conflict if it is elsewhere, Invalid, Forbidden or NotFound.
 func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.CaseID, n casework.Note) (casework.Note, error) {
 	now := cs.now()
 	n.ID, n.Case, n.Written, n.By, n.Balai, n.Corrected, n.Went, n.Version = casework.NoteID(cs.cfg.NewID()), id, now, by.User, cs.cfg.Balai, "", "", 1
@@ -60,7 +60,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 	}
 	by.OnlyAdds = true
 	err := cs.write(ctx, by, casework.AddToCase, ofNotes, id, func(f *caseTx) error {
-		how, err := cs.addition(f.c, n.Addendum)
+		how, err := cs.lateAddition(f.c, n.Addendum)
 		if err != nil {
 			return err
 		}
@@ -146,7 +146,7 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 			d = same
 			return errors.Join(err, f.save(true))
 		}
-		how, err := cs.addition(f.c, d.Addendum)
+		how, err := cs.lateAddition(f.c, d.Addendum)
 		if err != nil {
 			return err
 		}
@@ -175,7 +175,7 @@ func (cs *Cases) mayAdd(ctx context.Context, by casework.Actor, id casework.Case
 		if err != nil || len(lost) > 0 { // only the content tells
 			return err
 		}
-		_, refusal := cs.addition(c, addendum)
+		_, refusal := cs.lateAddition(c, addendum)
 		return refusal
 	})
 	return lost, err

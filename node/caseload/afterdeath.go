@@ -67,10 +67,12 @@ func (f *caseTx) undoDeath() error {
 		return err
 	}
 	if isClosedByDeath(f.c) {
-		f.c.State, f.c.Ended, f.c.Reason = casework.Open, time.Time{}, ""
-		if err := cmp.Or(f.step(casework.Step{What: casework.WasReopened}), f.save(false)); err != nil {
+		if err := f.takeBackClosure(""); err != nil {
 			return err
 		}
+	}
+	if err := f.resumeStay(func(s care.Stay) bool { return s.Left == care.LeftByDeath }); err != nil {
+		return err
 	}
 	if err := errors.Join(f.reviveTasks(), f.strikeDeathFromRecords(), f.dropAsksForDependants()); err != nil || f.c.State == casework.HandedOver {
 		return err

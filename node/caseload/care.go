@@ -52,7 +52,6 @@ func (cs *Cases) Care() *Care {
 	programmes := newSheet(cs, table.Programmes, ofProgramme, validateProgramme)
 	programmes.current = care.CurrentProgrammes
 	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) casework.Day { return x.Day }))
-	visits.open = cs.checkInCareOrClosed
 	return &Care{cs, care.Sheets{
 		Members:     cs.memberSheet(),
 		Conferences: conferences,
@@ -101,9 +100,9 @@ type recordSheet[T care.Checked] struct {
 	current func([]care.Record[T]) []care.Record[T]
 }
 
-// newSheet is for records that whoever adds to a case writes while its person is in care.
+// newSheet is for records that whoever adds to a case writes, also late in a closed case.
 func newSheet[T care.Checked](cs *Cases, t table.Name, what string, validate func(*caseTx, *T) ([]casework.Fault, error)) *recordSheet[T] {
-	return &recordSheet[T]{cs: cs, table: t, what: what, act: casework.AddToCase, open: cs.checkInCare, validate: validate}
+	return &recordSheet[T]{cs: cs, table: t, what: what, act: casework.AddToCase, open: cs.takesRecords, validate: validate}
 }
 
 // dated validates a record of something that has happened.

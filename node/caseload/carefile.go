@@ -61,14 +61,14 @@ func (k *Care) File(ctx context.Context, by casework.Actor, id casework.CaseID, 
 
 // writable returns why by cannot change a part of c now, or nil.
 func (k *Care) writable(tx casework.Tx, by casework.Actor, c casework.Case, name string) error {
-	act, open := casework.AddToCase, k.cs.checkInCare
+	act, open := casework.AddToCase, k.cs.takesRecords
 	switch name {
 	case care.PartPlan:
 		act, open = casework.WriteCase, k.cs.editable
 	case care.PartConference:
 		act = casework.WriteCase
-	case care.PartEnding:
-		open = k.cs.checkInCareOrClosed
+	case care.PartStay:
+		open = k.cs.checkInCare
 	case care.PartTasks:
 		open = tasksOpen
 	}

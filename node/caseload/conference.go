@@ -12,7 +12,7 @@ import (
 // The faults of a task are under "tasks" and its place. The errors are those of care.Sheet.
 func (k *Care) Confer(ctx context.Context, by casework.Actor, id casework.CaseID, c care.Conference, tasks []care.Task) error {
 	return k.cs.write(ctx, by, casework.WriteCase, ofConference, id, func(f *caseTx) error {
-		if err := k.cs.checkInCare(f.c); err != nil {
+		if err := k.cs.takesRecords(f.c); err != nil {
 			return err
 		}
 		faults := casework.Checker(append(c.Check(), f.futureDayFaults("day", c.Day)...))

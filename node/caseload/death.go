@@ -123,7 +123,7 @@ func (f *caseTx) noticeDeathInCase(was casework.Case) error {
 		return f.noteDeath(cmp.Or(f.c.Died, f.day(f.c.Ended)), f.now)
 	case closedBy && f.c.Died == f.day(was.Ended) && !f.c.Ended.Equal(was.Ended):
 		return f.noteDeath(f.day(f.c.Ended), f.now)
-	case wasClosedBy && !closedBy && f.by != "":
+	case wasClosedBy && !closedBy && f.by != "" && !f.c.RegisteredInError(): // the person of a duplicate has still died
 		return f.raiseDeath("", f.now)
 	}
 	return nil

@@ -75,7 +75,7 @@ var wordings = []struct {
 	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
 	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
-	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}"}},
+	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}", "{cancelled}"}},
 }
 
 // codeWords are the words for the values of those fields that hold a code.
@@ -85,7 +85,8 @@ var codeWords = map[string]map[string]string{
 		"queued": "belum sampai", "taken": "diterima", "sent": "dikirim", "declined": "ditolak",
 		"unsupported": "tidak sampai", "expired": "tidak dijawab", "withdrawn": "ditarik", "gone": "berakhir",
 	},
-	"clock": {"true": "jam simpul salah, periksa tanggalnya"},
+	"cancelled": {"true": "penutupan yang dibatalkan"},
+	"clock":     {"true": "jam simpul salah, periksa tanggalnya"},
 }
 
 var placeholder = regexp.MustCompile(`\{[\w.]+\}`)

@@ -20,14 +20,14 @@ import (
 // caller saw.
 //
 // The error is Frozen while the case is on offer or arriving, that of Config.Lets if it has one,
-// Conflict if the case is closed or elsewhere, Stale (see casework.BothVersions) if somebody else
+// Conflict if the case is elsewhere, Stale (see casework.BothVersions) if somebody else
 // was quicker, Invalid with the fields at fault, Forbidden or NotFound. To say who has the case
 // (lead, unit) needs the right to assign and is possible while the case is on its way. Whoever
 // grants secrecy may put a case into a group. Nobody else may take it out, because more people
-// then find it; that needs a reason and nothing else in p, and works on a closed case too. All
-// else needs the right to write.
+// then find it; that needs a reason and nothing else in p. All else needs the right to write.
+// A closed case can be corrected, and stays closed.
 func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (c casework.Case, err error) {
-	act, open := casework.WriteCase, cs.editable
+	act, open := casework.WriteCase, cs.editableOrClosed
 	if p.Assigns() && !p.Writes() {
 		act, open = casework.Assign, assignable
 	}
@@ -104,8 +104,7 @@ func (f *caseTx) checkSecrecyEdit(act casework.Action, p casework.Patch) error {
 	return casework.Faulty(p.CheckWhy()...)
 }
 
-// editableOrClosed returns nil if the secrecy groups of c may be changed here: what was written
-// stays secret after the case has ended.
+// editableOrClosed returns nil if c may be corrected here.
 func (cs *Cases) editableOrClosed(c casework.Case) error {
 	if c.State == casework.Closed {
 		return cs.ledgerAllows(c)
@@ -193,7 +192,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by casework.Actor, id casework.C
 		return p, nil, err
 	}
 	err := cs.write(ctx, by, casework.WriteCase, ofClaims, id, func(f *caseTx) (err error) {
-		if err := cs.editable(f.c); err != nil {
+		if err := cs.editableOrClosed(f.c); err != nil {
 			return err
 		}
 		if err := f.addOwnClaims(claims); err != nil {
@@ -265,10 +264,16 @@ func (f *caseTx) end(reason string) error {
 // Reopen opens a closed case again. Its stage stays the last one, from where
 // every earlier one can follow. The errors are those of Edit; Conflict also if
 // the case is not closed. If the person has another open case, a task asks which goes on.
+//
+// A day after the closure says that the person came back on it. Otherwise the closure is cancelled.
+// TakeBackClosure also restores the stage and the bed.
 func (cs *Cases) Reopen(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (casework.Case, error) {
 	return cs.change(ctx, by, ofReopening, id, version, cs.reopenable, func(f *caseTx) (err error) {
 		if err := f.setEventDay(day); err != nil {
 			return err
+		}
+		if day > f.day(f.c.Ended) && !isClosedByDeath(f.c) && !f.c.RegisteredInError() {
+			return f.readmit()
 		}
 		return f.reopen()
 	})

@@ -149,7 +149,7 @@ func TestCloseAndReopen(t *testing.T) {
 		t.Fatalf("closed %+v", c)
 	}
 	_, err = d.AddNote(ctx, worker, c.ID, casework.Note{Kind: "visit", Text: "x"})
-	kind(t, err, casework.Conflict)
+	ok(t, err)
 	_, err = d.Reopen(ctx, worker, c.ID, c.Version-1, "")
 	kind(t, err, casework.Conflict)
 	c, err = d.Reopen(ctx, worker, c.ID, c.Version, "")

@@ -24,13 +24,42 @@ func (cs *Cases) OtherOpenCases(ctx context.Context, by casework.Actor, id casew
 	})
 }
 
-func (f *caseTx) reopen() (err error) {
-	f.c, err = f.c.Move(casework.Open)
+// reopen cancels the closure, and leaves stage and bed as they are.
+func (f *caseTx) reopen() error {
+	_, err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true })
 	if err != nil {
 		return err
 	}
-	f.c.Ended, f.c.Reason = time.Time{}, ""
-	return f.step(casework.Step{What: casework.WasReopened})
+	return f.openAgain(casework.Step{Cancelled: true})
+}
+
+// readmit opens the case for a person who left and came back. The closing step keeps why they left.
+func (f *caseTx) readmit() error {
+	_, err := f.changeClosingStep(func(s *casework.Step) { s.Words = f.c.Reason })
+	if err != nil {
+		return err
+	}
+	f.at = f.eventTime() // the report knows a return by its named day, also if that is today
+	return f.openAgain(casework.Step{})
+}
+
+func (f *caseTx) openAgain(s casework.Step) error {
+	f.c.State, f.c.Ended, f.c.Reason = casework.Open, time.Time{}, ""
+	s.What = casework.WasReopened
+	return f.step(s)
+}
+
+// changeClosingStep changes the last step that closed the case, and returns the stage before it.
+func (f *caseTx) changeClosingStep(change func(*casework.Step)) (before casework.Stage, _ error) {
+	rows, err := f.datedSteps()
+	for i, row := range slices.Backward(rows) {
+		if row.What != casework.WasClosed {
+			continue
+		}
+		change(&row.Step)
+		return rows[max(i-1, 0)].Stage, put(f.tx, table.Steps, f.c.ID, row.ID, row)
+	}
+	return f.c.Stage, err
 }
 
 // noticeOtherCases is for a case that has just been opened or reopened. It takes a death from the other cases of the

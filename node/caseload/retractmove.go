@@ -137,7 +137,7 @@ func (m entryMove) open(r *casework.Reader, from entryUser, e FileEntry) (*caseT
 		if err != nil {
 			return nil, additionMode{}, err
 		}
-		how, refused := from.addition(c, true)
+		how, refused := from.lateAddition(c, true)
 		if allowed && refused == nil && c.ID != from.c.ID {
 			return from.caseIn(r, c, from.by), how, from.checkMoveInto(c)
 		}

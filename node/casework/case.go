@@ -192,6 +192,18 @@ func (c Case) Move(next State) (Case, error) {
 	return c, nil
 }
 
+// endedInError is the reason of a case that was registered by mistake. It is none of Endings, because nobody left.
+const endedInError = "salah input"
+
+// AsRegisteredInError returns c with the reason that marks a closed case as registered by mistake.
+func (c Case) AsRegisteredInError() Case {
+	c.Reason = endedInError
+	return c
+}
+
+// RegisteredInError reports whether c should never have been opened. No report counts anything of such a case.
+func (c Case) RegisteredInError() bool { return c.State == Closed && c.Reason == endedInError }
+
 // Outline is c without what it says of the person: what stays to be seen of a
 // case that was handed over.
 func (c Case) Outline() Case {

@@ -39,6 +39,8 @@ type Step struct {
 
 	Written time.Time `json:"written,omitzero" doc:"When it was written down, if At is another day that somebody named"`
 	Clock   bool      `json:"clock,omitempty" doc:"At is of a clock that was off: see whether the day is right"`
+
+	Cancelled bool `json:"cancelled,omitempty" doc:"A mistaken closure, or the reopening that took it back. Neither happened to the person"`
 }
 
 // Check returns what is wrong with s.
@@ -56,7 +58,7 @@ func (s Step) Check() []Fault {
 // Dated reports whether s is something that happens to a person on a day: they come, go
 // on to another stage, leave. The month's report counts by it.
 func (s Step) Dated() bool {
-	return slices.Contains([]string{WasOpened, WasMoved, WasClosed, WasReopened, WasReceived, WentAway}, s.What)
+	return !s.Cancelled && slices.Contains([]string{WasOpened, WasMoved, WasClosed, WasReopened, WasReceived, WentAway}, s.What)
 }
 
 // Beneficiary reports whether steps, those of a case at whatever balai, say that the person is or
@@ -99,5 +101,6 @@ func (c Case) ReachedBy(steps []Step) bool {
 		}
 	}
 	last := steps[len(steps)-1]
-	return last.Stage == c.Stage && (last.What == WasClosed) == (c.State == Closed)
+	atStage := last.Stage == c.Stage || c.State == Open && c.Stage == Termination // a cancelled closure may have left it there
+	return atStage && (last.What == WasClosed) == (c.State == Closed)
 }

@@ -247,6 +247,18 @@ func (c *Client) WithdrawClosure(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/cases/" + segment(id) + "/closure"}, nil)
 }
 
+// CorrectClosure calls POST /api/v1/cases/{id}/closure/reason.
+// Correct why a case ended; it stays closed. redateCase corrects the day.
+func (c *Client) CorrectClosure(ctx context.Context, id string, version uint64, in CorrectClosureInput) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/closure/reason", IfMatch: ETag(version), Body: in})
+}
+
+// TakeBackClosure calls POST /api/v1/cases/{id}/closure/take-back.
+// Take back a mistaken closure: it counts nowhere, and the stage and a bed that is still free come back.
+func (c *Client) TakeBackClosure(ctx context.Context, id string, version uint64, in TakeBackClosureInput) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/closure/take-back", IfMatch: ETag(version), Body: in})
+}
+
 // ApproveClosure calls POST /api/v1/cases/{id}/closure/{row}/approve.
 // Close the case as requested (supervisor or head); row is the id of the request.
 func (c *Client) ApproveClosure(ctx context.Context, id string, row string) (Case, error) {
@@ -745,6 +757,12 @@ func (c *Client) OfferReferral(ctx context.Context, id string, in Terms) (Handof
 	return call[Handoff](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/referrals", Body: in})
 }
 
+// TakeBackRegistration calls POST /api/v1/cases/{id}/registration/take-back.
+// End a case that was registered by mistake; no report counts anything of it.
+func (c *Client) TakeBackRegistration(ctx context.Context, id string, version uint64, in TakeBackRegistrationInput) (Case, error) {
+	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/registration/take-back", IfMatch: ETag(version), Body: in})
+}
+
 // ListRelatives calls GET /api/v1/cases/{id}/relations.
 // Registered people related to this one, if you may read their cases or follow them up.
 func (c *Client) ListRelatives(ctx context.Context, id string) (Page[Relative], error) {
@@ -770,7 +788,7 @@ func (c *Client) Unrelate(ctx context.Context, id string, other string) error {
 }
 
 // ReopenCase calls POST /api/v1/cases/{id}/reopen.
-// Open a closed case again; if a death closed it, that is taken back.
+// Open a closed case again. With a later day, the person came back then; otherwise the closure, or the death, is cancelled.
 func (c *Client) ReopenCase(ctx context.Context, id string, version uint64, in OnDay) (Case, error) {
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/reopen", IfMatch: ETag(version), Body: in})
 }
@@ -2552,9 +2570,15 @@ func (c *Client) ListReports(ctx context.Context, q ListReportsQuery) (Page[Mont
 }
 
 // GetReport calls GET /api/v1/reports/{month}.
-// The monthly report (form F12): as signed, with corrections since, or live.
+// The report (form F12) of a month, quarter or year: as last signed, with corrections since, or live.
 func (c *Client) GetReport(ctx context.Context, month string, q GetReportQuery) (Report, error) {
 	return call[Report](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month), Query: values(q)})
+}
+
+// ListReportChanges calls GET /api/v1/reports/{month}/changes.
+// Why today's count differs from the signed report: the cases that count differently, 25 a page.
+func (c *Client) ListReportChanges(ctx context.Context, month string, q ListReportChangesQuery) (ChangedCases, error) {
+	return call[ChangedCases](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month) + "/changes", Query: values(q)})
 }
 
 // TellCompanionReport calls PUT /api/v1/reports/{month}/companion.
@@ -2567,6 +2591,12 @@ func (c *Client) TellCompanionReport(ctx context.Context, month string, in TellC
 // The monthly report of one pendamping: one's own, or any for who may read reports.
 func (c *Client) GetCompanionReport(ctx context.Context, month string, user string) (Companion, error) {
 	return call[Companion](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month) + "/companions/" + segment(user)})
+}
+
+// SignReportCorrection calls POST /api/v1/reports/{month}/corrections.
+// Sign today's count as the next revision of a signed report; correctOwnMonth sends it to the national totals.
+func (c *Client) SignReportCorrection(ctx context.Context, month string, in SignReportCorrectionInput) (Report, error) {
+	return call[Report](ctx, c, Request{Method: "POST", Path: "/api/v1/reports/" + segment(month) + "/corrections", Body: in})
 }
 
 // GetReportEntries calls GET /api/v1/reports/{month}/entries.
@@ -2603,6 +2633,12 @@ func (c *Client) ExportBehindFigure(ctx context.Context, month string, in Export
 // What a central register is fed with, as CSV or JSON of the layout serasi-register/1: the figures of a month, or with a legal basis its people, each recorded as exported.
 func (c *Client) FeedRegister(ctx context.Context, month string, in FeedRegisterInput) (io.ReadCloser, error) {
 	return c.Stream(ctx, Request{Method: "POST", Path: "/api/v1/reports/" + segment(month) + "/register", Body: in})
+}
+
+// GetReportRevision calls GET /api/v1/reports/{month}/revisions/{revision}.
+// A report exactly as it was signed; revision 1 is the first, and each signed correction adds one.
+func (c *Client) GetReportRevision(ctx context.Context, month string, revision string) (Report, error) {
+	return call[Report](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month) + "/revisions/" + segment(revision)})
 }
 
 // SignReport calls POST /api/v1/reports/{month}/sign.

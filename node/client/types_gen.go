@@ -915,6 +915,24 @@ type ChainStep struct {
 	Why  string    `json:"why,omitempty"` // Set if it was sent back to its writer
 }
 
+// ChangedCase is the schema ChangedCase of the OpenAPI document.
+type ChangedCase struct {
+	Card      Card     `json:"card"`
+	Cause     string   `json:"cause"`
+	Gained    []string `json:"gained,omitempty"`    // Codes of the figures that count it more often today
+	Lost      []string `json:"lost,omitempty"`      // Codes of the figures that count it less often
+	Altered   []string `json:"altered,omitempty"`   // Codes of the figures to which it adds another value
+	Regrouped bool     `json:"regrouped,omitempty"` // It is in another row of a breakdown
+}
+
+// ChangedCases is the schema ChangedCases of the OpenAPI document.
+type ChangedCases struct {
+	Items  []ChangedCase `json:"items"`
+	Next   string        `json:"next,omitempty"`
+	Total  int           `json:"total"`
+	Hidden int           `json:"hidden"` // On this page: cases that the reader may not find, or that were erased
+}
+
 // ChartRow is the schema ChartRow of the OpenAPI document.
 type ChartRow struct {
 	Medicine Medicine   `json:"medicine"`
@@ -1301,6 +1319,11 @@ type CopyList struct {
 	Until string   `json:"until,omitempty"`
 	Kind  string   `json:"kind"`
 	Lines []string `json:"lines"`
+}
+
+// CorrectClosureInput is the schema CorrectClosureInBody of the OpenAPI document.
+type CorrectClosureInput struct {
+	Reason string `json:"reason"` // As in closeCase
 }
 
 // CorrectOwnMonthInput is the schema CorrectMonthInBody of the OpenAPI document.
@@ -2183,6 +2206,13 @@ type Figure struct {
 	Text   string  `json:"text,omitempty"`
 	ByHand bool    `json:"byHand,omitempty"`
 	List   bool    `json:"list,omitempty"`
+}
+
+// FigureCheck is the schema FigureCheck of the OpenAPI document.
+type FigureCheck struct {
+	Code  string `json:"code"`           // Such as check.beds
+	Count int    `json:"count"`          // How many cases it concerns, or by how much two figures differ
+	List  bool   `json:"list,omitempty"` // listBehindFigure gives the cases for this code
 }
 
 // FileEntry is the schema FileEntry of the OpenAPI document.
@@ -3605,6 +3635,11 @@ type ListPublicRequestsQuery struct {
 // ListRelativesCSVQuery is the query of [Client.ListRelativesCSV].
 type ListRelativesCSVQuery struct {
 	View string `url:"view"`
+}
+
+// ListReportChangesQuery is the query of [Client.ListReportChanges].
+type ListReportChangesQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
 }
 
 // ListReportsQuery is the query of [Client.ListReports].
@@ -5617,26 +5652,30 @@ type ReplyInput struct {
 
 // Report is the schema Report of the OpenAPI document.
 type Report struct {
-	Month       string           `json:"month"`
-	Balai       string           `json:"balai"`
-	Figures     []Figure         `json:"figures"`
-	Breakdowns  []Breakdown      `json:"breakdowns"`
-	Clusters    []string         `json:"clusters"`
-	Hash        string           `json:"hash"`
-	Entries     uint64           `json:"entries"`
-	Over        bool             `json:"over"`
-	Computed    time.Time        `json:"computed"`
-	Signed      *ReportSignature `json:"signed,omitempty"`
-	Corrections []Correction     `json:"corrections,omitempty"`
-	Outside     bool             `json:"outside,omitempty"`
+	Month       string            `json:"month"`
+	Balai       string            `json:"balai"`
+	Figures     []Figure          `json:"figures"`
+	Breakdowns  []Breakdown       `json:"breakdowns"`
+	Clusters    []string          `json:"clusters"`
+	Hash        string            `json:"hash"`
+	Entries     uint64            `json:"entries"`
+	Over        bool              `json:"over"`
+	Computed    time.Time         `json:"computed"`
+	Signed      *ReportSignature  `json:"signed,omitempty"`
+	Corrections []Correction      `json:"corrections,omitempty"`
+	Outside     bool              `json:"outside,omitempty"`
+	Earlier     []ReportSignature `json:"earlier,omitempty"`     // Of the revisions that signed corrections replaced, from revision 1 on
+	CurrentHash string            `json:"currentHash,omitempty"` // Of today's count, if it differs from what was signed
+	Warnings    []FigureCheck     `json:"warnings,omitempty"`    // What looks wrong in figures that are yet to be signed
 }
 
 // ReportSignature is the schema ReportSignature of the OpenAPI document.
 type ReportSignature struct {
-	By   string    `json:"by"`
-	Name string    `json:"name"`
-	At   time.Time `json:"at"`
-	Hash string    `json:"hash"`
+	By     string    `json:"by"`
+	Name   string    `json:"name"`
+	At     time.Time `json:"at"`
+	Hash   string    `json:"hash"`
+	Reason string    `json:"reason,omitempty"` // Why this correction was signed
 }
 
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
@@ -6056,6 +6095,12 @@ type SignMotionInput struct {
 	Terms     *MotionTerms `json:"terms,omitempty"` // seat, council, switch, succeed, reassign, void: what it would bring
 }
 
+// SignReportCorrectionInput is the schema SignCorrectionInBody of the OpenAPI document.
+type SignReportCorrectionInput struct {
+	Hash   string `json:"hash"`   // currentHash of the report as it was read
+	Reason string `json:"reason"` // Every reader of the report sees it, so name nobody
+}
+
 // SignReportInput is the schema SignReportInBody of the OpenAPI document.
 type SignReportInput struct {
 	Hash string `json:"hash"` // That of the report as it was read
@@ -6223,18 +6268,19 @@ type Stay struct {
 
 // Step is the schema Step of the OpenAPI document.
 type Step struct {
-	ID      string    `json:"id"`
-	Case    string    `json:"case"`
-	At      time.Time `json:"at"`
-	By      string    `json:"by,omitempty"`
-	Balai   string    `json:"balai"`
-	What    string    `json:"what"`
-	Stage   uint8     `json:"stage,omitempty"`
-	Words   string    `json:"words,omitempty"`
-	Handoff string    `json:"handoff,omitempty"`
-	Other   string    `json:"other,omitempty"`
-	Written time.Time `json:"written,omitzero"` // When it was written down, if At is another day that somebody named
-	Clock   bool      `json:"clock,omitempty"`  // At is of a clock that was off: see whether the day is right
+	ID        string    `json:"id"`
+	Case      string    `json:"case"`
+	At        time.Time `json:"at"`
+	By        string    `json:"by,omitempty"`
+	Balai     string    `json:"balai"`
+	What      string    `json:"what"`
+	Stage     uint8     `json:"stage,omitempty"`
+	Words     string    `json:"words,omitempty"`
+	Handoff   string    `json:"handoff,omitempty"`
+	Other     string    `json:"other,omitempty"`
+	Written   time.Time `json:"written,omitzero"`    // When it was written down, if At is another day that somebody named
+	Clock     bool      `json:"clock,omitempty"`     // At is of a clock that was off: see whether the day is right
+	Cancelled bool      `json:"cancelled,omitempty"` // A mistaken closure, or the reopening that took it back. Neither happened to the person
 }
 
 // Stub is the schema Stub of the OpenAPI document.
@@ -6323,8 +6369,18 @@ type Summary struct {
 	Household []AccompanyingMember `json:"household,omitempty"` // Who else moves with a family that is one case; each needs a bed
 }
 
+// TakeBackClosureInput is the schema TakeBackClosureInBody of the OpenAPI document.
+type TakeBackClosureInput struct {
+	Why string `json:"why,omitempty"` // How the mistake came about
+}
+
 // TakeBackDeathInput is the schema TakeBackDeathInBody of the OpenAPI document.
 type TakeBackDeathInput struct {
+	Why string `json:"why"` // How the mistake came about
+}
+
+// TakeBackRegistrationInput is the schema TakeBackRegistrationInBody of the OpenAPI document.
+type TakeBackRegistrationInput struct {
 	Why string `json:"why"` // How the mistake came about
 }
 

@@ -55,6 +55,10 @@ var reportPages = []pageRow{
 	{name: "figures by hand, wrong", as: "head", path: "/laporan/2026-01/isian", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("values.budget", "banyak"); p.submit() }},
 	{name: "sign", as: "head", path: "/laporan/2026-01/tandatangan", says: "tidak berubah lagi"},
 	{name: "sign, running", as: "head", path: "/laporan/{month}/tandatangan", says: "belum dapat ditandatangani"},
+	{name: "report of a quarter", as: "head", path: "/laporan/2026-Q1", says: "Setiap orang dihitung sekali"},
+	{name: "report, nothing to correct", as: "head", path: "/laporan/2025/ralat", says: "Tidak ada selisih"},
+	{name: "reason of a closure", as: "worker", path: "/kasus/{case}/terminasi/ralat", says: "Ralat alasan terminasi"},
+	{name: "mistaken registration", as: "head", path: "/kasus/{case}/salah-daftar", says: "tidak pernah didaftarkan"},
 	{name: "own report", as: "worker", path: "/laporan/saya", says: "Kasus didampingi"},
 	{name: "staff, none", as: "head", path: "/pegawai", says: "Belum ada pegawai"},
 	{name: "staff, entered", as: "head", path: "/pegawai/baru", says: "Ibu Rekaan", do: func(p *tab) {
@@ -124,6 +128,15 @@ func theMonthIsSigned(t *testing.T, script bool) {
 	srk.RunImport(srk.Upload("Nama;L/P;Tanggal masuk;Tahap\nLina Rekaan;P;05-01-2026;5\n"))
 	head.visit("/laporan/2026-01")
 	head.see("ralat", "Ralat sejak ditandatangani", "= 3")
+	head.click("Periksa selisih")
+	head.see("Lina Rekaan", "Dicatat setelah laporan ditandatangani", "Periksa sebelum menandatangani")
+	head.fill("reason", "Satu PM susulan")
+	head.submit()
+	head.see("Ralat sudah ditandatangani")
+	head.visit("/laporan/2026-01")
+	head.see("Satu PM susulan", "= 4")
+	head.click("Versi 1")
+	head.see("= 3")
 	head.quiet()
 }
 

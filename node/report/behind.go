@@ -20,7 +20,7 @@ const pageSize = 25
 // The error is NotFound if there is no list behind it, Invalid or Forbidden.
 func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, code, cursor string) (Behind, error) {
 	out := Behind{Code: code}
-	if err := casework.Faulty(month.Check()...); err != nil {
+	if err := casework.Faulty(month.CheckPeriod()...); err != nil {
 		return out, err
 	}
 	err := svc.cfg.Read(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx *casework.Reader) error {
@@ -49,25 +49,31 @@ func (svc *Service) cards(r *casework.Reader, l list, cursor string, out *Behind
 	page, err := listing.CutSorted(places, func(i int) string { return string(l.cases[i]) }, cursor, pageSize)
 	out.Total, out.Next = len(places), page.Next
 	for _, i := range page.Items {
-		c, found, err := r.Listed(casework.Find, l.cases[i])
+		_, card, err := svc.cardOf(r, l.cases[i])
 		if err != nil {
 			return err
 		}
-		if !found {
+		if card == nil {
 			out.Hidden++
 			continue
 		}
-		p, err := casework.PersonOf(r, c)
-		if err != nil {
-			return err
-		}
-		one := Counted{Card: casework.CardOf(c, p, r.May(casework.ReadCase, &c) == nil, svc.cfg.Now())}
+		one := Counted{Card: *card}
 		if i < len(l.values) {
 			one.Value = new(l.values[i])
 		}
 		out.Items = append(out.Items, one)
 	}
 	return err
+}
+
+// cardOf returns no card for a case that is erased, or that the reader may not find.
+func (svc *Service) cardOf(r *casework.Reader, id casework.CaseID) (casework.Case, *casework.Card, error) {
+	c, found, err := r.Listed(casework.Find, id)
+	if err != nil || !found {
+		return c, nil, err
+	}
+	p, err := casework.PersonOf(r, c)
+	return c, new(casework.CardOf(c, p, r.May(casework.ReadCase, &c) == nil, svc.cfg.Now())), err
 }
 
 // A list is what lies behind one figure: cases, or other things.
@@ -91,9 +97,22 @@ func (svc *Service) listsOf(ctx context.Context, tx casework.Tx, month Month) (l
 	return lists, err
 }
 
+// countToday counts a period as the files stand, whether or not it is signed.
+func (svc *Service) countToday(ctx context.Context, tx casework.Tx, period Period) (now sum, err error) {
+	err = svc.counting(ctx, tx, period, func(s *session) error {
+		now, err = s.sum(period)
+		return err
+	})
+	return now, err
+}
+
 // listed returns what lies behind one figure.
 func (svc *Service) listed(ctx context.Context, tx casework.Tx, by casework.Actor, month Month, code string) (list, error) {
-	s, err := svc.listsOf(ctx, tx, month)
+	lists := svc.listsOf
+	if slices.Contains(Checks, code) {
+		lists = svc.countToday
+	}
+	s, err := lists(ctx, tx, month)
 	if err != nil {
 		return list{}, err
 	}

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -22,33 +21,49 @@ type careRecords struct {
 	incidents   []care.Record[care.Incident]
 	civil       []care.Record[care.CivilPaper]
 	programmes  []care.Record[care.Programme]
-	members     []care.Record[care.HouseholdMember]
+
+	// These describe the person's file, whoever wrote it. Nothing in them counts as work.
+	members       []care.Record[care.HouseholdMember]
+	allProvisions []care.Record[care.Provision]
+	hasPlan       bool
 }
 
-// readCareRecords fills one kind of record, if this balai keeps it at all.
-func readCareRecords[T any](tx casework.Tx, keeps map[table.Name]bool, t table.Name, id casework.CaseID, into *[]care.Record[T]) error {
-	if !keeps[t] {
-		return nil
+// A careReader reads the records of one case, and keeps the first error.
+type careReader struct {
+	tx    casework.Tx
+	keeps map[table.Name]bool
+	id    casework.CaseID
+	err   error
+}
+
+// readRecords returns one kind of record, if this balai keeps it at all.
+func readRecords[T any](r *careReader, t table.Name) (list []care.Record[T]) {
+	if r.keeps[t] && r.err == nil {
+		list, r.err = stored.Rows[care.Record[T]](r.tx, t, r.id)
 	}
-	list, err := stored.Rows[care.Record[T]](tx, t, id)
-	*into = list
-	return err
+	return list
 }
 
-func careOf(tx casework.Tx, keeps map[table.Name]bool, id casework.CaseID) (c careRecords, err error) {
-	err = cmp.Or(
-		readCareRecords(tx, keeps, table.Plans, id, &c.plans),
-		readCareRecords(tx, keeps, table.Conferences, id, &c.conferences),
-		readCareRecords(tx, keeps, table.Services, id, &c.services),
-		readCareRecords(tx, keeps, table.Provisions, id, &c.provisions),
-		readCareRecords(tx, keeps, table.Stays, id, &c.stays),
-		readCareRecords(tx, keeps, table.Visits, id, &c.visits),
-		readCareRecords(tx, keeps, table.CareIncidents, id, &c.incidents),
-		readCareRecords(tx, keeps, table.CivilPapers, id, &c.civil),
-		readCareRecords(tx, keeps, table.Programmes, id, &c.programmes),
-		readCareRecords(tx, keeps, table.Members, id, &c.members),
-	)
-	return c, err
+func (f *caseFacts) readCare(tx casework.Tx, keeps map[table.Name]bool) error {
+	r := &careReader{tx: tx, keeps: keeps, id: f.c.ID}
+	plans := readRecords[care.Plan](r, table.Plans)
+	provisions := readRecords[care.Provision](r, table.Provisions)
+	f.care = careRecords{
+		plans:       ownRecords(f.own, plans),
+		provisions:  ownRecords(f.own, provisions),
+		conferences: ownRecords(f.own, readRecords[care.Conference](r, table.Conferences)),
+		services:    ownRecords(f.own, readRecords[care.Service](r, table.Services)),
+		stays:       ownRecords(f.own, readRecords[care.Stay](r, table.Stays)),
+		visits:      ownRecords(f.own, readRecords[care.Visit](r, table.Visits)),
+		incidents:   ownRecords(f.own, readRecords[care.Incident](r, table.CareIncidents)),
+		civil:       ownRecords(f.own, readRecords[care.CivilPaper](r, table.CivilPapers)),
+		programmes:  ownRecords(f.own, readRecords[care.Programme](r, table.Programmes)),
+
+		members:       readRecords[care.HouseholdMember](r, table.Members),
+		allProvisions: provisions,
+		hasPlan:       len(plans) > 0,
+	}
+	return r.err
 }
 
 var careTables = []table.Name{
@@ -188,28 +203,60 @@ func (k *marker) plans() {
 }
 
 func (k *marker) provisions() {
-	for _, r := range care.CurrentProvisions(k.care.provisions) {
-		v := r.Data
-		asked, since := monthOfDay(v.Asked), monthOfDay(v.Since)
-		underWay, goesOn := mark{kind: perPerson, code: "vocational", first: asked, last: since}, v.State == "mengikuti"
-		if v.Kind == care.ProvisionAid {
-			k.add("devices.asked", asked)
-			k.add("devices.made", monthOfDay(v.DayOf(care.Made)))
-			if v.State == "diserahkan" {
-				k.add("devices.given", since)
-			}
-			underWay = mark{kind: perCase, code: "devices.queued", first: asked, last: since - 1, value: 1}
-			goesOn = v.State == "diminta" || v.State == "dibuat"
+	for _, r := range k.care.provisions {
+		// The steps in the record that r continues are an earlier balai's.
+		inherited, _ := casework.First(k.care.allProvisions, func(other care.Record[care.Provision]) bool {
+			return r.Data.Continues != "" && other.ID == r.Data.Continues
+		})
+		if r.Data.Kind == care.ProvisionAid {
+			k.device(r.Data, inherited.Data)
 		} else {
-			k.person(trainingCodes[v.State], since)
-		}
-		if goesOn {
-			underWay.last = forEver
-		}
-		if asked != noMonth {
-			k.put(underWay)
+			k.training(r, inherited.Data)
 		}
 	}
+	for _, r := range care.CurrentProvisions(k.care.allProvisions) {
+		if r.Data.Kind == care.ProvisionAid {
+			k.waitForDevice(r.Data)
+		}
+	}
+}
+
+var deviceSteps = []struct{ step, code string }{
+	{care.Asked, "devices.asked"}, {care.Made, "devices.made"}, {care.HandedOver, "devices.given"},
+}
+
+func (k *marker) device(v, inherited care.Provision) {
+	for _, s := range deviceSteps {
+		if inherited.DayOf(s.step) == "" {
+			k.add(s.code, monthOfDay(v.DayOf(s.step)))
+		}
+	}
+}
+
+// waitForDevice puts the person in the queue of the balai that is responsible for them, whoever took the request.
+func (k *marker) waitForDevice(v care.Provision) {
+	queued := mark{kind: atEnd, code: "devices.queued", first: monthOfDay(v.DayOf(care.Asked)), last: forEver, value: 1}
+	if !v.IsAwaited() {
+		queued.last = monthOfDay(v.Since) - 1
+	}
+	k.whileResponsible(queued)
+}
+
+func (k *marker) training(r care.Record[care.Provision], inherited care.Provision) {
+	v := r.Data
+	if v.State != inherited.State {
+		k.person(trainingCodes[v.State], monthOfDay(v.Since))
+	}
+	attends := mark{kind: perPerson, code: "vocational", first: monthOfDay(v.DayOf(care.Asked)), last: forEver}
+	if !v.IsUnderWay() {
+		attends.last = monthOfDay(v.Since)
+	}
+	for _, next := range k.care.allProvisions {
+		if next.Data.Continues != "" && next.Data.Continues == r.ID {
+			attends.last = min(attends.last, k.month(next.Written))
+		}
+	}
+	k.whileInCare(attends)
 }
 
 // aftercareDue marks the visits that fall due after the end of a case.
@@ -227,12 +274,13 @@ func (k *marker) aftercareDue() {
 func (k *marker) stays() {
 	for _, r := range k.care.stays {
 		last := forEver
-		if r.Data.Until != "" {
+		endedByDeath := r.Data.Left == care.LeftByDeath && k.c.Died != "" // whose day may have been corrected since
+		if r.Data.Until != "" && !endedByDeath {
 			last = monthOfDay(r.Data.Until) - 1
 		}
 		for _, bed := range r.Data.Beds() {
 			about := string(r.Data.House) + "/" + string(bed)
-			k.put(mark{kind: housed, code: "occupied", about: about, first: monthOfDay(r.Data.From), last: last, value: 1})
+			k.whileResponsible(mark{kind: housed, code: "occupied", about: about, first: monthOfDay(r.Data.From), last: last, value: 1})
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -63,7 +64,7 @@ func (p period) workOf(cases []*digest, user casework.UserID) map[string]float64
 		accompanied := 0.0 // once, as lead or in the team
 		for _, m := range d.marks {
 			switch {
-			case m.kind != worked || !m.countsIn(p.number) || m.about != string(user):
+			case m.kind != worked || !m.countsIn(p.last) || m.about != string(user):
 			case m.code == "led":
 				accompanied = 1
 			default:
@@ -78,23 +79,20 @@ func (p period) workOf(cases []*digest, user casework.UserID) map[string]float64
 // markWork marks who did what in the case.
 func (k *marker) markWork() {
 	led := mark{kind: worked, code: "led", about: string(k.c.Lead), last: forEver, value: 1}
-	if !k.c.Ended.IsZero() {
-		led.last = k.month(k.c.Ended)
-	}
-	k.put(led)
+	k.whileInCare(led)
 	for _, m := range k.team {
 		helped := led
 		if helped.about, helped.first = string(m.User), k.month(m.Since); !m.Until.IsZero() {
 			helped.last = min(led.last, k.month(m.Until))
 		}
-		k.put(helped)
+		k.whileInCare(helped)
 	}
 	for _, n := range k.notes {
 		k.work(noteCodes[n.Kind], k.month(n.At), n.By)
 	}
-	for _, c := range k.p.Claims {
+	for _, c := range k.claims {
 		if c.Standing == casework.Verified || c.Standing == casework.Documented {
-			k.work("verified", k.month(c.At), c.By)
+			k.whileInCare(mark{kind: worked, code: "verified", about: string(c.By), first: k.month(c.At), last: k.month(c.At), value: 1})
 		}
 	}
 	for _, r := range k.care.services {
@@ -136,7 +134,7 @@ func obstacles(tx casework.Tx, month Month, user casework.UserID) (string, error
 // nobody else writes there.
 func (svc *Service) Tell(ctx context.Context, by casework.Actor, month Month, words string) error {
 	e := Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
-	if err := casework.Faulty(e.Check()...); err != nil {
+	if err := cmp.Or(casework.Faulty(month.Check()...), casework.Faulty(e.Check()...)); err != nil {
 		return err
 	}
 	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *casework.Reader) error {

@@ -22,11 +22,11 @@ type Comparison struct {
 // Compare returns what Get returns for a month and for the months before it.
 // The error is Invalid or Forbidden.
 func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month) (c Comparison, err error) {
-	if err := casework.Faulty(month.Check()...); err != nil {
+	if err := casework.Faulty(month.CheckPeriod()...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Read(ctx, by, casework.ReadReport, string(month), func(tx *casework.Reader) error {
-		list, err := svc.reports(ctx, tx, month, TrendMonths)
+		list, err := svc.reports(ctx, tx, month, max(TrendMonths/month.Length(), 1))
 		if err != nil {
 			return err
 		}

@@ -19,7 +19,8 @@ type tally struct {
 
 	unlisted bool // only a sum is stored, so no list lies behind it
 
-	people map[casework.PersonID]bool // who is in it, of figures that count people
+	people    map[casework.PersonID]bool // who is in it
+	weighings map[casework.PersonID]weighing
 }
 
 // tallies are the figures of one month by code.
@@ -44,15 +45,19 @@ func (t tallies) add(code string, id casework.CaseID) {
 // person counts the person of a case in a figure, once, however many cases of
 // theirs say so.
 func (t tallies) person(code string, d *digest) {
-	one := t.of(code)
-	if d.person != "" && one.people[d.person] {
-		return
+	if t.of(code).meet(d) {
+		t.add(code, d.id)
 	}
-	if one.people == nil {
-		one.people = map[casework.PersonID]bool{}
+}
+
+// meet notes the person of a case, and reports whether they are new to the figure.
+func (f *tally) meet(d *digest) bool {
+	if f.people == nil {
+		f.people = map[casework.PersonID]bool{}
 	}
-	one.people[d.person] = true
-	t.add(code, d.id)
+	isNew := d.person == "" || !f.people[d.person]
+	f.people[d.person] = true
+	return isNew
 }
 
 // thing counts something that is no case.
@@ -75,10 +80,10 @@ func (t tallies) conclude(code string, of func([]float64) float64) {
 	}
 }
 
-// A period is one month at one balai.
+// A period is a month, a quarter or a year at one balai.
 type period struct {
 	month       Month
-	number      monthNumber
+	first, last monthNumber
 	from, until time.Time
 	zone        *time.Location
 	calendar    care.Calendar
@@ -87,7 +92,9 @@ type period struct {
 func (p period) has(t time.Time) bool { return !t.Before(p.from) && t.Before(p.until) }
 
 // hasDay reports whether a civil day lies in the month.
-func (p period) hasDay(d casework.Day) bool { return d.Valid() && string(d)[:7] == string(p.month) }
+func (p period) hasDay(d casework.Day) bool { return d.Valid() && p.has(d.In(p.zone)) }
+
+func (p period) overlaps(first, last monthNumber) bool { return first <= p.last && p.first <= last }
 
 // lastDay is the last day of the month.
 func (p period) lastDay() casework.Day { return casework.DayOf(p.until.AddDate(0, 0, -1)) }
@@ -119,14 +126,14 @@ func (p period) beneficiaryOf(d *digest, s span, firstDay, dayAfter dayNumber) (
 	}
 	switch {
 	case m.Opening:
-		m.Start = d.served.groupsOn(firstDay)
+		m.Start = d.served.groupsOn(s, firstDay)
 		if m.Closing && d.served.born.ageGroup(dayAfter) != m.Start[ageColumn] {
-			m.End = d.served.groupsOn(dayAfter)
+			m.End = d.served.groupsOn(s, dayAfter)
 		}
 	case m.Out:
-		m.Start = d.served.groupsOn(numberOfDay(s.out.In(p.zone)))
+		m.Start = d.served.groupsOn(s, numberOfDay(s.out.In(p.zone)))
 	default:
-		m.Start = d.served.groupsOn(dayAfter)
+		m.Start = d.served.groupsOn(s, dayAfter)
 	}
 	return m, true
 }
@@ -135,7 +142,7 @@ func (p period) beneficiaryOf(d *digest, s span, firstDay, dayAfter dayNumber) (
 func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	t := tallies{}
 	for _, code := range []string{"open", "in", inNew, inAgain, inHandoff, "out", "out.reunified", "out.referred", "out.goal", "out.resigned",
-		"out.left", "out.died", outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
+		"out.left", outDied, outOther, "close", "reunified", "died", "absconded", "nik.none", "nik.recording", "nik.issued", "response",
 		"close.families", "close.communities", "close.members", "settled", "assessed", "planned", "conferences", "incidents"} {
 		t.of(code)
 	}
@@ -143,11 +150,15 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	firstDay, dayAfter := numberOfDay(p.from), numberOfDay(p.until)
 	var times []presence
 	for _, cases := range people {
-		times = presences(times[:0], cases, p.number)
+		times = p.presences(times[:0], cases)
+		p.countExits(t, times)
+		if p.first != p.last {
+			times = asOnePresence(times)
+		}
 		for _, one := range times {
 			if m, ok := p.beneficiaryOf(one.digest, one.span, firstDay, dayAfter); ok {
 				movers = append(movers, m)
-				t.flow(m, one, one.served.householdIn(p.number))
+				t.flow(m, one, one.served.householdIn(p.last))
 			}
 		}
 	}
@@ -155,7 +166,20 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 }
 
 // alsoCounted are the reasons to leave that the form asks for in a second place.
-var alsoCounted = map[string]string{"out.reunified": "reunified", "out.died": "died", "out.left": "absconded"}
+var alsoCounted = map[string]string{"out.reunified": "reunified", outDied: "died", "out.left": "absconded"}
+
+// countExits counts these reasons also for somebody who came back within the period.
+func (p period) countExits(t tallies, times []presence) {
+	for _, one := range times {
+		switch code := alsoCounted[one.why]; {
+		case code == "" || !p.has(one.out):
+		case p.first == p.last:
+			t.add(code, one.id)
+		default:
+			t.person(code, one.digest)
+		}
+	}
+}
 
 func (t tallies) flow(m beneficiary, one presence, h household) {
 	if m.Opening {
@@ -171,12 +195,10 @@ func (t tallies) flow(m beneficiary, one presence, h household) {
 	if m.Out {
 		t.add("out", m.Case)
 		t.add(one.why, m.Case)
-		if also := alsoCounted[one.why]; also != "" {
-			t.add(also, m.Case)
-		}
 	}
 	if m.Closing {
 		t.add("close", m.Case)
+		t.of("close").meet(one.digest)
 		t.household(m.Case, h)
 	}
 }

@@ -1,9 +1,16 @@
 package report
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // settling is how long after coming in a number may be typed in and still count
@@ -38,27 +45,52 @@ func (k *marker) incident(event string, in monthNumber) {
 
 // papers counts what became of the identity of somebody.
 func (k *marker) papers() {
-	for _, c := range k.p.Claims {
-		if c.Kind == casework.ClaimNIK && c.Standing == casework.Recording {
-			k.person("nik.recording", k.month(c.At))
+	for _, c := range k.claims {
+		if c.Kind == casework.ClaimNIK && c.Standing == casework.Recording && !k.hasNIKPaper("nik.recording") {
+			k.whileInCare(mark{kind: perPerson, code: "nik.recording", first: k.month(c.At), last: k.month(c.At)})
 		}
 	}
-	if first, ok := firstNIK(k.p); ok && first.After(k.p.Created.Add(settling)) {
-		k.person("nik.issued", k.month(first))
+	if k.gotNIKLater() && k.own.counts(k.nik.Balai, "") && !k.hasNIKPaper("nik.issued") {
+		k.whileInCare(mark{kind: perPerson, code: "nik.issued", first: k.month(k.nik.At), last: k.month(k.nik.At)})
 	}
 }
 
-// firstNIK returns when the first whole NIK of p was written down.
-func firstNIK(p casework.Person) (at time.Time, ok bool) {
-	for _, c := range p.Claims {
+// hasNIKPaper reports whether a civil paper counts in a figure. It has the true day, and a claim only that of typing.
+func (f *caseFacts) hasNIKPaper(code string) bool {
+	return slices.ContainsFunc(f.care.civil, func(r care.Record[care.CivilPaper]) bool {
+		return r.Data.Kind == "nik" && civilCodes[r.Data.State] == code
+	})
+}
+
+func (f *caseFacts) gotNIKLater() bool { return f.nik.At.After(f.p.Created.Add(settling)) }
+
+// retractionRow is what the report reads of a row of table.Retractions.
+type retractionRow struct {
+	revocation.Retraction
+	Origin room.EntryOrigin `json:"origin"`
+}
+
+// readFirstNIK finds when the person's NIK was first written down. A mistyped one shows that they had it by then.
+func (f *caseFacts) readFirstNIK(tx casework.Tx) error {
+	for _, c := range f.p.Claims {
 		if c.Kind != casework.ClaimNIK {
 			continue
 		}
-		if n, err := casework.ParseNIK(c.Value); err == nil && n != "" && (!ok || c.At.Before(at)) {
-			at, ok = c.At, true
+		if n, err := casework.ParseNIK(c.Value); err == nil && n != "" && (f.nik.Value == "" || c.At.Before(f.nik.At)) {
+			f.nik = c
 		}
 	}
-	return at, ok
+	if !f.gotNIKLater() {
+		return nil
+	}
+	rows, err := stored.Rows[retractionRow](tx, table.Retractions, f.c.ID)
+	for _, r := range rows {
+		mistyped := r.InForce() && r.Claim == casework.ClaimNIK && r.Reason != revocation.WrongPerson
+		if mistyped && !r.Origin.Written.IsZero() && r.Origin.Written.Before(f.nik.At) {
+			f.nik.At, f.nik.Balai = r.Origin.Written, r.Origin.Balai
+		}
+	}
+	return err
 }
 
 // response counts a case that came in the month and was answered with a rapid
@@ -81,30 +113,51 @@ func (k *marker) response() {
 // from stage 3 to stage 4, and a plan approved, the first to stage 5, if no
 // plan is kept that says so itself.
 func (k *marker) stages() {
-	var began, assessed, planned time.Time
-	for _, s := range k.steps {
-		if s.What != casework.WasMoved && s.What != casework.WasOpened {
-			continue
-		}
-		switch {
-		case s.Stage == casework.Assessment && began.IsZero():
-			began = s.At
-		case s.Stage == casework.Planning && assessed.IsZero():
-			assessed = s.At
-		case s.Stage == casework.Implementation && planned.IsZero():
-			planned = s.At
-		}
+	assessed, planned := k.advancedTo(casework.Planning), k.advancedTo(casework.Implementation)
+	wasImported := len(k.steps) > 0 && k.steps[0].What == casework.WasOpened
+	if wasImported && k.steps[0].Stage > casework.Assessment { // the assessment comes later, and moves no stage
+		assessed = k.firstAssessed
 	}
-	if !planned.IsZero() && len(k.care.plans) == 0 {
+	if !planned.IsZero() && !k.care.hasPlan {
 		k.add("planned", k.month(planned))
 	}
 	if assessed.IsZero() || k.month(assessed) < k.first {
 		return
 	}
 	k.add("assessed", k.month(assessed))
-	if began.IsZero() { // the file does not say since when: nobody can call it late
+	began, known := casework.First(k.steps, func(s casework.Step) bool { return s.Stage == casework.Assessment && k.own.counts(s.Balai, "") })
+	if !known || began.At.After(assessed) { // the file does not say since when: nobody can call it late
 		return
 	}
-	days := k.calendar.Between(casework.DayOf(began.In(k.zone)), casework.DayOf(assessed.In(k.zone)))
+	days := k.calendar.Between(k.day(began.At), k.day(assessed))
 	k.weigh("assessed.on time", k.month(assessed), float64(days))
+}
+
+// advancedTo returns when this balai first took the case forward to a stage. A stage that was imported, or that came
+// with a transfer, is not its work.
+func (k *marker) advancedTo(stage casework.Stage) time.Time {
+	var before casework.Stage
+	for _, s := range k.steps {
+		if s.What == casework.WasMoved && s.Stage == stage && before < stage && k.own.counts(s.Balai, "") {
+			return s.At
+		}
+		if s.Stage != casework.Termination {
+			before = s.Stage
+		}
+	}
+	return time.Time{}
+}
+
+// firstAssessment returns when the file's first comprehensive assessment was signed, if this balai signed it.
+func firstAssessment(rows []stepRow, own ownWork) time.Time {
+	var first stepRow
+	for _, s := range rows {
+		if s.What == casework.FormSigned && s.Words == forms.Assessment && (first.At.IsZero() || s.At.Before(first.At)) {
+			first = s
+		}
+	}
+	if !own.counts(first.Balai, "") {
+		return time.Time{}
+	}
+	return first.At
 }

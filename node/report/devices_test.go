@@ -18,7 +18,7 @@ func TestAContinuedDeviceCountsOnce(t *testing.T) {
 	for _, r := range []care.Record[care.Provision]{there, here} {
 		w.put(func(tx casework.Tx) error { return tx.Put(table.Provisions, string(c.ID), string(r.ID), r) })
 	}
-	w.figure("2026-01", "devices.asked", 1)
+	w.figure("2026-01", "devices.asked", 0) // the other balai took the request
 	w.figure("2026-01", "devices.queued", 1)
 	w.figure("2026-02", "devices.given", 1)
 	w.figure("2026-02", "devices.queued", 0)

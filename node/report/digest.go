@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/table"
 )
 
 // A digest is all that any month counts of one case. It holds no name, no number of a person and no
@@ -53,27 +55,23 @@ func (s *slabs) copy(d digest) *digest {
 	return &s.digests.Copy(d)[0]
 }
 
-// digestOf reads a case. It returns nil if no month from the horizon on counts anything of it, and
-// reads no further row of a case that was over by then.
+// digestOf reads a case. It returns nil if no month from the horizon on counts anything of it.
 func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
-	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, last: forEver}
-	k.first = max(k.month(c.Opened), m.horizon)
-	k.aftercareDue()
-	if hasEnded(c) {
-		k.last = max(k.month(c.Ended), k.month(c.Changed))
+	if over, err := m.wasOverAtHorizon(tx, c); err != nil || over {
+		return nil, err
 	}
-	switch {
-	case k.first > k.last && len(k.marks) == 0:
-		return nil, nil
-	case k.first > k.last:
-		return &digest{id: c.ID, marks: k.marks}, nil
+	if came, err := cameHere(tx, c, m.balai); err != nil || !came {
+		return nil, err
 	}
+	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, first: m.horizon}
 	if err := k.fill(tx, m.keeps, m.balai); err != nil {
 		return nil, err
 	}
 	k.markCasework()
 	k.markCare()
+	k.aftercareDue()
 	k.markWork()
+	k.markDoubts()
 	d := &digest{id: c.ID, others: k.others, person: k.one, marks: slices.Clone(k.marks)}
 	if len(k.spans) > 0 {
 		d.served = k.servedPerson()
@@ -81,16 +79,30 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	return d, nil
 }
 
+// wasOverAtHorizon spares reading the rows of most old cases. Only aftercare and an awaited device outlast the last entry.
+func (m *memory) wasOverAtHorizon(tx casework.Tx, c casework.Case) (bool, error) {
+	lastVisit := numberOfMonth(c.Ended.In(m.zone)) + monthNumber(slices.Max(care.AftercareMonths))
+	if !hasEnded(c) || max(lastVisit, numberOfMonth(c.Changed.In(m.zone))) >= m.horizon {
+		return false, nil
+	}
+	r := &careReader{tx: tx, keeps: m.keeps, id: c.ID}
+	provisions := readRecords[care.Provision](r, table.Provisions)
+	return !slices.ContainsFunc(provisions, func(p care.Record[care.Provision]) bool { return p.Data.IsAwaited() }), r.err
+}
+
 func hasEnded(c casework.Case) bool {
 	return (c.State == casework.Closed || c.State == casework.HandedOver) && !c.Ended.IsZero()
 }
 
 func (k *marker) servedPerson() *servedPerson {
-	s := &servedPerson{first: k.first, last: k.last, spans: k.spans, born: birthOf(k.p), households: k.households()}
+	s := &servedPerson{first: k.month(k.spans[0].in), last: forEver, spans: k.spans, born: birthOf(k.p), households: k.households()}
 	s.groups = k.groups(s.born.ageGroup(numberOfDay(k.spans[len(k.spans)-1].in.In(k.zone))))
-	noted, has := firstNIK(k.p)
-	if s.lacksNIK = !has; noted.After(k.p.Created.Add(settling)) {
-		s.nikNoted = noted
+	if left := k.spans[len(k.spans)-1].out; !left.IsZero() {
+		s.last = k.month(left)
+	}
+	s.lacksNIK = k.nik.Value == ""
+	if k.gotNIKLater() {
+		s.nikNoted = k.nik.At
 	}
 	return s
 }

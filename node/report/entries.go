@@ -20,7 +20,7 @@ func entriesOf(tx casework.Tx, month Month) (Entries, error) {
 
 // Entries returns what was entered by hand for a month.
 func (svc *Service) Entries(ctx context.Context, by casework.Actor, month Month) (e Entries, err error) {
-	if err := casework.Faulty(month.Check()...); err != nil {
+	if err := casework.Faulty(month.CheckPeriod()...); err != nil {
 		return e, err
 	}
 	err = svc.cfg.Read(ctx, by, casework.ReadReport, "entries "+string(month), func(tx *casework.Reader) (err error) {

@@ -21,6 +21,13 @@ type caseFacts struct {
 	care  careRecords
 	team  []access.TeamMember // also who has left it
 
+	own    ownWork
+	claims []casework.Claim // those of p that this balai wrote
+	nik    casework.Claim   // the first whole NIK; zero: there is none
+	inCare []span           // see timesInCare
+
+	firstAssessed time.Time
+
 	others      []casework.CaseID // the other episodes of the person
 	one         casework.PersonID // the same in all records that were joined
 	functioning []measure         // social functioning as assessed, oldest first
@@ -33,15 +40,46 @@ type span struct {
 	why     string    // code of why the person left
 }
 
-// fill reads the other rows of the case.
-func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
-	all, err := casework.EpisodesWithSecret(tx, f.c)
+// fill reads the other rows of the case, and keeps those that are this balai's work.
+func (k *marker) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
+	rows, err := stored.Rows[stepRow](tx, table.Steps, k.c.ID)
 	if err != nil {
 		return err
 	}
+	k.own = ownWorkOf(self, k.c, rows)
+	k.steps = k.eventsOf(rows)
+	k.firstAssessed = firstAssessment(rows, k.own)
+	again, err := k.readPerson(tx, keeps)
+	if err != nil {
+		return err
+	}
+	k.spans = k.untilDeath(spansOf(again, k.steps, self))
+	k.inCare = k.timesInCare()
+	if err := cmp.Or(k.readNotes(tx), k.readTeam(tx), k.readFirstNIK(tx), k.readCare(tx, keeps)); err != nil || !keeps[table.FormSheets] {
+		return err
+	}
+	k.functioning, err = measures(tx, k.c.ID, k.own)
+	return err
+}
+
+// readPerson also reports whether the person was here under an earlier case.
+func (f *caseFacts) readPerson(tx casework.Tx, keeps map[table.Name]bool) (again bool, _ error) {
+	all, err := casework.EpisodesWithSecret(tx, f.c)
+	if err != nil {
+		return false, err
+	}
 	f.p = all.PersonOf(f.c.ID)
+	f.claims = slices.DeleteFunc(slices.Clone(f.p.Claims), func(c casework.Claim) bool { return !f.own.counts(c.Balai, "") })
+	var unread error
 	// An earlier episode that is more secret does not count: the list behind the figure would tell of it.
-	known := func(c casework.Case) bool { return c.ID == f.c.ID || f.c.Covers(c) }
+	known := func(c casework.Case) bool {
+		if c.ID == f.c.ID {
+			return true
+		}
+		came, err := cameHere(tx, c, f.own.balai)
+		unread = cmp.Or(unread, err)
+		return came && f.c.Covers(c)
+	}
 	var first casework.CaseID
 	for _, e := range all {
 		if e.Case.ID != f.c.ID {
@@ -51,36 +89,25 @@ func (f *caseFacts) fill(tx casework.Tx, keeps map[table.Name]bool, self casewor
 			first = e.Case.ID
 		}
 	}
-	if f.steps, err = stored.Rows[casework.Step](tx, table.Steps, f.c.ID); err != nil {
-		return err
-	}
-	if f.notes, err = stored.Rows[casework.Note](tx, table.Notes, f.c.ID); err != nil {
-		return err
-	}
-	for _, t := range []table.Name{table.Teams, table.PastTeams} {
-		members, err := stored.Rows[access.TeamMember](tx, t, f.c.ID)
-		if f.team = append(f.team, members...); err != nil {
-			return err
-		}
-	}
-	corrected := casework.Corrections(f.notes)
-	f.notes = slices.DeleteFunc(f.notes, func(n casework.Note) bool { return corrected[n.ID] != "" })
-	slices.SortStableFunc(f.steps, func(a, b casework.Step) int { return a.At.Compare(b.At) })
-	if err := f.findJoined(tx, keeps); err != nil {
-		return err
-	}
-	again := first != f.c.ID
+	again = first != f.c.ID
 	if !again && keeps[table.Decisions] {
-		if again, err = bornJoined(tx, all, known, f.p); err != nil {
-			return err
-		}
+		again, err = bornJoined(tx, all, known, f.p)
 	}
-	f.spans = spansOf(f.c, again, f.steps, self)
-	if f.care, err = careOf(tx, keeps, f.c.ID); err != nil || !keeps[table.FormSheets] {
-		return err
-	}
-	f.functioning, err = measures(tx, f.c.ID)
+	return again, cmp.Or(err, unread, f.findJoined(tx, keeps))
+}
+
+func (f *caseFacts) readNotes(tx casework.Tx) error {
+	all, err := stored.Rows[casework.Note](tx, table.Notes, f.c.ID)
+	corrected := casework.Corrections(all)
+	f.notes = slices.DeleteFunc(all, func(n casework.Note) bool { return corrected[n.ID] != "" || !f.own.counts(n.Balai, n.Handoff) })
 	return err
+}
+
+func (f *caseFacts) readTeam(tx casework.Tx) error {
+	present, err1 := stored.Rows[access.TeamMember](tx, table.Teams, f.c.ID)
+	past, err2 := stored.Rows[access.TeamMember](tx, table.PastTeams, f.c.ID)
+	f.team = slices.Concat(present, past)
+	return cmp.Or(err1, err2)
 }
 
 // findJoined lets records that were joined count as one person. A secret case counts with an ordinary
@@ -112,12 +139,12 @@ func (f *caseFacts) findJoined(tx casework.Tx, keeps map[table.Name]bool) error 
 // Codes of how somebody comes in and why somebody leaves.
 const (
 	inNew, inAgain, inHandoff = "in.new", "in.again", "in.handoff"
-	outOther                  = "out.other"
+	outOther, outDied         = "out.other", "out.died"
 )
 
 var endings = map[string]string{
 	"tujuan tercapai": "out.goal", "reunifikasi": "out.reunified", casework.EndedReferred: "out.referred",
-	"mengundurkan diri": "out.resigned", "meninggalkan balai tanpa izin": "out.left", "meninggal dunia": "out.died",
+	"mengundurkan diri": "out.resigned", "meninggalkan balai tanpa izin": "out.left", "meninggal dunia": outDied,
 }
 
 // bornJoined reports whether the record of a person was joined to an earlier one as it was made: a
@@ -133,20 +160,17 @@ func bornJoined(tx casework.Tx, all casework.Episodes, known func(casework.Case)
 // this balai: from the first stage that needs an agreement, or from being
 // received by handover, until the case is closed or handed over. Steps that
 // came with the case tell of another balai.
-func spansOf(c casework.Case, again bool, steps []casework.Step, self casework.BalaiCode) []span {
+func spansOf(again bool, steps []casework.Step, self casework.BalaiCode) []span {
 	l := spanBuilder{first: inNew}
 	if again {
 		l.first = inAgain
 	}
 	for _, s := range steps {
 		if s.Balai != self {
-			l.agreed = l.agreed || s.What == casework.WasMoved && s.Stage.NeedsAgreement()
+			l.agreed = l.agreed || s.Stage.NeedsAgreement()
 			continue
 		}
 		l.step(s)
-	}
-	if n := len(l.spans); n > 0 && !l.spans[n-1].out.IsZero() && (c.State == casework.Closed || c.State == casework.HandedOver) {
-		l.spans[n-1].why = whyOf(c.Reason)
 	}
 	return l.spans
 }

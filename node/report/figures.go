@@ -19,14 +19,15 @@ func MonthOf(t time.Time) Month { return Month(t.Format("2006-01")) }
 
 // Check returns what is wrong with m.
 func (m Month) Check() []casework.Fault {
-	if _, err := m.first(time.UTC); err != nil {
+	if _, err := m.first(time.UTC); err != nil || m.Length() != OneMonth {
 		return []casework.Fault{{Field: "month", Words: "is not a month such as 2026-11"}}
 	}
 	return nil
 }
 
 func (m Month) first(zone *time.Location) (time.Time, error) {
-	t, err := time.ParseInLocation("2006-01", string(m), zone)
+	month, _ := m.split()
+	t, err := time.ParseInLocation("2006-01", string(month), zone)
 	if err == nil && (t.Year() < 2000 || t.Year() > 2200) {
 		err = fmt.Errorf("year %d is out of range", t.Year())
 	}
@@ -40,13 +41,13 @@ func (m Month) Bounds(zone *time.Location) (from, until time.Time) {
 	if err != nil {
 		return time.Time{}, time.Time{}
 	}
-	return from, from.AddDate(0, 1, 0)
+	return from, from.AddDate(0, m.Length(), 0)
 }
 
-// Add returns the month n months after m.
+// Add returns the nth period of the same length after m.
 func (m Month) Add(n int) Month {
 	from, _ := m.Bounds(time.UTC)
-	return MonthOf(from.AddDate(0, n, 0))
+	return PeriodOf(from.AddDate(0, n*m.Length(), 0), m.Length())
 }
 
 // An Indicator is one figure of the monthly report (form F12).
@@ -194,6 +195,8 @@ type Signature struct {
 	Name string          `json:"name"`
 	At   time.Time       `json:"at"`
 	Hash string          `json:"hash"` // SHA-256 over the frozen figures, hex
+
+	Reason string `json:"reason,omitempty" doc:"Why this correction was signed"`
 }
 
 // A Correction ("ralat") is a figure that has changed since it was signed.
@@ -219,6 +222,10 @@ type Report struct {
 	Signed      *Signature         `json:"signed,omitempty"` // nil: the figures are live
 	Corrections []Correction       `json:"corrections,omitempty"`
 	Outside     bool               `json:"outside,omitempty"` // for outsiders: fewer than five are hidden
+
+	Earlier     []Signature   `json:"earlier,omitempty" doc:"Of the revisions that signed corrections replaced, from revision 1 on"`
+	CurrentHash string        `json:"currentHash,omitempty" doc:"Of today's count, if it differs from what was signed"`
+	Warnings    []FigureCheck `json:"warnings,omitempty" doc:"What looks wrong in figures that are yet to be signed"`
 }
 
 // Figure returns the figure with a code.
@@ -268,7 +275,7 @@ type Entries struct {
 // percent may be more than 100: a budget can be overspent.
 func (e Entries) Check() []casework.Fault {
 	var f casework.Checker
-	f = append(f, e.Month.Check()...)
+	f = append(f, e.Month.CheckPeriod()...)
 	for code, v := range e.Values {
 		ind, known := IndicatorOf(code)
 		switch {

@@ -16,6 +16,7 @@ import (
 type measure struct {
 	at    time.Time
 	score float64 // percent
+	basis string  // see forms.Form.ScoreBasis
 }
 
 // Where form F3 asks for it.
@@ -26,14 +27,14 @@ const (
 
 // measures reads how the social functioning of a person was assessed, oldest
 // first. One assessment alone says nothing of a change and is not looked at.
-func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
+func measures(tx casework.Tx, id casework.CaseID, own ownWork) ([]measure, error) {
 	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
 	sheets = slices.DeleteFunc(sheets, func(s forms.Sheet) bool {
-		code, _, balai, _ := s.Form.Split()
-		return code != forms.Assessment || balai != ""
+		code, _, _, _ := s.Form.Split()
+		return code != forms.Assessment || !own.counts(s.Balai, s.Handoff)
 	})
 	if len(sheets) < 2 {
 		return nil, nil
@@ -48,14 +49,13 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 		if err != nil && !errors.Is(err, casework.NotFound) {
 			return nil, err
 		}
-		known := err == nil && !form.IsOwn() // a balai's own score need not mean the same
 		a, answered := forms.Latest(answers, s.ID)[functioningSection]
-		if !known || !answered {
+		if err != nil || !answered {
 			continue
 		}
 		for _, score := range form.ScoresOf(functioningSection, a.Values) {
 			if score.Key == functioningScore && score.Known {
-				out = append(out, measure{s.At, score.Value})
+				out = append(out, measure{s.At, score.Value, form.ScoreBasis(functioningScore)})
 			}
 		}
 	}
@@ -63,12 +63,12 @@ func measures(tx casework.Tx, id casework.CaseID) ([]measure, error) {
 	return out, nil
 }
 
-// gains weighs how far the social functioning of somebody has risen since it was first assessed, by
-// the last assessment of each month.
+// gains weighs how far the social functioning of somebody has risen since it was first assessed with the same questions.
 func (k *marker) gains() {
 	for i, m := range k.functioning {
-		if i > 0 && (i+1 == len(k.functioning) || k.month(k.functioning[i+1].at) != k.month(m.at)) {
-			k.weigh("functioning", k.month(m.at), oneDecimal(m.score-k.functioning[0].score))
+		if first, found := casework.First(k.functioning[:i], func(earlier measure) bool { return earlier.basis == m.basis }); found {
+			month := k.month(m.at)
+			k.put(mark{kind: latest, code: "functioning", first: month, last: month, value: oneDecimal(m.score - first.score)})
 		}
 	}
 }

@@ -11,6 +11,9 @@ import (
 // ageColumn is the place of ByAge in Breakdowns. Only this group changes with time.
 const ageColumn = 1
 
+// sourceColumn is the place of BySource.
+const sourceColumn = 6
+
 // groups returns the group of a case in each of Breakdowns.
 func (f *caseFacts) groups(age string) []string {
 	list := []string{
@@ -23,11 +26,15 @@ func (f *caseFacts) groups(age string) []string {
 	return list
 }
 
-func (s *servedPerson) groupsOn(day dayNumber) []string {
+func (s *servedPerson) groupsOn(stay span, day dayNumber) []string {
 	groups := s.groups
 	if age := s.born.ageGroup(day); age != groups[ageColumn] {
 		groups = slices.Clone(groups)
 		groups[ageColumn] = age
+	}
+	if stay.how == inHandoff && groups[sourceColumn] != casework.FromBalai { // the case keeps the source of its first admission
+		groups = slices.Clone(groups)
+		groups[sourceColumn] = casework.FromBalai
 	}
 	return groups
 }

@@ -1,6 +1,11 @@
 package report
 
-import "slices"
+import (
+	"context"
+	"slices"
+
+	"serasi/node/casework"
+)
 
 // few is the smallest count that may be shown to outsiders: fewer people than
 // that can be recognised.
@@ -22,6 +27,10 @@ var families = [][]string{
 // written by hand stays inside.
 func hideSmallCounts(r Report) Report {
 	r.Outside, r.Corrections = true, nil
+	r.Earlier, r.CurrentHash, r.Warnings = nil, "", nil
+	if r.Signed != nil {
+		r.Signed.Reason = ""
+	}
 	r.Figures = slices.Clone(r.Figures)
 	for i := range r.Figures {
 		f := &r.Figures[i]
@@ -40,6 +49,36 @@ func hideSmallCounts(r Report) Report {
 		r.Breakdowns[i].Rows = hideSmallRows(b.Rows)
 	}
 	return r
+}
+
+// forOutsiders also hides in a quarter or a year what one of its months hides. Subtracting the other months would reveal it.
+func (svc *Service) forOutsiders(ctx context.Context, tx casework.Tx, by casework.Actor, r Report) (Report, error) {
+	if months := r.Month.Months(); len(months) > 1 {
+		parts, err := svc.reports(ctx, tx, months[len(months)-1], len(months))
+		if err != nil {
+			return Report{}, err
+		}
+		for _, part := range parts {
+			r.hideAsIn(part.forReader(by))
+		}
+	}
+	return hideSmallCounts(r), nil
+}
+
+func (r *Report) hideAsIn(month Report) {
+	shown := hideSmallCounts(month)
+	for i, f := range r.Figures {
+		if month.Figure(f.Code).Known && !shown.Figure(f.Code).Known {
+			r.Figures[i] = Figure{Code: f.Code, ByHand: f.ByHand}
+		}
+	}
+	for _, b := range r.Breakdowns {
+		for i, row := range b.Rows {
+			if hidden := (Flow{Group: row.Group, Hidden: true}); slices.Contains(shown.Breakdown(b.By), hidden) {
+				b.Rows[i] = hidden
+			}
+		}
+	}
 }
 
 func small(v float64) bool { return v > 0 && v < few }
@@ -77,7 +116,7 @@ func hideSmallRows(rows []Flow) []Flow {
 	for i, f := range rows {
 		size := f.Opening + f.In
 		switch {
-		case smallFlow(f):
+		case f.Hidden || smallFlow(f):
 			rows[i] = Flow{Group: f.Group, Hidden: true}
 			hidden++
 		case size > 0 && (next < 0 || size < rows[next].Opening+rows[next].In):

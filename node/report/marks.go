@@ -43,8 +43,10 @@ const (
 	perCase   markKind = iota
 	perPerson          // once, however many cases of the person say so
 	weighed            // in a median or a percentage
-	housed             // as perCase, and it takes a bed
+	housed             // as atEnd, and it takes a bed
 	worked             // in the report of one companion only
+	atEnd              // as perCase, but only in the last month of a period
+	latest             // as weighed, but only the last of each person in a period
 )
 
 func (m mark) countsIn(month monthNumber) bool { return m.first <= month && month <= m.last }
@@ -52,17 +54,19 @@ func (m mark) countsIn(month monthNumber) bool { return m.first <= month && mont
 // A marker makes the marks of one case.
 type marker struct {
 	*caseFacts
-	zone        *time.Location
-	calendar    care.Calendar
-	first, last monthNumber // marks outside these months are left out
-	marks       []mark
+	zone     *time.Location
+	calendar care.Calendar
+	first    monthNumber // earlier marks are left out
+	marks    []mark
 }
 
 func (k *marker) month(t time.Time) monthNumber { return numberOfMonth(t.In(k.zone)) }
 
+func (k *marker) day(t time.Time) casework.Day { return casework.DayOf(t.In(k.zone)) }
+
 // put adds a mark. Equal marks become one, so that memory grows with months and not with notes.
 func (k *marker) put(m mark) {
-	m.first, m.last = max(m.first, k.first), min(m.last, k.last)
+	m.first = max(m.first, k.first)
 	if m.first > m.last || m.code == "" {
 		return
 	}
@@ -70,7 +74,7 @@ func (k *marker) put(m mark) {
 		return old.first == m.first && old.last == m.last && old.kind == m.kind && old.code == m.code && old.about == m.about
 	})
 	switch {
-	case same < 0 || m.kind == weighed:
+	case same < 0 || m.kind == weighed || m.kind == latest:
 		m.about = interned(m.about)
 		k.marks = append(k.marks, m)
 	case m.kind != perPerson:
@@ -97,26 +101,64 @@ func (k *marker) work(code string, in monthNumber, by casework.UserID) {
 	k.put(mark{kind: worked, code: code, first: in, last: in, about: string(by), value: 1})
 }
 
-// countMarks adds up the marks of the month, and returns the beds that are taken at its end.
+// counts reports whether a mark belongs in the balai's report of the period.
+func (p period) counts(m mark) bool {
+	if m.kind == atEnd || m.kind == housed {
+		return m.countsIn(p.last)
+	}
+	return m.kind != worked && p.overlaps(m.first, m.last)
+}
+
+// countMarks adds up the marks of the period, and returns the beds that are taken at its end.
 func (p period) countMarks(t tallies, cases []*digest) (taken map[string]bool) {
 	taken = map[string]bool{}
 	for _, d := range cases {
 		for _, m := range d.marks {
-			switch {
-			case !m.countsIn(p.number) || m.kind == worked:
-			case m.kind == perPerson:
-				t.person(m.code, d)
-			case m.kind == weighed:
-				t.weigh(m.code, d.id, m.value)
-			default:
-				for range int(m.value) {
-					t.add(m.code, d.id)
-				}
-				if m.kind == housed {
-					taken[m.about] = true
-				}
+			if !p.counts(m) {
+				continue
+			}
+			t.mark(m, d)
+			if m.kind == housed {
+				taken[m.about] = true
 			}
 		}
 	}
 	return taken
+}
+
+func (t tallies) mark(m mark, d *digest) {
+	switch m.kind {
+	case perPerson:
+		t.person(m.code, d)
+	case weighed:
+		t.weigh(m.code, d.id, m.value)
+	case latest:
+		t.weighLatest(m, d)
+	default:
+		t.of(m.code).meet(d)
+		for range int(m.value) {
+			t.add(m.code, d.id)
+		}
+	}
+}
+
+// A weighing says which of the values of a tally is a person's, and of which month it is.
+type weighing struct {
+	index int
+	month monthNumber
+}
+
+func (t tallies) weighLatest(m mark, d *digest) {
+	f := t.of(m.code)
+	if f.weighings == nil {
+		f.weighings = map[casework.PersonID]weighing{}
+	}
+	switch was, found := f.weighings[d.person]; {
+	case !found:
+		f.weighings[d.person] = weighing{len(f.values), m.first}
+		t.weigh(m.code, d.id, m.value)
+	case m.first >= was.month:
+		f.weighings[d.person] = weighing{was.index, m.first}
+		f.cases[was.index], f.values[was.index] = d.id, m.value
+	}
 }

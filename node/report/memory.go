@@ -19,7 +19,9 @@ import (
 
 // caseTables are all tables that a digest is made of. A table that is missing here would leave
 // reports stale.
-var caseTables = append([]table.Name{table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers, table.Teams, table.PastTeams}, careTables...)
+var caseTables = append([]table.Name{
+	table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers, table.Teams, table.PastTeams, table.Retractions,
+}, careTables...)
 
 // memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so
 // those who ask at the same time wait and find the month counted.
@@ -34,7 +36,7 @@ type memory struct {
 	keeps    map[table.Name]bool // the kinds of record of care that the balai has
 	cases    []*digest           // by id
 	people   [][]*digest         // the cases of each beneficiary; nil after one of them changed
-	reports  map[monthNumber]keptReport
+	reports  map[monthRange]keptReport
 	signed   map[Month]*snapshot
 }
 
@@ -78,7 +80,7 @@ func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month
 
 func (m *memory) forget() {
 	m.moment, m.cases, m.people = 0, nil, nil
-	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthNumber]keptReport{}, map[Month]*snapshot{}
+	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthRange]keptReport{}, map[Month]*snapshot{}
 }
 
 // Prepare reads and counts what the list of months needs, so that whoever asks next need not wait. Whoever
@@ -138,6 +140,7 @@ func (m *memory) follow(tx casework.Tx) (caughtUp bool, err error) {
 	for _, t := range caseTables {
 		known = m.moment.Written(tx, t, func(owner, _ string) { changed[casework.CaseID(owner)], lastWriter[t] = true, owner }) && known
 	}
+	known = m.moment.Written(tx, table.ReportRevisions, func(_, _ string) { clear(m.signed) }) && known
 	if known = m.moment.Written(tx, table.Reports, func(_, month string) { delete(m.signed, Month(month)) }) && known; !known {
 		return false, nil
 	}
@@ -219,8 +222,8 @@ func (m *memory) replace(id casework.CaseID, d *digest) {
 	if old != nil && old.served != nil || d != nil && d.served != nil {
 		m.people = nil
 	}
-	maps.DeleteFunc(m.reports, func(month monthNumber, _ keptReport) bool {
-		return !reflect.DeepEqual(old.partIn(month), d.partIn(month))
+	maps.DeleteFunc(m.reports, func(months monthRange, _ keptReport) bool {
+		return months.first != months.last || !reflect.DeepEqual(old.partIn(months.last), d.partIn(months.last))
 	})
 }
 

@@ -35,10 +35,10 @@ func (m *memory) beneficiaries() [][]*digest {
 
 // presences appends those of one person to the empty list. Of two cases that overlap it makes one:
 // the person came in with the first, in its way, and left with the last, for its reason.
-func presences(list []presence, cases []*digest, month monthNumber) []presence {
+func (p period) presences(list []presence, cases []*digest) []presence {
 	for _, d := range cases {
-		if d.served.countsIn(month) {
-			for _, s := range d.served.spans {
+		for _, s := range d.served.spans {
+			if s.in.Before(p.until) && (s.out.IsZero() || !s.out.Before(p.from)) {
 				list = append(list, presence{d, s})
 			}
 		}
@@ -47,6 +47,15 @@ func presences(list []presence, cases []*digest, month monthNumber) []presence {
 		return list
 	}
 	return union(list)
+}
+
+// asOnePresence counts a person once in a quarter or a year: from their first entry to their last exit.
+func asOnePresence(list []presence) []presence {
+	if len(list) < 2 {
+		return list
+	}
+	list[0] = list[0].join(list[len(list)-1])
+	return list[:1]
 }
 
 // union joins what overlaps.

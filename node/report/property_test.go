@@ -72,8 +72,10 @@ func history(t *testing.T, seed uint64) {
 func (w *world) live(dice *rand.Rand, c casework.Case) casework.Case {
 	w.Helper()
 	switch {
+	case c.Died != "":
+		return c
 	case c.State == casework.Closed:
-		c, err := w.cases.Reopen(w.Context(), worker, c.ID, c.Version, "")
+		c, err := w.cases.Reopen(w.Context(), worker, c.ID, c.Version, casework.DayOf(w.now))
 		w.must(err)
 		return c
 	case dice.IntN(5) == 0:

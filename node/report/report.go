@@ -28,14 +28,18 @@ type peopleLists struct {
 	Cases  map[string][]casework.CaseID `json:"lists"`
 	Values map[string][]float64         `json:"values,omitempty"` // of medians and percentages: what each case adds
 	Things map[string][]Thing           `json:"things,omitempty"` // what is no case
+	People map[string]int               `json:"people,omitempty"` // how many persons the cases are; earlier releases did not keep it
 }
 
 func newLists() peopleLists {
-	return peopleLists{map[string][]casework.CaseID{}, map[string][]float64{}, map[string][]Thing{}}
+	return peopleLists{map[string][]casework.CaseID{}, map[string][]float64{}, map[string][]Thing{}, map[string]int{}}
 }
 
 func (l peopleLists) keep(code string, f *tally) {
 	l.Cases[code] = f.cases
+	if f.people != nil {
+		l.People[code] = len(f.people)
+	}
 	if f.values != nil {
 		l.Values[code] = f.values
 	}
@@ -115,6 +119,9 @@ func (s *session) sum(month Month) (sum, error) {
 		}
 	}
 	out.report.Breakdowns = tables(movers, out.report.Clusters)
+	if err := s.check(&out, t); err != nil {
+		return sum{}, err
+	}
 	out.report.Hash, err = hashOf(out.report)
 	return out, err
 }
@@ -183,20 +190,16 @@ func hashOf(r Report) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// Get returns the report of a month: as signed, with what has changed since, or
+// Get returns the report of a period: as last signed, with what has changed since, or
 // live. Outside hides what is fewer than five: it is for what leaves the balai.
 //
 // The error is Invalid or Forbidden.
 func (svc *Service) Get(ctx context.Context, by casework.Actor, month Month, outside bool) (Report, error) {
-	r, err := svc.get(ctx, by, month, string(month))
-	if err == nil && outside {
-		r = hideSmallCounts(r)
-	}
-	return r, err
+	return svc.get(ctx, by, month, outside, string(month))
 }
 
-func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, what string) (r Report, err error) {
-	if err := casework.Faulty(month.Check()...); err != nil {
+func (svc *Service) get(ctx context.Context, by casework.Actor, month Period, outside bool, what string) (r Report, err error) {
+	if err := casework.Faulty(month.CheckPeriod()...); err != nil {
 		return r, err
 	}
 	err = svc.cfg.Read(ctx, by, casework.ReadReport, what, func(tx *casework.Reader) error {
@@ -205,7 +208,10 @@ func (svc *Service) get(ctx context.Context, by casework.Actor, month Month, wha
 			return err
 		}
 		r = list[0].forReader(by)
-		return nil
+		if outside {
+			r, err = svc.forOutsiders(ctx, tx, by, r)
+		}
+		return err
 	})
 	return stored.UnlessFailed(r, err)
 }
@@ -217,7 +223,10 @@ func signedOrLive(now sum, was *snapshot) Report {
 	}
 	r := was.Report
 	r.Signed, r.Corrections, r.Computed = &was.Signature, corrections(now, *was), now.report.Computed
-	r.Over = now.report.Over
+	r.Over, r.Warnings = now.report.Over, nil
+	if len(r.Corrections) > 0 {
+		r.CurrentHash, r.Warnings = now.report.Hash, now.report.Warnings
+	}
 	return r
 }
 

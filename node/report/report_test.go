@@ -40,7 +40,7 @@ func TestMonthOfOnePerson(t *testing.T) {
 	w.figure("2026-03", "close", 0)
 	w.figure("2026-02", "close", 1)
 	w.at("2026-05-01 09:00")
-	if _, err := w.cases.Reopen(w.Context(), worker, c.ID, c.Version, ""); err != nil {
+	if _, err := w.cases.Reopen(w.Context(), worker, c.ID, c.Version, casework.DayOf(w.now)); err != nil {
 		t.Fatal(err)
 	}
 	w.figure("2026-05", "in.again", 1)
@@ -199,12 +199,13 @@ func TestFiguresFromRecords(t *testing.T) {
 		return errors.Join(tx.Put(table.Persons, string(second.ID), string(own.ID), own), tx.Put(table.Cases, string(second.ID), string(second.ID), second))
 	})
 	assess(w, first, "2026-01-13 09:00", "1")
-	assess(w, second, "2026-01-13 10:00", "3")
+	other := w.open("L", "1970", casework.Intake{})
+	assess(w, other, "2026-01-13 10:00", "3")
 	if f := w.get("2026-01").Figure("functioning"); f.Known {
 		t.Errorf("one assessment says of a change: %+v", f)
 	}
 	assess(w, first, "2026-01-20 09:00", "3")
-	assess(w, second, "2026-01-20 10:00", "2")
+	assess(w, other, "2026-01-20 10:00", "2")
 	for id, p := range map[string]partner.Details{
 		"M1": {Kind: "lks", Grade: "B", GradeUntil: "2026-06-30", Agreements: []partner.Memo{{From: "2025-01-01", Until: "2026-01-15"}}},
 		"M2": {Kind: "lks", Grade: "A", GradeUntil: "2025-12-31", Agreements: []partner.Memo{{From: "2026-01-01", Until: "2027-01-01"}}},

@@ -20,7 +20,7 @@ type session struct {
 
 // reports returns n months up to last as people see them, the newest first.
 func (svc *Service) reports(ctx context.Context, tx casework.Tx, last Month, n int) (list []Report, err error) {
-	for len(last.Add(1-n).Check()) > 0 && n > 1 {
+	for len(last.Add(1-n).CheckPeriod()) > 0 && n > 1 {
 		n--
 	}
 	err = svc.counting(ctx, tx, last.Add(1-n), func(s *session) error {
@@ -36,15 +36,21 @@ func (svc *Service) reports(ctx context.Context, tx casework.Tx, last Month, n i
 	return list, err
 }
 
+// A monthRange is the first and the last month of a period.
+type monthRange struct{ first, last monthNumber }
+
+func (p period) months() monthRange { return monthRange{p.first, p.last} }
+
 func (s *session) period(month Month) period {
 	from, until := month.Bounds(s.zone)
-	return period{month: month, number: numberOfMonth(from), from: from, until: until, zone: s.zone, calendar: s.calendar}
+	first, last := numberOfMonth(from), numberOfMonth(until)-1
+	return period{month: month, first: first, last: last, from: from, until: until, zone: s.zone, calendar: s.calendar}
 }
 
 // report counts a month only if something that it rests on was written since it was counted last.
 func (s *session) report(month Month) (Report, error) {
 	p := s.period(month)
-	kept, found := s.reports[p.number]
+	kept, found := s.reports[p.months()]
 	if !found || !kept.basis.Holds(s.tx.Tx) {
 		now, err := s.sum(month)
 		if err != nil {
@@ -57,8 +63,8 @@ func (s *session) report(month Month) (Report, error) {
 		if len(s.reports) > keptMonths {
 			clear(s.reports)
 		}
-		kept = keptReport{signedOrLive(now, was), s.tx.Basis(table.Handoffs, table.Reports)}
-		s.reports[p.number] = kept
+		kept = keptReport{signedOrLive(now, was), s.tx.Basis(table.Handoffs, table.Reports, table.ReportRevisions)}
+		s.reports[p.months()] = kept
 	}
 	r := kept.report.clone()
 	r.Computed = s.svc.now()
@@ -68,6 +74,7 @@ func (s *session) report(month Month) (Report, error) {
 
 func (r Report) clone() Report {
 	r.Figures, r.Corrections, r.Clusters = slices.Clone(r.Figures), slices.Clone(r.Corrections), slices.Clone(r.Clusters)
+	r.Earlier, r.Warnings = slices.Clone(r.Earlier), slices.Clone(r.Warnings)
 	r.Breakdowns = slices.Clone(r.Breakdowns)
 	for i, b := range r.Breakdowns {
 		r.Breakdowns[i].Rows = slices.Clone(b.Rows)

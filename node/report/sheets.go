@@ -29,12 +29,9 @@ func (svc *Service) Download(ctx context.Context, by casework.Actor, month Month
 	if !ok {
 		return File{}, casework.Faulty(casework.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
-	r, err := svc.get(ctx, by, month, "export "+string(month)+" "+format)
+	r, err := svc.get(ctx, by, month, outside, "export "+string(month)+" "+format)
 	if err != nil {
 		return File{}, err
-	}
-	if outside {
-		r = hideSmallCounts(r)
 	}
 	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, sheets(r, l))
 }
@@ -87,7 +84,7 @@ func sheets(r Report, l casework.Language) []Worksheet {
 			remark = w[3]
 		}
 		figures.Rows = append(figures.Rows, []Cell{
-			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.Name(l)), value, TextCell(i.Unit), TextCell(remark),
+			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.NameIn(r.Month, l)), value, TextCell(i.Unit), TextCell(remark),
 		})
 	}
 	out := []Worksheet{figures, flowSheet(r, l, w, h["flows"])}
@@ -96,7 +93,7 @@ func sheets(r Report, l casework.Language) []Worksheet {
 		for _, c := range r.Corrections {
 			name := c.Code
 			if i, ok := IndicatorOf(c.Code); ok {
-				name = i.Name(l)
+				name = i.NameIn(r.Month, l)
 			}
 			changes.Rows = append(changes.Rows, []Cell{
 				TextCell(name), TextCell(c.Was), TextCell(c.Now), NumberCell(float64(c.Added)), NumberCell(float64(c.Gone)),
@@ -145,7 +142,7 @@ var errNoneToExport = casework.Forbidden.Because("there is no such case, or it n
 // The error is that of Behind; Forbidden if by may export none of them.
 func (svc *Service) People(ctx context.Context, by casework.Actor, month Month, code, format string, l casework.Language) (File, error) {
 	media, ok := formats[format]
-	faults := month.Check()
+	faults := month.CheckPeriod()
 	if !ok {
 		faults = append(faults, casework.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}

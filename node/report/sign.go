@@ -13,7 +13,7 @@ import (
 	"serasi/node/casework/table"
 )
 
-// A snapshot is a row of Reports: what was signed, with the lists behind it.
+// A snapshot is a row of Reports or ReportRevisions: what was signed, with the lists behind it.
 // The ids in it name nobody and stay when a case is erased.
 type snapshot struct {
 	Report Report `json:"report"`
@@ -22,64 +22,67 @@ type snapshot struct {
 	Signature Signature     `json:"signature"`
 }
 
-func snapshotOf(tx casework.Tx, month Month) (*snapshot, error) {
-	var s snapshot
-	found, err := tx.Get(table.Reports, casework.NodeOwner, string(month), &s)
-	if err != nil {
-		return nil, fmt.Errorf("read a signed report: %w", err)
-	}
-	if !found {
-		return nil, nil
-	}
-	return &s, nil
+// Sign freezes the report of a period. hash is that of the figures the kepala
+// balai has seen: if they have changed since, the error is Conflict, as it is
+// for a period that is signed already or has not ended.
+func (svc *Service) Sign(ctx context.Context, by casework.Actor, period Period, hash string) (Report, error) {
+	return svc.sign(ctx, by, period, Signature{Hash: hash}, "sign "+string(period), func(_ sum, was *snapshot) error {
+		if was != nil {
+			return casework.Conflict.Because("the report of %s is signed already; what changes now is shown as a correction", period)
+		}
+		return nil
+	})
 }
 
-// Sign freezes the report of a month. hash is that of the figures the kepala
-// balai has seen: if they have changed since, the error is Conflict, as it is
-// for a month that is signed already or has not ended.
-func (svc *Service) Sign(ctx context.Context, by casework.Actor, month Month, hash string) (Report, error) {
-	if err := casework.Faulty(month.Check()...); err != nil {
-		return Report{}, err
-	}
-	var now sum
-	what := "sign " + string(month)
-	err := svc.cfg.Peek(ctx, by, casework.SignReport, what, func(tx *casework.Reader) (err error) {
-		if err := tx.May(casework.SignReport, nil); err != nil {
-			return err
-		}
-		return svc.counting(ctx, tx, month, func(s *session) error {
-			now, err = s.sum(month)
-			return err
-		})
-	})
+// sign stores today's count as the next revision, if mayFollow accepts it after the last one, which may be nil.
+func (svc *Service) sign(
+	ctx context.Context, by casework.Actor, period Period, signature Signature, what string, mayFollow func(sum, *snapshot) error,
+) (Report, error) {
+	now, err := svc.countForSigning(ctx, by, period, what)
 	if err != nil {
 		return Report{}, err
 	}
-	if !now.report.Over {
-		return Report{}, casework.Conflict.Because("the month %s has not ended yet; it can be signed from its last midnight on", month)
-	}
-	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers}
-	s.Signature = Signature{By: by.User, Name: by.Name, At: svc.now(), Hash: now.report.Hash}
+	signature.By, signature.Name, signature.At = by.User, by.Name, svc.now()
+	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers, Signature: signature}
 	err = svc.cfg.Write(ctx, by, casework.SignReport, what, func(tx *casework.Reader) error {
-		if was, err := snapshotOf(tx, month); err != nil {
+		was, err1 := snapshotOf(tx, period)
+		entries, err2 := entriesOf(tx, period)
+		if err := cmp.Or(err1, err2, mayFollow(now, was)); err != nil {
 			return err
-		} else if was != nil {
-			return casework.Conflict.Because("the report of %s is signed already; what changes now is shown as a correction", month)
 		}
-		if e, err := entriesOf(tx, month); err != nil {
-			return err
-		} else if e.Version != now.report.Entries || hash != now.report.Hash {
-			return casework.Conflict.Because("the figures of %s have changed since you saw them; look at them again, then sign", month)
+		if entries.Version != now.report.Entries || signature.Hash != now.report.Hash {
+			return casework.Conflict.Because("the figures of %s have changed since you saw them; look at them again, then sign", period)
 		}
-		if err := tx.Put(table.Reports, casework.NodeOwner, string(month), s); err != nil {
+		if was != nil {
+			s.Report.Earlier = append(slices.Clone(was.Report.Earlier), was.Signature)
+		}
+		t, row := revisionRow(period, s.Report.Revision())
+		if err := tx.Put(t, casework.NodeOwner, row, s); err != nil {
 			return fmt.Errorf("keep a signed report: %w", err)
 		}
-		return svc.tellAuditors(tx, by, month)
+		return svc.tellAuditors(tx, by, period)
 	})
 	if err != nil {
 		return Report{}, err
 	}
 	return signedOrLive(now, &s).forReader(by), nil
+}
+
+func (svc *Service) countForSigning(ctx context.Context, by casework.Actor, period Period, what string) (now sum, err error) {
+	if err := casework.Faulty(period.CheckPeriod()...); err != nil {
+		return now, err
+	}
+	err = svc.cfg.Peek(ctx, by, casework.SignReport, what, func(tx *casework.Reader) (err error) {
+		if err := tx.May(casework.SignReport, nil); err != nil {
+			return err
+		}
+		now, err = svc.countToday(ctx, tx, period)
+		return err
+	})
+	if err == nil && !now.report.Over {
+		err = casework.Conflict.Because("the period %s has not ended yet; it can be signed from its last midnight on", period)
+	}
+	return now, err
 }
 
 // tellAuditors says that the figures of a month are final and can be examined.

@@ -52,6 +52,8 @@ func (svc *Service) totals(tx casework.Tx, s sum) (Totals, error) {
 	t := Totals{map[string]int{}, map[string]int{}, map[casework.BalaiCode]int{}}
 	for _, f := range s.report.Figures {
 		switch isService := len(f.Code) == 2 && strings.HasPrefix(f.Code, "k"); {
+		case isService && s.People[f.Code] > 0:
+			t.Counts[f.Code] = s.People[f.Code]
 		case isService && f.List:
 			t.Counts[f.Code] = len(slices.Compact(slices.Sorted(slices.Values(s.Cases[f.Code]))))
 		case !isService && f.Known:

@@ -100,10 +100,14 @@ func (v *Visit) AboutCase(id casework.CaseID) {
 	v.alert = o.Protection.Warning()
 }
 
-// MayRecover reports whether the reader can upload a lost document again although the case is closed.
-func (f CaseFile) MayRecover(list []casework.Document) bool {
-	_, anyLost := casework.First(list, func(d casework.Document) bool { return !d.Lost.IsZero() })
-	return anyLost && f.Can(casework.AddToCase) && f.Case.State == casework.Closed
+// MayCorrect reports whether the reader may correct the case's fields and its person's identity, also after it was closed.
+func (f CaseFile) MayCorrect() bool {
+	return f.MayEdit() || f.Can(casework.WriteCase) && f.Case.State == casework.Closed
+}
+
+// MayAddLate reports whether the reader may add notes and documents to a case that is closed.
+func (f CaseFile) MayAddLate() bool {
+	return f.Can(casework.AddToCase) && f.Case.State == casework.Closed && !f.Case.RegisteredInError()
 }
 
 func (f CaseFile) MomentsOf(kind string) []caseload.Moment {

@@ -36,6 +36,7 @@ var stepUpActs = map[string]string{
 
 	"POST /kasus/{id}/arsip": "archive", "POST /kasus/{id}/privasi/hapus": "erase", "POST /privasi/hapus/{erasure}": "confirmerase",
 	"POST /impor/{impor}/jalankan": "import", "POST /impor/{impor}/batalkan": "unimport", "POST /laporan/{bulan}/register": "register",
+	"POST /laporan/{bulan}/ralat":       "sign",
 	"POST /laporan/{bulan}/tandatangan": "sign", "POST /laporan/{bulan}/daftar": "list", "POST /anggota/{balai}": "member",
 	"POST /akun/kode": "factor", "POST /akun/kode/sah": "factor", "POST /akun/token": "token", "POST /pengguna/kode": "policy", "POST /pengguna/baru": "user",
 	"POST /aplikasi": "app", "POST /mitra/{mitra}/aplikasi": "app", "POST /mitra/{mitra}/webhook": "webhook",

@@ -46,7 +46,9 @@ var (
 
 	Reports       = ofNobody("reports", "report.snapshot")       // month
 	ReportEntries = ofNobody("report entries", "report.Entries") // month
-	MonthCounts   = ofNobody("month counts", "map[string]int")   // month
+
+	ReportRevisions = ofNobody("report revisions", "report.snapshot") // period, "/" and revision
+	MonthCounts     = ofNobody("month counts", "map[string]int")      // month
 
 	NationalMonths = ofNobody("national months", "national.signedText") // month/signer/statement
 	NationalCounts = ofNobody("national counts", "national.toldRow")    // month/balai

@@ -28,7 +28,8 @@ func closureRoutes(r router) {
 	r.Page("GET /kasus/{id}/kembalikan", (*visit).sendBackPage, web.OnlyForm, casework.Assign)
 	r.Page("POST /kasus/{id}/kembalikan", (*visit).sendBack, "sendBack", casework.Assign)
 	r.Page("GET /kasus/{id}/buka-lagi", web.Unfilled((*visit).showReopen), "getCase", casework.ReadCase, casework.FollowUp)
-	r.Page("POST /kasus/{id}/buka-lagi", (*visit).reopen, "reopenCase", casework.WriteCase)
+	r.Page("POST /kasus/{id}/buka-lagi", (*visit).reopen, "takeBackClosure", casework.WriteCase)
+	mistakeRoutes(r)
 }
 
 // needsApproval reports whether the lead must not close the case alone: a risk stands, or the supervisor has been involved.
@@ -141,6 +142,6 @@ func (v *visit) reopen() error {
 	case chosen != "" && chosen != v.CaseID():
 		return v.Done(v.CasePath(), v.T("reopen.other"))
 	}
-	_, err = v.cases.Reopen(v.Ctx, v.By, v.CaseID(), v.Version(), "")
+	_, err = v.cases.TakeBackClosure(v.Ctx, v.By, v.CaseID(), v.Version(), "")
 	return v.Finish(f, err, v.showReopen, v.CasePath(), v.T("reopen.done"))
 }

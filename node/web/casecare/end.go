@@ -129,7 +129,7 @@ func (v *visit) settle() error {
 
 // dischargeOf is the record of how the case ended, the last one, or nil.
 func dischargeOf(file care.File) *care.Record[care.Discharge] {
-	if n := len(file.Care.Discharges); n > 0 && file.Case.State != casework.Open {
+	if n := len(file.Care.Discharges); n > 0 && file.Case.State != casework.Open && !file.Case.RegisteredInError() {
 		return &file.Care.Discharges[n-1]
 	}
 	return nil

@@ -134,7 +134,8 @@ func (v *visit) caseChanges(f web.CaseFile) (links parts.NavLinks) {
 	registers := f.Can(casework.AddToCase) && v.May(casework.Register) && c.State != casework.Arriving
 	mother := !ended && f.Person.Value(casework.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.Now()))
 	links.Add(f.MayEdit(), v.CasePath("tahap"), v.T("casefile.stage"))
-	links.Add(f.MayEdit(), v.CasePath("ubah"), v.T("front.edit"))
+	links.Add(f.MayAddLate(), v.CasePath("catatan"), v.T("mistake.note"))
+	links.Add(f.MayCorrect(), v.CasePath("ubah"), v.T("front.edit"))
 	links.Add(f.Can(casework.Assign) && !ended, v.CasePath("tugaskan"), v.T("casefile.assign"))
 	links.Add(f.MayEdit() && c.Died == "" && c.Stage < casework.Implementation, v.CasePath("selesai"), v.T("care.settle"))
 	links.Add(registers && ended, "/kasus/baru?lagi="+string(c.ID), v.T("casefile.newepisode"))

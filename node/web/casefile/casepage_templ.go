@@ -443,7 +443,7 @@ func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if !f.MayAdd() {
+		if !f.MayAdd() && !f.MayAddLate() {
 			templ_7745c5c3_Err = ui.Empty(v.T("casefile.nonote")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -461,7 +461,7 @@ func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				if !f.Editable() {
+				if !f.Editable() && !f.MayAddLate() {
 					templ_7745c5c3_Err = ui.Hidden("addendum", "1").Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

@@ -124,6 +124,9 @@ func (v *visit) stepTitle(f web.CaseFile, s casework.Step) string {
 			}
 		}
 	}
+	if s.Cancelled && s.What == casework.WasClosed {
+		return v.T("mistake.cancelled")
+	}
 	if id := "story.with." + s.What; s.Other != "" && words.Has(v.Ctx, id) {
 		return v.T(id, "here", v.SpokenBalai(s.Balai), "other", v.SpokenBalai(s.Other))
 	}
@@ -138,7 +141,7 @@ func (v *visit) noteByline(f web.CaseFile, n casework.Note) string {
 // noteLinks are what the reader can do with a note: correct their own, or answer one for them.
 func (v *visit) noteLinks(f web.CaseFile, n casework.Note) []ui.NavItem {
 	switch {
-	case !f.MayAdd() || n.Balai != v.Balai || n.Corrected != "":
+	case !f.MayAdd() && !f.MayAddLate() || n.Balai != v.Balai || n.Corrected != "":
 	case n.By == v.By.User:
 		return []ui.NavItem{{Href: v.CasePath("catatan") + "?perbaiki=" + string(n.ID), Label: v.T("note.correct")}}
 	case n.For == v.By.User:

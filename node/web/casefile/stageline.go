@@ -31,7 +31,7 @@ func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
 	}
 	for _, m := range slices.Backward(f.MomentsOf("step")) {
 		s := m.Step
-		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed {
+		if s.What == casework.WasOpened || s.What == casework.WasMoved || s.What == casework.WasClosed && !s.Cancelled {
 			entered[s.Stage] = s.At
 		}
 		if s.Stage != casework.Termination {

@@ -23,6 +23,9 @@ type monthPage struct {
 }
 
 func (v *visit) reportPage() (err error) {
+	if v.Query("versi") != "" {
+		return v.revisionPage()
+	}
 	p := monthPage{unfolded: v.Query("semua") != ""}
 	if v.Query("untuk") == "luar" {
 		p.Report, err = v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), true)
@@ -45,17 +48,31 @@ func (v *visit) reportTitle(m report.Month) string {
 
 // monthOnly is the name of a month without its year.
 func (v *visit) monthOnly(m report.Month) string {
+	if m.Length() > report.OneMonth {
+		return v.monthShort(m)
+	}
 	from, _ := m.Bounds(time.UTC)
 	return words.Of(v.Ctx).Month(from.Month())
 }
 
-// monthShort is the first three letters of monthOnly.
-func (v *visit) monthShort(m report.Month) string { return v.monthOnly(m)[:3] }
+// monthShort names a period above a column.
+func (v *visit) monthShort(m report.Month) string {
+	switch m.Length() {
+	case report.OneYear:
+		return string(m)
+	case report.OneQuarter:
+		return v.T("report.quarter.short", "n", m.Quarter())
+	}
+	return v.monthOnly(m)[:3]
+}
 
 func (v *visit) reportLead(r report.Report) string {
 	_, state := reportState(v.Ctx, r.Signed, len(r.Corrections), r.Over)
 	if r.Signed != nil {
 		return state + "."
+	}
+	if !r.Over && r.Month.Length() > report.OneMonth {
+		state = v.T("report.period.running")
 	}
 	return v.T("report.lead", "state", state, "time", words.Time(v.Ctx, r.Computed))
 }
@@ -69,7 +86,10 @@ func (v *visit) reportActs(r report.Report) []ui.Act {
 	if r.Over && r.Signed == nil && v.May(casework.SignReport) {
 		acts = append(acts, ui.GoTo(reportPath(r.Month, "/tandatangan"), v.T("report.sign.go")))
 	}
-	if r.Signed != nil && !r.Outside {
+	if len(r.Corrections) > 0 {
+		acts = append(acts, ui.GoTo(reportPath(r.Month, "/ralat"), v.T("report.correct.go")))
+	}
+	if r.Signed != nil && !r.Outside && r.Month.Length() == report.OneMonth {
 		acts = slices.Insert(acts, 0, ui.GoTo(web.NationalPath+"/"+string(r.Month)+"/ralat", v.T("national.own.go")))
 	}
 	acts[len(acts)-1] = acts[len(acts)-1].Filled()
@@ -85,7 +105,7 @@ func (v *visit) reportLinks(r report.Report) (links parts.NavLinks) {
 	links.Add(v.May(casework.WriteReport), reportPath(r.Month, "/isian"), v.T("report.entries.go"))
 	links.Add(true, reportPath(r.Month, "?semua=1"+outsideOf(r)), v.T("report.unfold"))
 	links.Add(true, reportPath(r.Month, "/unduh?bentuk=csv"+outsideOf(r)), v.T("report.csv"))
-	links.Add(v.May(casework.FeedRegister), reportPath(r.Month, "/register"), v.T("register.go"))
+	links.Add(v.May(casework.FeedRegister) && r.Month.Length() == report.OneMonth, reportPath(r.Month, "/register"), v.T("register.go"))
 	links.Add(r.Outside, reportPath(r.Month, ""), v.T("report.inside.go"))
 	links.Add(!r.Outside, reportPath(r.Month, "?untuk=luar"), v.T("report.outside.go"))
 	links.Add(true, "/pegawai", v.T("staff.title"))
@@ -108,10 +128,10 @@ func (v *visit) breakdownLinks(r report.Report, current string) (links []ui.NavI
 func (v *visit) monthSum(m report.MonthLine) []ui.Term {
 	n, closing := words.Of(v.Ctx).Int, v.T("report.sum.now")
 	if m.Over {
-		closing = v.T("report.sum.closing")
+		closing = v.T(byLength(m.Month, "report.sum.closing", "report.period.closing"))
 	}
 	return []ui.Term{
-		{Label: v.T("report.sum.opening"), Value: n(m.Opening)},
+		{Label: v.T(byLength(m.Month, "report.sum.opening", "report.period.opening")), Value: n(m.Opening)},
 		{Label: v.T("report.sum.in"), Value: "+ " + n(m.In)},
 		{Label: v.T("report.sum.out"), Value: "− " + n(m.Out)},
 		{Label: closing, Value: "= " + n(m.Closing)},

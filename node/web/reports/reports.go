@@ -22,7 +22,7 @@ func reportRoutes(r router) {
 	r.Page("GET /laporan", (*visit).reportsPage, "listReports", casework.ReadReport)
 	r.Page("GET /laporan/saya", (*visit).companionPage, "getCompanionReport", access.ReportOwnWork)
 	r.Page("POST /laporan/saya", (*visit).tellObstacles, "tellCompanionReport", access.ReportOwnWork)
-	r.Page("GET /laporan/{bulan}", (*visit).reportPage, "getReport", casework.ReadReport)
+	r.Page("GET /laporan/{bulan}", (*visit).reportPage, "getReport getReportRevision", casework.ReadReport)
 	r.Page("GET /laporan/{bulan}/rincian", (*visit).breakdownPage, "getReport", casework.ReadReport)
 	r.Page("GET /laporan/{bulan}/daftar", (*visit).behindPage, "listBehindFigure", casework.ReadReport)
 	r.Page("POST /laporan/{bulan}/daftar", (*visit).takePeople, "exportBehindFigure", casework.Export, casework.ReadReport)
@@ -31,6 +31,7 @@ func reportRoutes(r router) {
 	r.Page("GET /laporan/{bulan}/tandatangan", (*visit).signPage, "getReport", casework.ReadReport)
 	r.Page("POST /laporan/{bulan}/tandatangan", (*visit).sign, "signReport", casework.SignReport)
 	r.Page("GET /laporan/{bulan}/unduh", (*visit).downloadReport, "downloadReport", casework.ReadReport)
+	correctionRoutes(r)
 	officeRoutes(r)
 }
 
@@ -98,10 +99,10 @@ func behindPath(m report.Month, code string) string {
 }
 
 // figureName says in words what the code of a list stands for.
-func figureName(ctx context.Context, code string) string {
+func figureName(ctx context.Context, p report.Period, code string) string {
 	parts := strings.Split(code, "/")
 	if len(parts) < 3 {
-		return indicator(ctx, code).Name(words.Lang(ctx))
+		return cmp.Or(report.CheckName(code, words.Lang(ctx)), indicator(ctx, code).NameIn(p, words.Lang(ctx)))
 	}
 	group := strings.Join(parts[1:len(parts)-1], "/")
 	return groupName(ctx, parts[0], group) + ": " + words.T(ctx, "report.column."+parts[len(parts)-1])

@@ -19,7 +19,7 @@ func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string
 	case f.ByHand:
 		return words.T(ctx, "report.notentered")
 	case r.Outside:
-		return words.T(ctx, "report.few")
+		return words.T(ctx, byLength(r.Month, "report.few", "report.period.hidden"))
 	}
 	return words.T(ctx, "report.nothing")
 }
@@ -45,15 +45,15 @@ func outsideQuery(r report.Report) string {
 	return strings.Replace(outsideOf(r), "&", "?", 1)
 }
 
-func entryLabel(ctx context.Context, i report.Indicator) string {
+func entryLabel(ctx context.Context, p report.Period, i report.Indicator) string {
 	u := unit(ctx, i.Code)
 	if i.Unit == "%" {
 		u = "%"
 	}
 	if u == "" {
-		return i.Name(words.Lang(ctx))
+		return i.NameIn(p, words.Lang(ctx))
 	}
-	return i.Name(words.Lang(ctx)) + " (" + u + ")"
+	return i.NameIn(p, words.Lang(ctx)) + " (" + u + ")"
 }
 
 func (v *visit) monthForm(m report.Month) *ui.Form {

@@ -18,6 +18,7 @@ func (a Commands) CaseCommand() *cobra.Command {
 	return a.Group("case", a.T("Kasus di balai ini", "Cases of this balai"),
 		a.caseOpen(), a.caseHere(), a.caseShow(), a.caseFind(), a.caseList(), a.caseNote(), a.caseNotes(), a.caseDocument(), a.caseConsent(), a.caseClaim(),
 		a.caseStage(), a.caseAssign(), a.caseGoal(), a.caseRefer(), a.caseSettle(), a.caseClose(), a.caseDeath(), a.caseCustody(),
+		a.caseReopen(), a.caseEnding(), a.caseUnregister(),
 		a.caseRetract())
 }
 

@@ -12,14 +12,21 @@ import (
 
 func (a Commands) ReportCommand() *cobra.Command {
 	return a.Group("report", a.T("Laporan bulanan, dan data untuk register pusat", "The monthly report, and data for a central register"),
-		a.reportShow(), a.reportRegister())
+		a.reportShow(), a.reportCheck(), a.reportChanges(), a.reportSign(), a.reportRegister())
 }
 
 func (a Commands) reportShow() *cobra.Command {
 	var outside bool
-	short := a.T("Angka satu bulan, misalnya 2026-11", "The figures of one month, such as 2026-11")
-	cmd := a.SignedInCommand("show MONTH", short, func(ctx context.Context, c *client.Client, args []string) error {
-		r, err := c.GetReport(ctx, args[0], client.GetReportQuery{Outside: strconv.FormatBool(outside)})
+	var revision string
+	short := a.T("Angka satu periode: 2026-11, 2026-Q4, atau 2026", "The figures of a period: 2026-11, 2026-Q4 or 2026")
+	cmd := a.SignedInCommand("show PERIOD", short, func(ctx context.Context, c *client.Client, args []string) error {
+		var r client.Report
+		var err error
+		if revision != "" {
+			r, err = c.GetReportRevision(ctx, args[0], revision)
+		} else {
+			r, err = c.GetReport(ctx, args[0], client.GetReportQuery{Outside: strconv.FormatBool(outside)})
+		}
 		if err != nil {
 			return err
 		}
@@ -34,6 +41,8 @@ func (a Commands) reportShow() *cobra.Command {
 		return a.Show(r, a.Columns("ANGKA|NILAI", "FIGURE|VALUE"), rows)
 	})
 	cmd.Flags().BoolVar(&outside, "outside", false, a.T("untuk pihak luar: tanpa angka di bawah lima", "for outsiders: no figure below five"))
+	cmd.Flags().StringVar(&revision, "revision", "", a.T("versi yang ditandatangani; 1 yang pertama", "a signed version; 1 is the first"))
+	cmd.MarkFlagsMutuallyExclusive("outside", "revision")
 	return cmd
 }
 

@@ -92,7 +92,14 @@ func JoinNonEmpty(parts ...string) string {
 // MonthName writes a month as people do: November 2026.
 func MonthName(ctx context.Context, m report.Month) string {
 	from, _ := m.Bounds(time.UTC)
-	return words.Of(ctx).Month(from.Month()) + " " + strconv.Itoa(from.Year())
+	year := strconv.Itoa(from.Year())
+	switch m.Length() {
+	case report.OneYear:
+		return words.T(ctx, "report.year", "year", year)
+	case report.OneQuarter:
+		return words.T(ctx, "report.quarter", "n", m.Quarter(), "year", year)
+	}
+	return words.Of(ctx).Month(from.Month()) + " " + year
 }
 
 var (

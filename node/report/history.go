@@ -1,0 +1,162 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+)
+
+// stepRow is what the report reads of a row of table.Steps.
+type stepRow struct {
+	casework.Step
+	Changes []string `json:"changes"`
+}
+
+// reason returns why a step closed the case. Earlier releases kept that only among the changed fields.
+func (s stepRow) reason() string {
+	for _, line := range s.Changes {
+		if reason, found := strings.CutPrefix(line, "Keadaan kasus: ditutup, "); found {
+			return cmp.Or(s.Words, reason)
+		}
+	}
+	return s.Words
+}
+
+// eventsOf returns the steps that happened to the person, oldest first, without those that only corrected the file.
+// The Words of a closure are its reason.
+func (k *marker) eventsOf(rows []stepRow) []casework.Step {
+	var steps []casework.Step
+	for _, row := range rows {
+		if row.What == casework.WasClosed {
+			row.Words = row.reason()
+		}
+		if row.Dated() {
+			steps = append(steps, row.Step)
+		}
+	}
+	slices.SortStableFunc(steps, func(a, b casework.Step) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
+	steps = k.withoutCorrections(steps)
+	if last := len(steps) - 1; last >= 0 && steps[last].What == casework.WasClosed && k.c.State == casework.Closed {
+		steps[last].Words = k.c.Reason
+		k.c.Ended = steps[last].At
+	}
+	return steps
+}
+
+// withoutCorrections interprets the reopenings that are not marked as cancelled. Earlier releases wrote the same step
+// for a return, for a mistaken closure, and for a correction in a closed case.
+func (k *marker) withoutCorrections(steps []casework.Step) (events []casework.Step) {
+	for i := 0; i < len(steps); i++ {
+		step, last := steps[i], len(events)-1
+		if step.What != casework.WasReopened || last < 0 || events[last].What != casework.WasClosed {
+			events = append(events, step)
+			continue
+		}
+		var next casework.Step
+		if i+1 < len(steps) {
+			next = steps[i+1]
+		}
+		switch closure := &events[last]; {
+		case k.isReturn(*closure, step, next):
+			events = append(events, step)
+		case k.closesAgain(*closure, step, next):
+			closure.Words = next.Words
+			i++
+		default:
+			events = events[:last]
+		}
+	}
+	return events
+}
+
+// isReturn reports whether the person had left: staff named the day of the return, or service began anew after over a month.
+func (k *marker) isReturn(closure, reopening, next casework.Step) bool {
+	if closure.Words == care.EndedByDeath || k.day(reopening.At) == k.day(closure.At) {
+		return false
+	}
+	return !reopening.Written.IsZero() || next.What == casework.WasMoved && reopening.At.After(closure.At.AddDate(0, 1, 0))
+}
+
+// closesAgain reports whether the case was open only to be corrected. The true day could not be entered a second time.
+func (k *marker) closesAgain(closure, reopening, next casework.Step) bool {
+	sameFate := (closure.Words == care.EndedByDeath) == (next.Words == care.EndedByDeath)
+	return next.What == casework.WasClosed && sameFate && k.day(next.At) == k.day(reopening.At)
+}
+
+// untilDeath ends the span in which the person died on that day, whether or not the case is closed yet.
+func (k *marker) untilDeath(spans []span) []span {
+	if !k.c.Died.Valid() {
+		return spans
+	}
+	for i, s := range spans {
+		if s.out.IsZero() || s.why == outDied || k.day(s.out) > k.c.Died {
+			died := k.c.Died.In(k.zone).Add(24*time.Hour - time.Second).UTC()
+			if died.Before(s.in) {
+				died = s.in
+			}
+			spans[i].out, spans[i].why = died, outDied
+			return spans[:i+1]
+		}
+	}
+	return spans
+}
+
+// timesInCare returns when the case was open at this balai, also before its person became a beneficiary.
+// The how and why of these spans are kinds of step.
+func (k *marker) timesInCare() []span {
+	var times spanBuilder
+	first, _ := casework.First(k.steps, func(s casework.Step) bool { return k.own.counts(s.Balai, "") })
+	if first.What != casework.WasReceived { // a registration writes no step
+		times.enter(k.c.Opened, casework.WasOpened)
+	}
+	for _, s := range k.steps {
+		switch {
+		case !k.own.counts(s.Balai, ""):
+		case s.What == casework.WasClosed || s.What == casework.WentAway:
+			times.leave(s.At, s.What)
+		default:
+			times.enter(s.At, s.What)
+		}
+	}
+	return k.untilDeath(times.spans)
+}
+
+// whileInCare adds a mark that lasts, for those of its months in which the case was open here.
+func (k *marker) whileInCare(m mark) {
+	for _, s := range k.inCare {
+		part := m
+		part.first = max(m.first, k.month(s.in))
+		if !s.out.IsZero() {
+			part.last = min(m.last, k.month(s.out))
+		}
+		k.put(part)
+	}
+}
+
+// whileResponsible adds a mark for those of its months at whose end the person was alive and not at another balai.
+// It outlasts a closure: people go home while their wheelchair is made.
+func (k *marker) whileResponsible(m mark) {
+	if k.c.Died.Valid() {
+		m.last = min(m.last, monthOfDay(k.c.Died)-1)
+	}
+	if len(k.inCare) > 0 && k.inCare[0].how == casework.WasReceived {
+		m.first = max(m.first, k.month(k.inCare[0].in))
+	}
+	for i, s := range k.inCare {
+		if s.why != casework.WentAway {
+			continue
+		}
+		part := m
+		part.last = min(m.last, k.month(s.out)-1)
+		k.put(part)
+		if i+1 == len(k.inCare) {
+			return
+		}
+		m.first = max(m.first, k.month(k.inCare[i+1].in))
+	}
+	k.put(m)
+}
