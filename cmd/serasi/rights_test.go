@@ -167,6 +167,8 @@ var asking = map[string]askingVerb{
 	"partner invite":   {access.KeepPartnerAccounts, "M00009 endah --name Endah --role manajer"},
 
 	"import list":     {casework.PrepareImport, ""},
+	"import earlier":  {casework.PrepareImport, ""},
+	"import repair":   {casework.Import, ""},
 	"import try":      {casework.PrepareImport, "KEY"},
 	"import run":      {casework.PrepareImport, "KEY"},
 	"import template": {casework.PrepareImport, ""},

@@ -148,6 +148,7 @@ type claimInput struct {
 	Value    string `json:"value,omitempty"`
 	Standing string `json:"standing,omitempty" default:"stated"`
 	Source   string `json:"source,omitempty" doc:"Who or what says so"`
+	Village  string `json:"village,omitempty" doc:"Of an address or a domicile: its desa or kelurahan. It is added to a value that lacks it"`
 }
 
 // intakeInput is casework.Intake as a caller may fill it in.

@@ -14,9 +14,12 @@ func everyOwnPartCall(w *world, do doer, c casework.Case) {
 	do(w, "budi", "POST", line+"/stop", `{"why":"sembuh"}`, 200, ifMatch(`"2"`))
 	do(w, "budi", "PUT", at+"/allergies", `{"to":"udang"}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "GET", at+"/medicines", "", 200)
+	do(w, "budi", "GET", at+"/day-doubts?day=2020-01-04", "", 200)
+	do(w, "budi", "GET", base+"/earlier-imports", "", 403)
+	do(w, "budi", "POST", base+"/earlier-imports/repair", "{}", 403)
 
 	// The tests of whole nodes have the accounts and the plan that let these succeed.
-	do(w, "budi", "POST", own+"/sessions", `{"activity":"latihan"}`, 409)
+	do(w, "budi", "POST", own+"/sessions", `{"activity":"latihan"}`, 422)
 	do(w, "budi", "DELETE", own+"/sessions/"+made.ID, "", 404)
 	w.do("budi", "POST", at+"/forms", `{"form":"F3"}`).want(201).into(&made)
 	do(w, "budi", "POST", at+"/forms/"+made.ID+"/requests", `{"section":"psikologis","to":"`+string(w.users["desk"].ID)+`"}`, 422)

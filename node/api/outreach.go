@@ -9,6 +9,8 @@ import (
 
 func (a familyCalls) familyRoutes() {
 	r, cases := a.chapter("care"), a.cases
+	dayDoubtRoutes(r, cases)
+	earlierImportRoutes(a.chapter("imports"), cases)
 	recordRoutes(r, a.care.Kept().Members, "members", "HouseholdMember", casework.AddToCase, "a member of the household or community")
 	r.get("/cases/{id}/household/doubts", "listHouseholdDoubts", casework.ReadCase).does("Members who seem to be there twice, or a second head",
 		noInput(func(c call) (casework.Page[caseload.MemberDoubt], error) {

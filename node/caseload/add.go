@@ -208,7 +208,7 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 	if !known {
 		return "", casework.Faulty(casework.Fault{
 			Field: "content",
-			Words: "is of a kind that cannot be kept; use PDF, DOCX, a picture, a recording or plain text",
+			Words: "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text",
 		})
 	}
 	if stated == "" {

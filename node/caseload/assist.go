@@ -50,7 +50,7 @@ type Brief struct {
 	Worker   string          `json:"worker,omitempty" doc:"Name of the social worker who leads the case"`
 	Need     string          `json:"need,omitempty" doc:"Why the person is here; for psychologists, nurses and therapists"`
 	Requests []forms.Request `json:"requests,omitempty" doc:"Sections that the reader is asked for"`
-	Planned  bool            `json:"planned,omitempty" doc:"A plan is approved, so sessions can be recorded"`
+	Planned  bool            `json:"planned,omitempty" doc:"A plan is approved"`
 	Sessions []BriefSession  `json:"sessions,omitempty" doc:"The newest 12 of the reader's profession"`
 	Facts    []BriefFact     `json:"facts,omitempty"`
 	Goals    []BriefGoal     `json:"goals,omitempty"`

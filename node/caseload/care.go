@@ -261,26 +261,22 @@ func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Na
 	return r, err
 }
 
-// validateService checks what a service event rests on: a line of the approved
-// plan, or an emergency.
+// validateService checks the goal that a service names. A service without one is saved too: see care.DuePlan.
 func validateService(f *caseTx, x *care.Service) ([]casework.Fault, error) {
 	list := f.futureDayFaults("day", x.Day)
+	if x.Goal == "" {
+		return list, nil
+	}
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
-	if x.Goal != "" && err == nil {
-		if plan := care.PlanOf(all).Current; plan != nil { // what the goal says need not be typed again
-			g, _ := plan.Data.Goal(x.Goal)
-			x.Component, x.Activity, x.Base = cmp.Or(x.Component, g.Component), cmp.Or(x.Activity, g.Activity), cmp.Or(x.Base, g.Base)
-		}
-		more, err := f.inPlan("goal", x.Goal)
-		return append(list, more...), err
+	if err != nil {
+		return nil, err
 	}
-	if err == nil && care.PlanOf(all).Current == nil && x.Component != care.Emergency {
-		list = append(list, casework.Fault{
-			Field: "component",
-			Words: "must be K1 until a plan is approved: only emergency services come before",
-		})
+	if plan := care.PlanOf(all).Current; plan != nil { // what the goal says need not be typed again
+		g, _ := plan.Data.Goal(x.Goal)
+		x.Component, x.Activity, x.Base = cmp.Or(x.Component, g.Component), cmp.Or(x.Activity, g.Activity), cmp.Or(x.Base, g.Base)
 	}
-	return list, err
+	more, err := f.inPlan("goal", x.Goal)
+	return append(list, more...), err
 }
 
 func validateProvision(f *caseTx, x *care.Provision) ([]casework.Fault, error) {

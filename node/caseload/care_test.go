@@ -114,7 +114,7 @@ func TestBadPlansChangeNothing(t *testing.T) {
 	}
 }
 
-func TestServicesRestOnAPlanOrAnEmergency(t *testing.T) {
+func TestAServiceNeedsNoPlanButNamesOnlyApprovedGoals(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	c := opened(t, d)
@@ -123,7 +123,7 @@ func TestServicesRestOnAPlanOrAnEmergency(t *testing.T) {
 	ok(t, err) // an emergency comes before every paper
 	s.Component = "K4a"
 	_, err = k.Services.Add(ctx, worker, c.ID, s)
-	kind(t, err, casework.Invalid)
+	ok(t, err)
 
 	c, p := planned(t, d)
 	s.Goal = p.Data.Goals[0].ID

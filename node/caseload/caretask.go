@@ -133,14 +133,21 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 		return nil, nil
 	}
 	d := care.Dossier{Case: c, Balai: cs.cfg.Balai, Zone: cs.cfg.Zone}
-	var err error
-	if d.Steps, err = stored.Rows[casework.Step](tx, table.Steps, c.ID); err != nil {
+	steps, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
+	if err != nil {
 		return nil, err
+	}
+	for _, row := range steps {
+		d.Steps = append(d.Steps, row.Step)
+		d.Imported = cmp.Or(d.Imported, row.Imported)
 	}
 	if d.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, c.ID); err != nil {
 		return nil, err
 	}
 	if d.Care, err = care.Read(tx, c.ID, table.Tasks, table.Plans, table.Conferences, table.Discharges, table.Visits); err != nil {
+		return nil, err
+	}
+	if err := readMissingWork(tx, &d); err != nil {
 		return nil, err
 	}
 	known, err := cs.likelyDoubles(tx, c)

@@ -72,6 +72,7 @@ var wordings = []struct {
 		"dijanjikan {workshop.promised}", "janji temu {workshop.appointment}", "pukul {workshop.hour}", "catatan {workshop.note}",
 		"dipesan di {order.balai}", "pesanan {order.state}",
 	}},
+	{"care.services.data", "Layanan {activity} {day}", []string{"barang {item}", "nilai Rp{value}"}},
 	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
 	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
@@ -151,6 +152,9 @@ func fillIn(wording string, row any) (words string, whole bool) {
 			return ""
 		}
 		value := fmt.Sprint(values[0])
+		if n, isNumber := values[0].(float64); isNumber {
+			value = fmt.Sprintf("%.0f", n) // not 1.5e+06
+		}
 		if at, err := time.Parse(time.RFC3339, value); err == nil {
 			return at.UTC().Format(timeInWords)
 		}

@@ -21,6 +21,8 @@ import (
 var dropped = map[string]string{
 	"documents.lost": "a lost document does not travel; a line of the history does",
 
+	"person.claims.village": "the text of the address has it too",
+
 	"case.alert":     "in words",
 	"notes.corrects": "in words",
 

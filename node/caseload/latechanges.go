@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -25,6 +26,8 @@ type stepRow struct {
 	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
 	ByWork  bool     `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
 	NewLead bool     `json:"newLead,omitempty"` // an edit that gave the case to somebody
+
+	Imported care.Imported `json:"imported,omitzero"` // of the step with which an import opened the case
 }
 
 // How the lines begin that an edit leaves in the history.

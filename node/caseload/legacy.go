@@ -24,6 +24,17 @@ type Legacy struct {
 	Dangers   []danger.Kind // they mark the person, unless the case has ended
 }
 
+// FirstStage is the stage of the case on its day of intake.
+func (l Legacy) FirstStage() casework.Stage {
+	switch {
+	case !l.Ended.IsZero() && (l.Stage == 0 || l.Stage == casework.Termination):
+		return casework.Implementation // it ended, so it was served
+	case l.Stage.Valid():
+		return l.Stage
+	}
+	return casework.Access
+}
+
 // ofImport is the word of the audit trail for a case that came from a table.
 const ofImport = "import"
 
@@ -51,6 +62,9 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	}
 	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)
 	if err != nil {
+		return casework.Case{}, Mark{}, err
+	}
+	if err := f.checkNewLead(); err != nil { // before the first write: the import goes on after a refusal
 		return casework.Case{}, Mark{}, err
 	}
 	if l.Stage.Valid() {
@@ -95,7 +109,7 @@ func (f *caseTx) raiseImported(kinds []danger.Kind) error {
 	if len(kinds) == 0 || isOver(f.c) {
 		return nil
 	}
-	source := casework.Label{ID: "Daftar yang diimpor", EN: "Imported register"}
+	source := ImportedRegister
 	for _, kind := range kinds {
 		sign := danger.Sign{ID: signID(ofImport, f.c.Handle, kind), Kind: kind, Since: f.now, By: f.by, Balai: f.cfg.Balai, Form: source}
 		if _, err := f.raise(sign); err != nil {
@@ -107,21 +121,17 @@ func (f *caseTx) raiseImported(kinds []danger.Kind) error {
 
 // writeLegacyHistory writes what is known of a case from before it was entered.
 func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
-	stage := l.Stage
-	if !stage.Valid() {
-		stage = casework.Access
-	}
-	steps := []casework.Step{{What: casework.WasOpened, At: at, Stage: stage, Words: begunElsewhere}}
+	steps := []stepRow{{
+		Step:     casework.Step{What: casework.WasOpened, At: at, Stage: l.FirstStage(), Words: begunElsewhere},
+		Imported: care.Imported{At: f.now, Backlog: f.backlogDay(len(l.Dangers) > 0)},
+	}}
 	if !l.Ended.IsZero() {
-		if steps[0].Stage == casework.Termination || l.Stage == 0 {
-			steps[0].Stage = casework.Implementation // it ended, so it was served
-		}
-		steps = append(steps, casework.Step{
+		steps = append(steps, stepRow{Step: casework.Step{
 			What:  casework.WasClosed,
 			At:    l.Ended,
 			Stage: casework.Termination,
 			Words: l.Reason,
-		})
+		}})
 	}
 	for _, s := range steps {
 		s.ID, s.Case, s.By, s.Balai = f.cfg.NewID(), f.c.ID, f.by, f.cfg.Balai

@@ -76,6 +76,7 @@ func (cs *Cases) stampClaims(claims []casework.Claim, by casework.UserID, now ti
 		if c.Kind == casework.ClaimRegion {
 			c.Value = casework.RegionCode(c.Value)
 		}
+		*c = c.WithVillageInValue()
 	}
 	return claims
 }

@@ -117,8 +117,9 @@ func TestASignedAssessmentIsContinuedForAColleague(t *testing.T) {
 func TestASessionIsOneService(t *testing.T) {
 	w := newCareTeam(t)
 	lead, her, a := w.staff[casework.Worker], w.staff[access.Therapist], w.Assistance()
-	_, err := a.RecordSession(ctx, her, w.c.ID, caseload.Session{Activity: "latihan"})
-	kind(t, err, casework.Conflict)
+	unplanned, err := a.RecordSession(ctx, her, w.c.ID, caseload.Session{Activity: "latihan"})
+	ok(t, err)
+	ok(t, a.TakeBackSession(ctx, her, w.c.ID, unplanned.ID))
 	plan := surely(w.Care().PutGoal(ctx, lead, w.c.ID, 0, aGoal()))
 	plan = surely(w.Care().EditPlan(ctx, lead, w.c.ID, plan.Version, care.PlanHead{WithPerson: true}))
 	goal := surely(w.Care().ApprovePlan(ctx, teamHead, w.c.ID, plan.Version)).Data.Goals[0].ID

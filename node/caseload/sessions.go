@@ -94,12 +94,12 @@ func (f *caseTx) serviceOf(by casework.Actor, in Session) (care.Service, error) 
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return s, err
 	}
-	plan := care.PlanOf(plans).Current
-	if plan == nil {
-		return s, casework.Conflict.Because("sessions are recorded once the plan is approved; until then, write a note")
+	var plan care.Plan
+	if current := care.PlanOf(plans).Current; current != nil {
+		plan = current.Data
 	}
 	needs, reads := needsToKnow[as], f.gate.Check(f.tx, by, casework.AddToCase, &f.c) == nil
-	switch g, found := plan.Data.Goal(in.Goal); {
+	switch g, found := plan.Goal(in.Goal); {
 	case found && (g.Outcome == "" || in.Corrects != "") && (reads || needs.worksOn(by, g)):
 		s.Component, s.Activity, s.Base, s.Partner = g.Component, g.Activity, g.Base, g.Partner
 	case in.Goal != "" || len(needs.components) == 0:
@@ -126,7 +126,7 @@ func (f *caseTx) serviceOf(by casework.Actor, in Session) (care.Service, error) 
 
 // putSession writes s as a new record, over the one that it corrects or completes, or not at all.
 func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in Session) (care.Record[care.Service], error) {
-	bare := func(s care.Service) bool { return s.Remark == "" && s.Amount == 0 }
+	bare := func(s care.Service) bool { return s.Remark == "" && s.Amount == 0 && s.Item == "" && s.Value == 0 }
 	changeable := func(r care.Record[care.Service]) bool {
 		return r.Balai == f.cfg.Balai && (f.c.State != casework.OnOffer || r.Handoff == f.c.Handoff)
 	}
@@ -136,6 +136,10 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 			return r, errNoSession
 		} else if !changeable(r) {
 			return r, casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
+		}
+		s.Item, s.Value = r.Data.Item, r.Data.Value // a session has no fields for them
+		if s.Item != "" && s.Amount == 0 {
+			s.Amount, s.Unit = r.Data.Amount, r.Data.Unit
 		}
 		err := updateRecord(f, table.Services, &r, r.Version, s)
 		return r, err

@@ -20,6 +20,7 @@ func (c Claim) Check() []Fault {
 	oneCodeOf(&f, "kind", c.Kind, claimKinds...)
 	oneCodeOf(&f, "standing", c.Standing, standings...)
 	f.Text("source", c.Source, MaxValue)
+	f.Text("village", c.Village, MaxValue)
 	f.ID("by", string(c.By))
 	if c.Balai != "" && !IsBalai(c.Balai) {
 		f.Addf("balai", "is not the code of a balai")

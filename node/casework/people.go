@@ -66,6 +66,8 @@ type Claim struct {
 	By       UserID    `json:"by,omitempty"`     // who wrote it down; set by the node
 	At       time.Time `json:"at"`               // when; set by the node
 	Balai    BalaiCode `json:"balai,omitempty"`  // where it was written down; set by the node
+
+	Village string `json:"village,omitempty" doc:"Of an address or a domicile: its desa or kelurahan"`
 }
 
 // A Person is known by claims, not by columns. Each claim lies under the case that it was written

@@ -52,7 +52,7 @@ func (d Document) Check() []Fault {
 	f.OneOf("kind", d.Kind, DocumentKinds...)
 	f.Need("title", d.Title, MaxValue)
 	if _, known := MediumOf(d.Media); !known {
-		f.Addf("media", "is of a kind that cannot be kept; use PDF, DOCX, a picture, a recording or plain text")
+		f.Addf("media", "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
 	}
 	if d.Size < 0 || d.Size > MaxDocument {
 		f.Addf("size", "must be 0 to %d bytes", int64(MaxDocument))

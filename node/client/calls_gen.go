@@ -361,6 +361,12 @@ func (c *Client) RedateCase(ctx context.Context, id string, version uint64, in R
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/dates", IfMatch: ETag(version), Body: in})
 }
 
+// ListDayDoubts calls GET /api/v1/cases/{id}/day-doubts.
+// Why a day is unlikely for an entry in this case. Ask before you write: no call refuses such a day.
+func (c *Client) ListDayDoubts(ctx context.Context, id string, q ListDayDoubtsQuery) (Page[Warning], error) {
+	return call[Page[Warning]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/day-doubts", Query: values(q)})
+}
+
 // RecordDeath calls POST /api/v1/cases/{id}/death.
 // Say that the person has died, or correct the day; it holds in all of their cases.
 func (c *Client) RecordDeath(ctx context.Context, id string, in DeathReport) (Case, error) {
@@ -1331,6 +1337,18 @@ func (c *Client) GetDuty(ctx context.Context) (Duty, error) {
 // Say who is on duty: they see each case that waits for a worker, secret ones without what they are about, and give it one.
 func (c *Client) SetDuty(ctx context.Context, in Duty) (Duty, error) {
 	return call[Duty](ctx, c, Request{Method: "PUT", Path: "/api/v1/duty", Body: in})
+}
+
+// ListEarlierImports calls GET /api/v1/earlier-imports.
+// The days on which earlier releases imported people who are not corrected yet; only cases that you may assign.
+func (c *Client) ListEarlierImports(ctx context.Context) (Page[EarlierImport], error) {
+	return call[Page[EarlierImport]](ctx, c, Request{Method: "GET", Path: "/api/v1/earlier-imports"})
+}
+
+// RepairEarlierImports calls POST /api/v1/earlier-imports/repair.
+// Count these people as served from their day of intake, and give them their worker, their region and a turn in the backlog.
+func (c *Client) RepairEarlierImports(ctx context.Context, in RepairEarlierImportsInput) (ImportRepair, error) {
+	return call[ImportRepair](ctx, c, Request{Method: "POST", Path: "/api/v1/earlier-imports/repair", Body: in})
 }
 
 // ListEmergencies calls GET /api/v1/emergencies.

@@ -639,7 +639,7 @@ type Brief struct {
 	Worker   string           `json:"worker,omitempty"`   // Name of the social worker who leads the case
 	Need     string           `json:"need,omitempty"`     // Why the person is here; for psychologists, nurses and therapists
 	Requests []SectionRequest `json:"requests,omitempty"` // Sections that the reader is asked for
-	Planned  bool             `json:"planned,omitempty"`  // A plan is approved, so sessions can be recorded
+	Planned  bool             `json:"planned,omitempty"`  // A plan is approved
 	Sessions []BriefSession   `json:"sessions,omitempty"` // The newest 12 of the reader's profession
 	Facts    []BriefFact      `json:"facts,omitempty"`
 	Goals    []BriefGoal      `json:"goals,omitempty"`
@@ -1088,6 +1088,7 @@ type Claim struct {
 	By       string    `json:"by,omitempty"`
 	At       time.Time `json:"at"`
 	Balai    string    `json:"balai,omitempty"`
+	Village  string    `json:"village,omitempty"` // Of an address or a domicile: its desa or kelurahan
 }
 
 // ClaimFirstInput is the schema FirstInBody of the OpenAPI document.
@@ -1103,6 +1104,7 @@ type ClaimInput struct {
 	Source   string `json:"source,omitempty"` // Who or what says so
 	Standing string `json:"standing,omitempty"`
 	Value    string `json:"value,omitempty"`
+	Village  string `json:"village,omitempty"` // Of an address or a domicile: its desa or kelurahan. It is added to a value that lacks it
 }
 
 // ClaimLinkInput is the schema ClaimLinkInBody of the OpenAPI document.
@@ -1967,6 +1969,7 @@ type Due struct {
 	For     string `json:"for,omitempty"`
 	Unit    string `json:"unit,omitempty"`
 	Urgency string `json:"urgency"`
+	Backlog bool   `json:"backlog,omitempty"` // It completes an imported file
 }
 
 // Duty is the schema Duty of the OpenAPI document.
@@ -1980,6 +1983,13 @@ type EarlierAnswer struct {
 	At     time.Time `json:"at"`
 	By     string    `json:"by"`
 	Answer string    `json:"answer,omitempty"`
+}
+
+// EarlierImport is the schema EarlierImport of the OpenAPI document.
+type EarlierImport struct {
+	Day       string `json:"day"`
+	People    int    `json:"people"`
+	Uncounted int    `json:"uncounted"` // Of them, those whom the report does not count from their day of intake
 }
 
 // EditReportEntriesInput is the schema EnterInBody of the OpenAPI document.
@@ -2722,7 +2732,7 @@ type HouseholdMember struct {
 
 // ImportAnswer is the schema ImportAnswer of the OpenAPI document.
 type ImportAnswer struct {
-	Answer string `json:"answer"` // The code of a choice, or a day
+	Answer string `json:"answer"` // The code of a choice, a day, or the name or code of any region
 	Key    string `json:"key"`
 }
 
@@ -2736,10 +2746,21 @@ type ImportDefaults struct {
 	Lead    string `json:"lead,omitempty"`
 }
 
+// ImportForecast is the schema ImportForecast of the OpenAPI document.
+type ImportForecast struct {
+	Counted    int `json:"counted"`    // In this month's report: those being served, and those who left this month
+	Served     int `json:"served"`     // Being served now
+	Former     int `json:"former"`     // Have left
+	Applicants int `json:"applicants"` // Open cases that the report does not count
+	Undated    int `json:"undated"`    // Being served, without a day of intake: they count as admitted on the day of the import
+	Unassigned int `json:"unassigned"` // Open cases without a social worker
+	NoOrigin   int `json:"noOrigin"`   // Counted, with an unknown origin
+}
+
 // ImportQuestion is the schema ImportQuestion of the OpenAPI document.
 type ImportQuestion struct {
 	Key        string         `json:"key"`           // Names it in answers
-	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result or day
+	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result, day, served, worker or region
 	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered
 	Field      string         `json:"field,omitempty"`
 	Columns    []int          `json:"columns,omitempty"`    // From 0
@@ -2751,6 +2772,15 @@ type ImportQuestion struct {
 	Remembered bool           `json:"remembered,omitempty"` // The answer is the one given for an earlier table with these headings
 	Rows       []int          `json:"rows,omitempty"`       // The rows that the examples are from
 	Examples   []string       `json:"examples,omitempty"`   // Up to three cells, of rows that the caller may read. Not in the list of imports
+	Proposed   bool           `json:"proposed,omitempty"`   // The node took the answer from the file. It holds unless somebody gives another
+	Count      int            `json:"count,omitempty"`      // Of served, worker and region: how many rows the answer is for
+}
+
+// ImportRepair is the schema ImportRepair of the OpenAPI document.
+type ImportRepair struct {
+	People   int `json:"people"`
+	Assigned int `json:"assigned"` // Got the social worker whom the register named
+	Origins  int `json:"origins"`  // Got the region that their address names
 }
 
 // ImportRow is the schema ImportRow of the OpenAPI document.
@@ -3452,6 +3482,11 @@ type ListCoursesQuery struct {
 	Show   string `url:"show"`   // rencana, berjalan or selesai; without it the first two
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
+}
+
+// ListDayDoubtsQuery is the query of [Client.ListDayDoubts].
+type ListDayDoubtsQuery struct {
+	Day string `url:"day"` // 2006-01-02
 }
 
 // ListDevicesCSVQuery is the query of [Client.ListDevicesCSV].
@@ -5626,6 +5661,11 @@ type Remark struct {
 	Day  string            `json:"day,omitempty"` // When the person set out or came, if it was not the day of At
 }
 
+// RepairEarlierImportsInput is the schema RepairEarlierImportsInBody of the OpenAPI document.
+type RepairEarlierImportsInput struct {
+	Days []string `json:"days,omitempty"` // Days of listEarlierImports; without it: all
+}
+
 // Reply is the schema Reply of the OpenAPI document.
 type Reply struct {
 	Answer string    `json:"answer"`
@@ -6004,6 +6044,8 @@ type Service struct {
 	Amount    int    `json:"amount,omitempty"`
 	Unit      string `json:"unit,omitempty"`
 	Remark    string `json:"remark,omitempty"`
+	Item      string `json:"item,omitempty"`  // What was handed over, such as a wheelchair; amount is its quantity
+	Value     int64  `json:"value,omitempty"` // Of the whole quantity, in whole rupiah
 }
 
 // ServiceSession is the schema ServiceSession of the OpenAPI document.
@@ -6835,6 +6877,8 @@ type Upload struct {
 	Presence      []int            `json:"presence,omitempty"`      // Columns, from 0, that say who is still here
 	Year          int              `json:"year,omitempty"`          // Of results: the earlier year that the file seems to be of
 	Programmes    []string         `json:"programmes,omitempty"`    // The balai's own, as they were at the dry run
+	Leads         []Colleague      `json:"leads,omitempty"`         // Who could lead a case at the dry run
+	Forecast      ImportForecast   `json:"forecast,omitzero"`
 }
 
 // UploadTableInput is the form of [Client.UploadTable].

@@ -59,7 +59,7 @@ func checkDocuments(list []NewDocument, earlier []ReferralDocument) (f casework.
 		if size += int64(len(d.Content)); len(d.Content) == 0 {
 			f.Addf(at+".content", "is empty")
 		} else if _, known := d.medium(); !known {
-			f.Addf(at+".content", "is of a kind that cannot be kept; use PDF, DOCX, a picture, a recording or plain text")
+			f.Addf(at+".content", "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
 		}
 	}
 	if size > MaxDocumentBytes {

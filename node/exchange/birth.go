@@ -131,6 +131,29 @@ func (r *rowReader) writtenAge() string {
 	return strings.Join(parts, " ")
 }
 
+var besideYear = wordsOf("tahun anggaran data pendataan laporan pelaporan layanan pelayanan kegiatan program periode masuk ta year")
+
+// isYearOfList finds "Tahun Anggaran", and not "Tahun Lahir".
+func isYearOfList(heading string) bool {
+	words := foldWords(heading)
+	return besideYear.all(words) && wordsOf("tahun periode ta year").any(words)
+}
+
+// dayOfList is the earliest day on which the row may have been written: the ages of an old list are as old.
+func (r *rowReader) dayOfList() time.Time {
+	year := 0
+	if r.yearColumn >= 0 && r.Targets[r.yearColumn] == "note" {
+		year = yearIn(cellAt(r.row.Cells, r.yearColumn))
+	}
+	if year == 0 && r.row.Sheet < len(r.Sheets) {
+		year = r.Sheets[r.row.Sheet].Year
+	}
+	if year <= firstIntakeYear || year >= r.today.Year() {
+		return r.today
+	}
+	return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC)
+}
+
 // readAge turns an age into the years of birth that it allows, or compares it with the birth date.
 func (r *rowReader) readAge() {
 	s := r.writtenAge()
@@ -140,9 +163,7 @@ func (r *rowReader) readAge() {
 	least, most, ok := parseAge(s)
 	at := r.legacy.Intake.At
 	if at.IsZero() {
-		if at = r.today; r.row.Sheet < len(r.Sheets) && r.Sheets[r.row.Sheet].Year > firstIntakeYear && r.Sheets[r.row.Sheet].Year < at.Year() {
-			at = time.Date(r.Sheets[r.row.Sheet].Year, 1, 1, 0, 0, 0, 0, time.UTC) // the ages of an old list are as old
-		}
+		at = r.dayOfList()
 	}
 	yearBefore := func(t time.Time, months int) int { return (t.Year()*12 + int(t.Month()) - 1 - months) / 12 }
 	first, last := yearBefore(at, most), yearBefore(at, least)

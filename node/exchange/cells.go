@@ -11,6 +11,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/exchange/sheet"
+	"serasi/node/internal/namematch"
 )
 
 // A tableReader reads the rows of one import as offices write them.
@@ -25,6 +26,10 @@ type tableReader struct {
 	signColumns    []signColumn
 	riskColumns    []riskColumn
 	addressColumns []addressColumn
+	yearColumn     int // with the year that the row is of, or -1
+
+	workers map[string]casework.Colleague // by the name in a cell
+	regions namematch.Regions
 }
 
 func newTableReader(u Upload, today time.Time) *tableReader {
@@ -36,6 +41,8 @@ func newTableReader(u Upload, today time.Time) *tableReader {
 	t.severalSheets = slices.ContainsFunc(u.Sheets, func(s ImportSheet) bool { return s.After > 0 })
 	t.order, t.signColumns, t.addressColumns = orderOfValues(u.Kind), signColumnsOf(u), addressColumnsOf(u)
 	t.riskColumns = riskColumnsOf(u, t.signColumns)
+	t.yearColumn = slices.IndexFunc(u.Headings, isYearOfList)
+	t.workers, t.regions = map[string]casework.Colleague{}, namematch.Regions{}
 	return t
 }
 
@@ -58,11 +65,17 @@ type rowReader struct {
 	values []ReadValue
 }
 
-func (t *tableReader) read(row ImportRow) *rowReader {
+// begin returns a reader that has read no cell yet.
+func (t *tableReader) begin(row ImportRow) *rowReader {
 	r := &rowReader{tableReader: t, row: row, column: -1, days: DayColumns{American: t.American, Mixed: t.Mixed}}
 	if row.Sheet < len(t.Sheets) {
 		r.days = t.Sheets[row.Sheet].Days
 	}
+	return r
+}
+
+func (t *tableReader) read(row ImportRow) *rowReader {
+	r := t.begin(row)
 	r.markDamage()
 	r.markOpenQuestions()
 	if t.OfPeople() {

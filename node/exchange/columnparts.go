@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/exchange/sheet"
+	"serasi/node/internal/namematch"
 )
 
 // Some values are spread over several columns: dates, ticks and addresses.
@@ -184,18 +185,9 @@ func (j *columnJudge) addressOfRun(from, end int) Target {
 			return j.columns[i].taken
 		}
 	}
-	for i := from - 1; i > j.name; i-- {
-		c := j.columns[i]
-		if j.namesSomebody(i) && (!family.any(c.words) || spouses.any(c.words)) || c.target == "address" && c.taken != "address" {
-			return Ignored
-		}
-	}
-	if from > 0 {
-		if c := j.columns[from-1]; c.target == "found" || c.target == "source" || otherPlaces.any(c.words) {
-			return Ignored
-		}
-	}
 	switch {
+	case j.isOfAnotherPlace(from):
+		return Ignored
 	case isAddress(end):
 		return j.columns[end].taken
 	case end-from < 2 && j.holder("address") < 0:
@@ -206,6 +198,25 @@ func (j *columnJudge) addressOfRun(from, end int) Target {
 	return "address"
 }
 
+// isOfAnotherPlace reports whether the columns before from speak of somebody or something else that has an address.
+func (j *columnJudge) isOfAnotherPlace(from int) bool {
+	for i := from - 1; i > j.name; i-- {
+		c := j.columns[i]
+		if _, isWorker := namematch.WorkerHeading(c.heading); isWorker { // no register has the village of its staff
+			continue
+		}
+		if j.namesSomebody(i) && (!family.any(c.words) || spouses.any(c.words)) || c.target == "address" && c.taken != "address" {
+			return true
+		}
+	}
+	if from > 0 {
+		if c := j.columns[from-1]; c.target == "found" || c.target == "source" || otherPlaces.any(c.words) {
+			return true
+		}
+	}
+	return false
+}
+
 var otherPlaces = wordsOf("lokasi kejadian tkp sekolah lembaga lks instansi kantor tujuan")
 
 // address joins the columns of an address, from the street to the province.
@@ -214,7 +225,7 @@ func (r *rowReader) address(t Target) string {
 	r.column = slices.Index(r.Targets, t)
 	for _, c := range r.addressColumns {
 		s := clean(cellAt(r.row.Cells, c.column))
-		if r.Targets[c.column] != t || s == "" || c.label == "" && (s == "0" || len(s) > 5 && saysNo(s)) {
+		if c.of != t || s == "" || c.label == "" && (s == "0" || len(s) > 5 && saysNo(s)) {
 			continue
 		}
 		if _, added := sheet.WholeNumber(s); added > 0 && strings.Contains(s, "+") {
@@ -230,17 +241,21 @@ func (r *rowReader) address(t Target) string {
 }
 
 type addressColumn struct {
+	of           Target // address or domicile
 	column, rank int
 	label        string // says what a bare number is
 }
 
 func addressColumnsOf(u Upload) (all []addressColumn) {
 	for i, t := range u.Targets {
+		if t == "village" {
+			all = append(all, addressColumn{of: "address", column: i, rank: villageRank})
+		}
 		if t != "address" && t != "domicile" {
 			continue
 		}
 		words := foldWords(cellAt(u.Headings, i))
-		c := addressColumn{column: i, rank: addressRank(words)}
+		c := addressColumn{of: t, column: i, rank: addressRank(words)}
 		if labels := slices.DeleteFunc(words, func(w string) bool { return w != "rt" && w != "rw" }); len(labels) > 0 {
 			c.label = strings.ToUpper(strings.Join(labels, "/")) + " "
 		}

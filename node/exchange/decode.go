@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/exchange/sheet"
@@ -285,20 +286,21 @@ func (r *ImportRow) placeCells(from sheet.Row, places []int, width int) {
 }
 
 // describe records in u what the file holds, and what is to be asked about it.
-func (t parsedTable) describe(u *Upload, taught taughtWords) {
+func (t parsedTable) describe(u *Upload, taught taughtWords, today time.Time) {
 	u.Headings, u.Targets, u.Format, u.Sheets, u.Rows = t.headings, t.targets, t.format, t.sheets, t.dataRows()
 	u.HiddenColumns = t.hidden
 	for _, q := range t.asked {
 		u.Questions = append(u.Questions, u.worded(q))
 	}
-	if u.judgeRows(t.rows); taught.recallLayout(u) {
-		u.judgeRows(t.rows)
+	u.findWorkerColumn(t.rows)
+	if u.judgeRows(t.rows, today); taught.recallLayout(u) {
+		u.judgeRows(t.rows, today)
 		taught.recallLayout(u) // for the questions that only those answers raise
 	}
 }
 
 // judgeRows works out all that follows from the targets of u and from its rows together.
-func (u *Upload) judgeRows(rows []ImportRow) {
+func (u *Upload) judgeRows(rows []ImportRow, today time.Time) {
 	setAside(*u, rows)
 	u.judgeColumns(rows)
 	switch {
@@ -306,6 +308,7 @@ func (u *Upload) judgeRows(rows []ImportRow) {
 	case u.OfPeople():
 		u.judgeSexes(rows)
 		u.judgeSigns(rows)
+		u.askAboutPeople(rows, today)
 	case u.Kind == OfProgrammes:
 		u.judgeResults(rows)
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
@@ -24,6 +23,7 @@ type dryRun struct {
 	here     map[string]bool              // double keys of what the balai has already
 	cases    map[string][]casework.CaseID // by number, NIK and folded name
 	words    wordTally
+	forecast ImportForecast
 
 	houses      map[string][]*houseWithRoom // by bareHouseName
 	houseColumn int
@@ -47,12 +47,10 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 		for i := range rows {
 			wasPlain = append(wasPlain, rows[i].isPlain())
 		}
-		u.judgeRows(rows)
-		if u.Kind == OfProgrammes {
-			if u.Programmes, err = caseload.OwnProgrammes(tx); err != nil {
-				return err
-			}
+		if err := u.loadChoices(tx); err != nil {
+			return err
 		}
+		u.judgeRows(rows, svc.cfg.Now())
 		taught, err := loadTaught(tx)
 		d.reader = svc.reader(u)
 		d.reader.taught = taught.Codes
@@ -78,7 +76,7 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 			}
 		}
 		if left -= len(some); left == 0 {
-			u.State, u.Words = ImportChecked, d.words.toKeep()
+			u.State, u.Words, u.Forecast = ImportChecked, d.words.toKeep(), d.forecast
 		}
 		if err := svc.saveProgress(ctx, &u, changed); err != nil {
 			return err
@@ -199,6 +197,9 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 	}
 	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
 		r.State = RowDouble
+	}
+	if r.State == RowGood {
+		d.forecast.add(read)
 	}
 	r.House = d.findHouse(read, r.State == RowGood)
 	r.Doubts = read.doubts

@@ -42,7 +42,7 @@ func TryTable(kind, name string, content []byte, today time.Time) (u Upload, row
 	}
 	u = Upload{Kind: kind, Name: name, At: today}
 	u.Defaults = ImportDefaults{Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
-	t.describe(&u, taughtWords{})
+	t.describe(&u, taughtWords{}, today)
 	reader := newTableReader(u, today)
 	for _, r := range t.rows {
 		if r.Aside == "" {

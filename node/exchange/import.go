@@ -68,6 +68,9 @@ type Upload struct {
 
 	Year       int      `json:"year,omitempty" doc:"Of results: the earlier year that the file seems to be of"`
 	Programmes []string `json:"programmes,omitempty" doc:"The balai's own, as they were at the dry run"`
+
+	Leads    []casework.Colleague `json:"leads,omitempty" doc:"Who could lead a case at the dry run"`
+	Forecast ImportForecast       `json:"forecast,omitzero" required:"false"`
 }
 
 // Holds returns which of ImportKinds u is.

@@ -27,6 +27,9 @@ func (u Upload) layoutDigest() string {
 // holdsForLayout reports whether an answer is also true of the next table with these headings. Its title may be
 // another, and its day; and that one list needed no secrecy must not open the next.
 func (q ImportQuestion) holdsForLayout() bool {
+	if q.IsAboutValue() && q.Answer == answerNone { // the colleague may have an account by then
+		return false
+	}
 	return q.Answer != "" && q.Answer != answerByHand && q.About != AskDay && len(q.Columns) > 0 &&
 		(q.About != AskSecrecy || q.Answer == answerYes) && (q.About != AskRemarks || namesSecrecy(q.Answer))
 }
@@ -76,7 +79,7 @@ func (t taughtWords) recallLayout(u *Upload) bool {
 	}
 	u.Questions, u.Targets = u.answered(Mapping{Targets: u.Targets, Answers: layout.Answers})
 	for i, q := range u.Questions {
-		u.Questions[i].Remembered = q.Answer != ""
+		u.Questions[i].Remembered = q.Answer != "" && !q.Proposed
 	}
 	return known
 }

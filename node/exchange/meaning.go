@@ -130,6 +130,7 @@ func (j columnJudge) judgeWith(name int) (targets []Target, questions []ImportQu
 	j.askAboutTheRest(suspect)
 	if j.kind == OfPeople {
 		j.takeAddressParts()
+		j.takeLonePlaces()
 		j.askAboutMonths()
 	}
 	for _, c := range j.columns {
@@ -328,7 +329,8 @@ func (j *columnJudge) askWhich(t Target, rivals []int) {
 }
 
 // asGoodAsNotes are the fields whose text loses little as a note, so that nobody is asked about them.
-var asGoodAsNotes = wordsOf("note legacy number language marks unit source need urgency stage region alias found male female alert allergy")
+var asGoodAsNotes = wordsOf(`note legacy number language marks unit source need urgency stage region alias found male female alert allergy
+	lead village regency`)
 
 // askAboutTheRest asks about a column that may hold a field which no other column fills.
 func (j *columnJudge) askAboutTheRest(suspect map[int]suspicion) {

@@ -31,6 +31,8 @@ func (j *columnJudge) namesSomebody(i int) bool {
 	switch c.target {
 	case "mother":
 		return c.fits("mother")
+	case "lead":
+		return c.whole() && c.shows("name")
 	case "name":
 		return !things.any(c.rest) && !isAddressPart(c.words)
 	case Ignored, "kk":

@@ -46,16 +46,16 @@ func (r *rowReader) readPerson() {
 			said++
 		}
 	}
-	for _, t := range []Target{"address", "domicile"} {
-		if s := r.address(t); s != "" {
-			r.claim(casework.ClaimKind(t), s, casework.Stated)
-		}
-	}
+	r.readAddress("address")
+	r.readAddress("domicile")
+	r.readOrigin()
+	r.readWorker()
 	if in := &r.legacy.Intake; len(in.PPKS) == 0 {
 		in.PPKS = categoriesOfGroup(r.row.Group)
 	}
 	r.checkStay()
 	r.readSigns()
+	r.applyServed()
 	r.markRisks()
 	r.markExample()
 	r.readAge()
@@ -91,8 +91,6 @@ func (r *rowReader) personCell(t Target, s string) {
 		r.claim(casework.ClaimKind(t), singleSpaced(r.withoutNIK(s)), casework.Stated)
 	case "birthplace", "mother", "language", "marks", "found":
 		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
-	case "region":
-		r.readRegion(s)
 	case "kk", "bpjs":
 		r.readCardNumber(t, s)
 	case "phone":
@@ -187,17 +185,6 @@ func (r *rowReader) readCluster(s string) {
 		r.legacy.Intake.Cluster = code
 	default:
 		r.noteAndMark("is no cluster; there are: %s", casework.Joined(ClusterNames(r.today)))
-	}
-}
-
-func (r *rowReader) readRegion(s string) {
-	if code := r.regionCode(s); code != "" {
-		r.claim(casework.ClaimRegion, code, casework.Stated)
-		return
-	}
-	r.noteAndMark("%s", casework.UnclearPlaceWords)
-	if !slices.Contains(r.Targets, "domicile") && hasLetter(s) {
-		r.claim(casework.ClaimDomicile, singleSpaced(s), casework.Stated)
 	}
 }
 

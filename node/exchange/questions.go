@@ -18,6 +18,9 @@ const (
 	AskRegister = "register" // whether deciles are those of DTSEN
 	AskResult   = "result"   // what it means that a row names a programme
 	AskDay      = "day"      // of which day results are
+	AskServed   = "served"   // whether the people are already being served
+	AskWorker   = "worker"   // which colleague a name means
+	AskRegion   = "region"   // which region a name means
 )
 
 // Why a column is asked about. The words are stored.
@@ -41,7 +44,7 @@ const (
 // An ImportQuestion is what the file alone cannot tell. While it is open, the rows that depend on it are marked.
 type ImportQuestion struct {
 	Key        string             `json:"key" doc:"Names it in answers"`
-	About      string             `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result or day"`
+	About      string             `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker or region"`
 	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered"`
 	Field      Target             `json:"field,omitempty"`
 	Columns    []int              `json:"columns,omitempty" doc:"From 0"`
@@ -53,6 +56,9 @@ type ImportQuestion struct {
 	Remembered bool               `json:"remembered,omitempty" doc:"The answer is the one given for an earlier table with these headings"`
 	Rows       []int              `json:"rows,omitempty" doc:"The rows that the examples are from"`
 	Examples   []string           `json:"examples,omitempty" doc:"Up to three cells, of rows that the caller may read. Not in the list of imports"`
+
+	Proposed bool `json:"proposed,omitempty" doc:"The node took the answer from the file. It holds unless somebody gives another"`
+	Count    int  `json:"count,omitempty" doc:"Of served, worker and region: how many rows the answer is for"`
 }
 
 // In returns the question in a language.
@@ -81,7 +87,7 @@ type ColumnTarget struct {
 // An ImportAnswer is given to the ImportQuestion with the same key.
 type ImportAnswer struct {
 	Key    string `json:"key"`
-	Answer string `json:"answer" doc:"The code of a choice, or a day"`
+	Answer string `json:"answer" doc:"The code of a choice, a day, or the name or code of any region"`
 }
 
 // ColumnLetter names a column as a spreadsheet does.
@@ -154,7 +160,11 @@ func (u Upload) worded(q ImportQuestion) ImportQuestion {
 func (u *Upload) askAnew(about string, now []ImportQuestion) {
 	for i, q := range now {
 		before, _ := casework.First(u.Questions, func(b ImportQuestion) bool { return b.Key == q.Key })
-		now[i].About, now[i].Answer, now[i].Remembered = about, before.Answer, before.Remembered
+		now[i].About = about
+		obsolete := about == AskWorker && !q.accepts(before.Answer) // that colleague has left since
+		if before.Answer != "" && !before.Proposed && !obsolete {
+			now[i].Answer, now[i].Remembered, now[i].Proposed = before.Answer, before.Remembered, false
+		}
 	}
 	u.Questions = append(slices.DeleteFunc(slices.Clone(u.Questions), func(q ImportQuestion) bool { return q.About == about }), now...)
 }
@@ -162,6 +172,9 @@ func (u *Upload) askAnew(about string, now []ImportQuestion) {
 func (q ImportQuestion) accepts(answer string) bool {
 	if q.About == AskDay {
 		return casework.Day(answer).Valid()
+	}
+	if q.About == AskRegion && casework.IsRegion(casework.RegionCode(answer)) {
+		return true
 	}
 	return slices.ContainsFunc(q.Choices, func(c AnswerChoice) bool { return c.Code == answer })
 }
@@ -175,6 +188,8 @@ func (u Upload) checkAnswersTo(answers []ImportAnswer, f *casework.Checker) {
 		case a.Answer == q.Answer:
 		case q.About == AskDay && !q.accepts(a.Answer):
 			f.Addf(at, "is not a date such as 17-08-1990")
+		case q.About == AskRegion && a.Answer != "" && !q.accepts(a.Answer):
+			f.Region(at, a.Answer)
 		case !q.accepts(a.Answer):
 			f.Addf(at, "is not in the list")
 		}
@@ -192,8 +207,8 @@ func (u Upload) answered(m Mapping) (questions []ImportQuestion, targets []Targe
 	for n := range questions {
 		q := &questions[n]
 		a, given := casework.First(m.Answers, func(a ImportAnswer) bool { return a.Key == q.Key })
-		if given && a.Answer != q.Answer && q.accepts(a.Answer) {
-			q.Answer, q.Remembered = a.Answer, false
+		if given && (a.Answer != q.Answer || q.Proposed) && q.accepts(a.Answer) {
+			q.setAnswer(a.Answer)
 			choice, _ := casework.First(q.Choices, func(c AnswerChoice) bool { return c.Code == a.Answer })
 			for _, set := range choice.Sets {
 				if !byHand(set.Column) {
@@ -212,6 +227,13 @@ func (u Upload) answered(m Mapping) (questions []ImportQuestion, targets []Targe
 		}
 	}
 	return questions, targets
+}
+
+func (q *ImportQuestion) setAnswer(answer string) {
+	if q.About == AskRegion && answer != answerNone {
+		answer = casework.RegionCode(answer)
+	}
+	q.Answer, q.Remembered, q.Proposed = answer, false, false
 }
 
 // giveTarget takes a field away from the column that had it, unless somebody has just put it there.
@@ -256,7 +278,7 @@ func (r *rowReader) markOpenQuestions() {
 func (u *Upload) chooseExamples(rows []ImportRow) {
 	for n := range u.Questions {
 		q := &u.Questions[n]
-		if len(q.Columns) == 0 || q.About == AskSecrecy || q.About == AskRemarks {
+		if len(q.Columns) == 0 || q.About == AskSecrecy || q.About == AskRemarks || q.IsAboutValue() {
 			continue
 		}
 		var seen []string
@@ -289,6 +311,9 @@ func (svc *Service) showExamples(tx casework.Tx, by casework.Actor, u *Upload) e
 		svc.hideClosedRows(tx, by, *u, rows)
 		if q.About != AskWhich {
 			q.Examples = examplesOf(rows, append(slices.Clip(q.Columns), -1)[0])
+			if q.IsAboutValue() {
+				q.Examples = q.Examples[:min(len(q.Examples), 1)]
+			}
 			continue
 		}
 		for c, i := range q.Columns {

@@ -132,7 +132,7 @@ func (r *rowReader) readDocument() {
 	case r.row.File == nil:
 		r.fault("is not in the folder, or is there twice")
 	case r.row.File.Media == "":
-		r.fault("is of a kind that cannot be kept; use PDF, DOCX, a picture, a recording or plain text")
+		r.fault("is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
 	}
 	r.record.document = casework.Document{
 		Title: cmp.Or(r.textOf("title"), strings.TrimSuffix(file, path.Ext(file))),

@@ -13,7 +13,7 @@ func TestRemarksThatAreNotUnderstoodAreAskedAbout(t *testing.T) {
 	w.run()
 	const file = "Nama;Umur;Keterangan\nAndi;30;kontrol tiap bulan di poli Melati\nSiti;30;butuh kursi roda\n"
 	u := w.upload(file)
-	if len(u.Questions) != 1 || fmt.Sprint(u.Questions[0].Examples) != "[kontrol tiap bulan di poli Melati]" {
+	if u.OpenQuestions() != 1 || fmt.Sprint(u.Questions[0].Examples) != "[kontrol tiap bulan di poli Melati]" {
 		t.Fatalf("asked %+v", u.Questions)
 	}
 	w.reads(u, "secrecy", "- !; -")

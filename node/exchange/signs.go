@@ -187,7 +187,7 @@ type signColumn struct {
 }
 
 var (
-	nameFields = wordsOf("name alias mother address domicile birthplace found region")
+	nameFields = wordsOf("name alias mother address domicile birthplace found region lead village regency")
 	// ofStatus are the words of a heading that is about the person's being here and nothing else.
 	ofStatus = wordsOf(`status keterangan ket keberadaan kondisi keadaan dasar layanan pelayanan saat ini sekarang akhir terakhir aktif
 		keaktifan masih hidup kasus pm klien penerima manfaat ppks tanggal tahun sudah sebab penyebab dunia di balai mutasi`)

@@ -60,6 +60,8 @@ func (r *rowReader) keepPerson() {
 	if in.Urgency != casework.NotUrgent {
 		r.keep("urgency", string(in.Urgency))
 	}
+	r.keep("village", r.person().Village())
+	r.keep("lead", r.leadWithID(in.Lead).Name)
 	r.keep("cluster", in.Cluster)
 	r.keep("source", in.Source)
 	r.keep("need", in.Need)
@@ -113,7 +115,7 @@ func (r *rowReader) understood() *Understood {
 	for _, v := range r.values {
 		if v.Target == "name" {
 			u.Name = v.Value
-		} else if v.Target != "note" {
+		} else if v.Target != "note" && v.Target != "village" { // the address names it
 			label := r.labels[v.Target]
 			id, en = append(id, v.phrase(label, casework.Indonesian)), append(en, v.phrase(label, casework.English))
 		}

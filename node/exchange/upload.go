@@ -68,8 +68,8 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	// Check the permission before reading any of the file.
 	var taught taughtWords
 	err := svc.cfg.Ask(ctx, by, casework.PrepareImport, "upload", func(tx casework.Tx) (err error) {
-		if taught, err = loadTaught(tx); err == nil && kind == OfProgrammes {
-			u.Programmes, err = caseload.OwnProgrammes(tx)
+		if taught, err = loadTaught(tx); err == nil {
+			err = u.loadChoices(tx)
 		}
 		return cmp.Or(err, checkKind(kind))
 	})
@@ -95,7 +95,7 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 	if err != nil {
 		return Upload{}, err
 	}
-	t.describe(&u, taught)
+	t.describe(&u, taught, svc.cfg.Now())
 	if err = svc.putRows(ctx, u.ID, t, folder); err == nil {
 		err = svc.cfg.Write(ctx, by, casework.PrepareImport, "upload", func(tx *casework.Reader) error {
 			if err := svc.save(tx, &u); err != nil {
@@ -108,6 +108,17 @@ func (svc *Service) Upload(ctx context.Context, by casework.Actor, kind, name st
 		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
 	}
 	return u, nil
+}
+
+// loadChoices reads the balai's own lists that cells are matched with. They stay with u, so that the run reads as the dry run did.
+func (u *Upload) loadChoices(tx casework.Tx) (err error) {
+	switch u.Holds() {
+	case OfProgrammes:
+		u.Programmes, err = caseload.OwnProgrammes(tx)
+	case OfPeople:
+		u.Leads, err = caseload.PossibleLeads(tx)
+	}
+	return err
 }
 
 // fileName is the last part of a path, without what would not print.
@@ -318,7 +329,7 @@ func (svc *Service) startWork(ctx context.Context, by casework.Actor, act casewo
 		if !slices.Contains(from, u.State) {
 			return casework.Conflict.Because("this is not possible while the import is %s", u.State)
 		}
-		u.Done = 0
+		u.Done, u.Forecast = 0, ImportForecast{}
 		u.Worker = &ImportWorker{User: by.User, Name: by.Name, Roles: by.Roles, Unit: by.Unit, Via: by.Via}
 		if err := set(tx, &u); err != nil {
 			return err

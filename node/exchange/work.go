@@ -160,6 +160,7 @@ func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error
 				r.State, r.Cells, r.Group, r.House = RowOpened, nil, "", nil
 				r.Signs = casework.StringsOf(read[i].legacy.Intake.Secrecy...) // its marks say that the case is secret
 				u.Opened++
+				u.Forecast.add(read[i])
 			}
 			if r.File = nil; u.Format.Type == formatArchive { // its file said who may read the row
 				r.Cells = nil

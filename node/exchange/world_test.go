@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"iter"
 	"log/slog"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -240,8 +242,13 @@ func (x *index) forget(id casework.CaseID) {
 	}
 }
 
-func (x *index) Find(casework.Query) []casework.CaseID                          { return nil }
-func (x *index) List(casework.Query) (ids []casework.CaseID, _ string, _ error) { return nil, "", nil }
+func (x *index) Find(casework.Query) []casework.CaseID { return nil }
+
+func (x *index) List(casework.Query) (ids []casework.CaseID, _ string, _ error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return slices.Sorted(maps.Values(x.names)), "", nil
+}
 
 func (x *index) Doubles(p casework.Person, _ int) []caseload.Match {
 	x.mu.Lock()

@@ -177,6 +177,7 @@ var floors = withPages(map[string][]string{
 	"node/casework/listing":      {"node/casework"},
 	"node/casework/lists":        {},
 	"node/casework/photo":        {"node/casework"},
+	"node/internal/namematch":    {"node/casework"},
 	"node/internal/copies":       {"node/casework"},
 	"node/casework/referral":     {"node/casework"},
 	"node/casework/revocation":   {"node/casework"},
@@ -231,6 +232,7 @@ var forDoors = []string{
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
 	"node/internal/copies",
+	"node/internal/namematch",
 	"node/casework/auditbatch",
 	"node/casework/listing",
 	"node/casework/danger",

@@ -241,12 +241,19 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
 			list = append(list, candidate{Wait: x.task(d), on: on, due: &d})
 		}
-		if k.shared.Value().isCase && on.lead == by.User && on.state == casework.Open && !on.died && casework.Since(now, on.changed) > restsAfter {
+		if on.lead == by.User && k.rests(now) {
 			resting := Errand{Kind: Resting, Case: on.id, Since: on.changed}
 			list = append(list, candidate{Wait: Wait{Errand: resting, For: For{May: casework.Find}}, on: on})
 		}
 	}
 	return foldRequests(list)
+}
+
+// rests reports whether an open case has lain untouched for long. An imported file waits for its turn in the backlog instead.
+func (k *kept) rests(now time.Time) bool {
+	on := k.on()
+	isOpen := k.shared.Value().isCase && on.state == casework.Open && !on.died
+	return isOpen && casework.Since(now, on.changed) > restsAfter && len(k.duesWhere(isBacklog)) == 0
 }
 
 // inCase returns what waits in a case now, with who is waited for. What somebody is typing

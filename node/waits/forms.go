@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 )
 
 // Page returns the address of what e is about.
@@ -43,6 +44,9 @@ var formsOfDues = map[string]string{
 	care.DueConsent: "/persetujuan?hal=" + casework.ForProcessing,
 	care.DueDouble:  "/ganda",
 	care.DueReview:  "/konferensi/baru",
+
+	care.DueAssessment: "/formulir/" + forms.Assessment,
+	care.DuePlan:       "/rencana/tujuan",
 }
 
 // FormOfDue returns the address of the form that ends d.

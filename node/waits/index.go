@@ -62,7 +62,7 @@ type Index struct {
 	cameIn    map[*kept]struct{} // what stands in the inbox
 
 	signed    []string  // the months whose report is signed, in order
-	firstCase time.Time // when the first case was opened
+	firstCase time.Time // when the first case was opened or imported
 
 	lost int // rows that could not be read
 }

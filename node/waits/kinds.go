@@ -90,6 +90,9 @@ var kinds = map[string]Kind{
 	dueKind(care.DueDouble):    {Harm: HarmCare},
 	dueKind(care.DueAftercare): {Harm: HarmCare},
 
+	dueKind(care.DueAssessment): {Harm: HarmCare},
+	dueKind(care.DuePlan):       {Harm: HarmCare},
+
 	// Handoffs.
 	ToAnswer:       {Harm: HarmCare},
 	Answered:       {Harm: HarmCare},

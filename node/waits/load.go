@@ -93,11 +93,15 @@ func (r *reader) ofOwner(o derived.Owner) (*ownerTasks, error) {
 	if err != nil || readLater || o.Case == nil {
 		return &ownerTasks{readLater: readLater}, err
 	}
-	t, err := r.ofCase(*o.Case)
+	since, err := r.knownSince(*o.Case)
+	if err != nil {
+		return nil, err
+	}
+	t, err := r.ofCaseSince(*o.Case, since)
 	if t != nil && (t.watch != nil || t.rounds != nil) {
 		return &ownerTasks{readLater: true}, err
 	}
-	return &ownerTasks{opened: o.Case.Opened, entry: t}, err
+	return &ownerTasks{opened: since, entry: t}, err
 }
 
 // eachStandalone reads the rows that one owner has in standaloneTables.

@@ -19,7 +19,11 @@ type CaseFile struct {
 	Houses   bool               // this balai keeps a register of its beds
 	Underway time.Time          // somebody began last then to refer the person elsewhere, and that is not over
 	Balai    casework.BalaiCode // this one
+
+	InBacklog bool // it was imported, and its file is not complete yet
 }
+
+func isBacklog(d care.Due) bool { return d.Backlog }
 
 // ofCase returns what waits in a case that this balai answers for or is about to.
 func ofCase(f CaseFile, staff Staff) (list []Wait) {
@@ -40,6 +44,8 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 		}
 		if e.Due = e.Since.Add(within); c.Urgency == casework.Within24h {
 			e.Due = e.Since.Add(atOnce)
+		} else if f.InBacklog && e.Kind == NoWorker && e.Urgency == "" { // somebody looks after them already, on paper
+			e.Due = e.Since.Add(week)
 		}
 		list = append(list, Wait{Errand: e, For: For{Roles: append(slices.Clone(chiefs), OnDuty), May: casework.Assign}})
 	}

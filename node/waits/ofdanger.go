@@ -137,6 +137,9 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
 	case answers && m.Planned.IsZero() && c.State != casework.Arriving:
 		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
+		if newest.Form == caseload.ImportedRegister { // the balai knew of it before, and many come at once
+			f.Due = newest.Since.Add(within)
+		}
 	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():
 		if f.Kind = InDanger; reach != casework.ReadCase {
 			f.Path = "/bahaya/" + string(c.ID)

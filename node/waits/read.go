@@ -152,7 +152,24 @@ func (r *reader) reread(at row) (t *entry, on casework.CaseID, err error) {
 
 // ofCase reads all that waits in a case.
 func (r *reader) ofCase(c casework.Case) (*entry, error) {
-	r.noteOpening(c.Opened)
+	since, err := r.knownSince(c)
+	if err != nil {
+		return nil, err
+	}
+	return r.ofCaseSince(c, since)
+}
+
+// knownSince is when a case was opened or imported. Nothing waited before that.
+func (r *reader) knownSince(c casework.Case) (time.Time, error) {
+	imported, err := caseload.ImportedAt(r.tx, c, r.cfg.Balai)
+	if imported.After(c.Opened) {
+		return imported, err
+	}
+	return c.Opened, err
+}
+
+func (r *reader) ofCaseSince(c casework.Case, since time.Time) (*entry, error) {
+	r.noteOpening(since)
 	var err error
 	if c.Assessed, err = forms.AssessedGroups(r.tx, c.ID); err != nil {
 		return nil, err
@@ -177,7 +194,7 @@ func (r *reader) ofCase(c casework.Case) (*entry, error) {
 		t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
 		return t, nil
 	}
-	f := CaseFile{Case: c, Since: c.Opened, Balai: r.cfg.Balai}
+	f := CaseFile{Case: c, Since: since, Balai: r.cfg.Balai, InBacklog: slices.ContainsFunc(t.dues, isBacklog)}
 	if f.Plans, err = stored.Rows[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}

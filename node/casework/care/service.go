@@ -41,12 +41,15 @@ type Service struct {
 	Component string       `json:"component"`
 	Activity  string       `json:"activity"`
 	Base      string       `json:"base"`
-	Goal      ID           `json:"goal,omitempty"` // line of the approved plan; "": an emergency service
+	Goal      ID           `json:"goal,omitempty"` // line of the approved plan; "": given without one
 	Provider  string       `json:"provider,omitempty"`
 	Partner   string       `json:"partner,omitempty"`
 	Amount    int          `json:"amount,omitempty"` // how often or how much, in Unit
 	Unit      string       `json:"unit,omitempty"`
 	Remark    string       `json:"remark,omitempty"`
+
+	Item  string `json:"item,omitempty" doc:"What was handed over, such as a wheelchair; amount is its quantity"`
+	Value int64  `json:"value,omitempty" doc:"Of the whole quantity, in whole rupiah"`
 }
 
 // Check returns what is wrong with s.
@@ -61,6 +64,10 @@ func (s Service) Check() []casework.Fault {
 	f.Text("partner", s.Partner, casework.MaxValue)
 	if s.Amount < 0 || s.Amount > 1_000_000 {
 		f.Addf("amount", "must be 0 to 1,000,000")
+	}
+	f.Text("item", s.Item, casework.MaxValue)
+	if s.Value < 0 || s.Value > 1_000_000_000_000 {
+		f.Addf("value", "must be 0 to 1,000,000,000,000 rupiah")
 	}
 	f.Text("unit", s.Unit, casework.MaxValue)
 	f.Text("remark", s.Remark, casework.MaxText)

@@ -22,15 +22,18 @@ const (
 	DueFeedback  = "feedback"  // to the balai the case came from
 	DueDouble    = "double"    // the person from another balai is likely known here already
 	DueAftercare = "aftercare" // visit after the end of the service
+
+	DueAssessment = "assessment" // an imported file has none
+	DuePlan       = "plan"       // somebody is served without one
 )
 
 // DueKinds are all of them.
-var DueKinds = []string{DueTask, DueStage, DueConsent, DueReview, DueGoal, DueFeedback, DueDouble, DueAftercare}
+var DueKinds = []string{DueTask, DueStage, DueConsent, DueReview, DueGoal, DueFeedback, DueDouble, DueAftercare, DueAssessment, DuePlan}
 
 // EndsByRecord reports whether the work of a kind of task is a record in the case, so that nobody can mark it as done.
 // Visits, meetings and phone calls happen outside the node, which has to believe whoever reports them.
 func EndsByRecord(kind string) bool {
-	return kind == DueStage || kind == DueConsent || kind == DueGoal || kind == DueDouble
+	return kind == DueStage || kind == DueConsent || kind == DueGoal || kind == DueDouble || kind == DueAssessment || kind == DuePlan
 }
 
 // The days after arrival on which the balai a case came from is told how it
@@ -95,6 +98,7 @@ type Due struct {
 	For     casework.UserID  `json:"for,omitempty"`
 	Unit    string           `json:"unit,omitempty"`
 	Urgency casework.Urgency `json:"urgency"`
+	Backlog bool             `json:"backlog,omitempty" doc:"It completes an imported file"`
 
 	bed *bedNeed // see BedReason
 }
@@ -108,6 +112,8 @@ type Dossier struct {
 	Double   bool               // somebody known here is likely the same person, and nobody has decided
 	Balai    casework.BalaiCode // this balai
 	Zone     *time.Location     // of this balai
+	Imported Imported
+	Assessed bool // the social worker has signed the comprehensive assessment; read only for the backlog
 }
 
 // Dues returns what is open in the case of d, without its name and without Late:
@@ -140,6 +146,7 @@ func (d Dossier) Dues(c Calendar) []Due {
 		b.stage()
 		b.consent()
 		b.plan()
+		b.missingWork()
 		b.feedback()
 		b.double()
 	case casework.Closed:
@@ -204,7 +211,15 @@ func (b *dueCollector) entered() casework.Day {
 			at = s.At
 		}
 	}
-	return b.dayOf(at)
+	return max(b.dayOf(at), b.knownSince())
+}
+
+// knownSince is the day on which the case was opened or imported. No deadline runs before it.
+func (b *dueCollector) knownSince() casework.Day {
+	if b.d.Imported.At.After(b.d.Case.Opened) {
+		return b.dayOf(b.d.Imported.At)
+	}
+	return b.dayOf(b.d.Case.Opened)
 }
 
 func (b *dueCollector) stage() {
@@ -230,19 +245,19 @@ func (b *dueCollector) stage() {
 	default:
 		return
 	}
-	b.addDerived(DueStage, int(c.Stage), string(from), b.c.After(from, days), "", "")
+	due, turn := b.c.After(from, days), b.backlogFrom()
+	b.put(Due{ID: dueID(c, DueStage, string(from)), Kind: DueStage, Step: int(c.Stage), Due: max(due, turn), Backlog: turn > due})
 }
 
 // consent is due where the work began on another ground and nobody has agreed
 // since. A withdrawn consent has a task of its own.
 func (b *dueCollector) consent() {
 	c := b.d.Case
-	if c.Basis != casework.ByVitalInterest {
+	if c.Basis != casework.ByVitalInterest || b.d.Imported.Backlog != "" && c.Stage >= casework.Implementation {
 		return
 	}
-	agreed := slices.ContainsFunc(b.d.Consents, func(x casework.Consent) bool { return x.Scope == casework.ForProcessing })
-	if !agreed {
-		from := b.dayOf(c.Opened)
+	if !b.hasConsent() {
+		from := b.knownSince()
 		b.addDerived(DueConsent, 0, string(from), b.c.After(from, b.c.Deadlines.Consent), "", "")
 	}
 }

@@ -68,7 +68,10 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 func (v *visit) givenService(file care.File, r care.Record[care.Service], who map[casework.UserID]string) givenService {
 	s, d := givenService{BriefSession: v.cases.Assistance().SessionOf(v.By, r)}, r.Data
 	s.Fresh = s.Fresh && file.Write == nil && file.Case.State == casework.Open
-	var amount, elsewhere string
+	var amount, value, elsewhere string
+	if d.Value > 0 {
+		value = words.Of(v.Ctx).Rupiah(d.Value)
+	}
 	if d.Amount > 0 && s.Minutes == 0 {
 		amount = strconv.Itoa(d.Amount) + " " + d.Unit
 	}
@@ -78,7 +81,7 @@ func (v *visit) givenService(file care.File, r care.Record[care.Service], who ma
 		s.change = v.CasePath("layanan", string(r.ID))
 	}
 	s.Author = cmp.Or(s.Author, who[r.By])
-	s.details = v.sessionDetails(s.BriefSession, words.Code(v.Ctx, "care.component", d.Component), d.Partner, elsewhere, amount)
+	s.details = v.sessionDetails(s.BriefSession, words.Code(v.Ctx, "care.component", d.Component), d.Partner, elsewhere, d.Item, amount, value)
 	return s
 }
 

@@ -106,6 +106,9 @@ func (v *visit) recordSession() error {
 			err = casework.Faulty(casework.Fault{Field: "minutes", Words: "is not a number"})
 		}
 	}
+	if err == nil {
+		err = v.askIfSureOfDay(f)
+	}
 	var s caseload.BriefSession
 	if err == nil {
 		s, err = v.cases.Assistance().RecordSession(v.Ctx, v.By, v.CaseID(), in)

@@ -19,7 +19,8 @@ const (
 	recordLists = `listConferences listServices listProvisions listCivilPapers listHouseholdMembers
 		listProgrammes listVisits`
 	recordWrites = `addConference editConference addService editService addProvision editProvision
-		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit`
+		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit
+		listDayDoubts`
 )
 
 // sheetPlaces say where in a tab the records of a kind are listed.
@@ -101,7 +102,7 @@ func (v *visit) fillToday(f *ui.Form, inputs []careparts.Input) {
 func (v *visit) saveRecord(k careparts.Sheet) error {
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care "+k.Name+" "+string(row), v.CaseID())
-	err := v.askIfSureOfMember(k, row, f)
+	err := cmp.Or(v.askIfSureOfMember(k, row, f), v.askIfSureOfDay(f))
 	if err == nil {
 		err = k.Save(v.Visit, v.care.Kept(), row, v.Version(), f)
 	}

@@ -72,6 +72,9 @@ func (v *visit) identity(f web.CaseFile) (facts []ui.Fact) {
 			Label: v.T("claim." + string(kind)),
 			Value: v.claimValue(c) + " (" + v.T("standing."+string(c.Standing)) + ")",
 		})
+		if c.Village != "" {
+			facts = append(facts, ui.Fact{Label: v.T("claim.village"), Value: c.Village})
+		}
 	}
 	return facts
 }

@@ -96,7 +96,7 @@ func (v *visit) addClaim() error {
 		return v.takeEarlierIdentity()
 	}
 	form := v.DraftForm("klaim", v.CaseID())
-	c := ui.Read[casework.Claim](form, "kind", "value", "standing", "source")
+	c := ui.Read[casework.Claim](form, "kind", "value", "standing", "source", "village")
 	_, warnings, err := v.cases.AddClaims(v.Ctx, v.By, v.CaseID(), []casework.Claim{c})
 	if v.MarkFaults(form, err) {
 		for i, x := range form.Faults {

@@ -43,6 +43,10 @@ func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
 		if !stage.Skipped || s == f.Case.Stage {
 			stage.Note = v.stageNote(f, s, entered[s])
 		}
+		// An imported case has never been at the stages before its first, so only their work ticks them.
+		if s > casework.Access && s < min(f.Case.Stage, furthest, casework.Implementation) && entered[s].IsZero() && !f.Reached[namedWork[s]] {
+			stage.Skipped, stage.Note = true, v.T("line.missing")
+		}
 		if s == casework.Agreement && f.ConsentWithdrawn {
 			stage.Skipped, stage.Note = true, v.T("withdrawal.stage")
 		}

@@ -22,6 +22,8 @@ import (
 func importRoutes(r router) {
 	r.Page("GET /impor", web.Unfilled((*visit).importsForm), "listImports", casework.PrepareImport)
 	r.Upload("POST /impor", (*visit).uploadTable, "uploadTable", casework.PrepareImport)
+	r.Page("GET "+earlierPath, web.Unfilled((*visit).earlierImportsForm), "listEarlierImports", casework.PrepareImport)
+	r.Page("POST "+earlierPath, (*visit).repairEarlierImports, "repairEarlierImports", casework.Import)
 	r.Page("GET /impor/templat", (*visit).importTemplate, "getImportTemplate", casework.PrepareImport)
 	r.Page("GET /impor/{impor}/perbaikan", (*visit).importCorrections, "getImportCorrections", casework.PrepareImport)
 	r.Page("GET /impor/{impor}", (*visit).importPage, "getImport", casework.PrepareImport)
@@ -110,6 +112,7 @@ func (v *visit) mappingPage() error {
 	f.Set("defaults.cluster", u.Defaults.Cluster)
 	f.Set("defaults.source", u.Defaults.Source)
 	f.Set("defaults.unit", u.Defaults.Unit)
+	f.Set("defaults.lead", string(u.Defaults.Lead))
 	f.Set("dayOrder", u.DayOrder)
 	for i, s := range u.Sheets {
 		if s.Left == "" {
@@ -149,7 +152,6 @@ func (v *visit) mapImport() error {
 		return err
 	}
 	m := exchange.Mapping{Defaults: ui.Read[exchange.ImportDefaults](f.Under("defaults."))}
-	m.Defaults.Lead = u.Defaults.Lead // the page does not offer it
 	for i := range u.Headings {
 		m.Targets = append(m.Targets, exchange.Target(f.Value("targets."+strconv.Itoa(i))))
 	}
@@ -171,7 +173,8 @@ func (v *visit) mapImport() error {
 		m.Words = append(m.Words, w)
 	}
 	for i, q := range u.Questions {
-		m.Answers = append(m.Answers, exchange.ImportAnswer{Key: q.Key, Answer: cmp.Or(f.Value(answerField(i)), f.Date(answerField(i)), q.Answer)})
+		answer := cmp.Or(f.Trim(typedAnswerField(i)), f.Value(answerField(i)), f.Date(answerField(i)), q.Answer)
+		m.Answers = append(m.Answers, exchange.ImportAnswer{Key: q.Key, Answer: answer})
 	}
 	_, err = v.exchange.Map(v.Ctx, v.By, u.ID, v.Version(), m)
 	return v.Finish(f, err, func(f *ui.Form) error { return v.mappingForm(f, u) }, importPath(u.ID), "")

@@ -37,6 +37,8 @@ func (a Commands) importFlags(cmd *cobra.Command, in *importAnswers) {
 	f.StringVar(&in.mapping.Cluster, "cluster", "", fallback)
 	f.StringVar(&in.mapping.Source, "source", "", fallback)
 	f.StringVar(&in.mapping.Unit, "unit", "", fallback)
+	f.StringVar(&in.mapping.Lead, "lead", "", a.T("ID akun pekerja sosial, bila berkas tidak menyebutnya",
+		"account ID of the social worker, where the file does not say"))
 }
 
 func (a Commands) importTry() *cobra.Command {

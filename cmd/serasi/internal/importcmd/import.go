@@ -19,7 +19,7 @@ const importKinds = "people, partners, staff, houses, plans, documents, programm
 
 func (a Commands) ImportCommand() *cobra.Command {
 	return a.Group("import", a.T("Masukkan daftar dari Excel, ODS atau CSV", "Import lists from Excel, ODS or CSV"),
-		a.importTemplate(), a.importTry(), a.importRun(), a.importList(), a.importCorrections(),
+		a.importTemplate(), a.importTry(), a.importRun(), a.importList(), a.importCorrections(), a.importEarlier(), a.importRepair(),
 		a.onImport("show", a.T("Satu impor dengan semua barisnya", "One import with all its rows"), a.showImport),
 		a.onImport("undo", a.T("Tarik kembali yang belum disentuh", "Undo an import, except for what was edited since"), a.undoImport),
 		a.onImport("discard", a.T("Buang unggahan; hasilnya tetap", "Throw the upload away; what it made stays"),

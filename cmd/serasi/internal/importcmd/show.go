@@ -117,6 +117,10 @@ func (a Commands) tellImportQuestions(u client.Upload) {
 		if q.Remembered {
 			a.Tell(a.T("Dijawab seperti sebelumnya: --answer %s=%s. %s", "Answered as before: --answer %s=%s. %s"), q.Key, q.Answer, a.T(q.ID, q.EN))
 		}
+		if q.Proposed {
+			a.Tell(a.T("Dijawab dari isi berkas: --answer %s=%s. %s", "Answered from the file: --answer %s=%s. %s"),
+				q.Key, q.Answer, a.T(q.ID, q.EN))
+		}
 		if q.Answer != "" {
 			continue
 		}
@@ -155,6 +159,7 @@ func (a Commands) tellImportSummary(u client.Upload) {
 		}
 	}
 	a.tellImportQuestions(u)
+	a.tellForecast(u.Forecast)
 	a.Tell(a.T("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
 		"%d ready, %d marked, %d possible duplicates, %d bad, %d set aside; %d imported."),
 		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)

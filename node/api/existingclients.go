@@ -1,0 +1,34 @@
+package api
+
+import (
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+)
+
+func earlierImportRoutes(r chapter, cases *caseload.Cases) {
+	r.get("/earlier-imports", "listEarlierImports", casework.PrepareImport).does(
+		"The days on which earlier releases imported people who are not corrected yet; only cases that you may assign",
+		passActor(cases.EarlierImports))
+	r.post("/earlier-imports/repair", "repairEarlierImports", casework.Import).does(
+		"Count these people as served from their day of intake, and give them their worker, their region and a turn in the backlog",
+		withBody(func(c call, b repairEarlierImportsInBody) (caseload.ImportRepair, error) {
+			return cases.RepairEarlierImports(c, c.by, b.Days)
+		}))
+}
+
+func dayDoubtRoutes(r chapter, cases *caseload.Cases) {
+	r.get("/cases/{id}/day-doubts", "listDayDoubts", casework.ReadCase, or(access.Assist)).does(
+		"Why a day is unlikely for an entry in this case. Ask before you write: no call refuses such a day",
+		withParams(func(c call, q dayDoubtsQuery) (casework.Page[casework.Warning], error) {
+			return onePage(cases.DayDoubts(c, c.by, c.caseID(), casework.Day(q.Day)))
+		}))
+}
+
+type repairEarlierImportsInBody struct {
+	Days []casework.Day `json:"days,omitempty" maxItems:"1000" doc:"Days of listEarlierImports; without it: all"`
+}
+
+type dayDoubtsQuery struct {
+	Day string `query:"day" maxLength:"10" doc:"2006-01-02"`
+}

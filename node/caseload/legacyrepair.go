@@ -1,0 +1,226 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/namematch"
+)
+
+// Earlier releases imported current clients as applicants, and kept their worker and their kabupaten as text.
+
+const (
+	servedSinceIntake = "counted as served since the day of intake"
+	repairBatch       = 50 // cases in one transaction
+)
+
+// An EarlierImport is the people whom an earlier release imported on one day, and who are not corrected yet.
+type EarlierImport struct {
+	Day       casework.Day `json:"day"`
+	People    int          `json:"people"`
+	Uncounted int          `json:"uncounted" doc:"Of them, those whom the report does not count from their day of intake"`
+
+	cases []casework.CaseID
+}
+
+// An ImportRepair says what RepairEarlierImports has changed.
+type ImportRepair struct {
+	People   int `json:"people"`
+	Assigned int `json:"assigned" doc:"Got the social worker whom the register named"`
+	Origins  int `json:"origins" doc:"Got the region that their address names"`
+}
+
+// EarlierImports lists them, oldest first. It covers the cases that by may assign.
+func (cs *Cases) EarlierImports(ctx context.Context, by casework.Actor) ([]EarlierImport, error) {
+	byDay := map[casework.Day]EarlierImport{}
+	err := cs.cfg.ForReading().Read(ctx, by, casework.PrepareImport, ofImport, func(r *casework.Reader) error {
+		ids, err := cs.allIDs(r)
+		for _, id := range ids {
+			old, err := cs.importedEarlier(r, by, id)
+			if err != nil {
+				return err
+			}
+			if old == nil {
+				continue
+			}
+			batch := byDay[old.imported]
+			batch.Day, batch.cases = old.imported, append(batch.cases, id)
+			batch.People++
+			if !old.opening.Stage.NeedsAgreement() {
+				batch.Uncounted++
+			}
+			byDay[old.imported] = batch
+		}
+		return err
+	})
+	return stored.UnlessFailed(slices.SortedFunc(maps.Values(byDay), func(a, b EarlierImport) int { return cmp.Compare(a.Day, b.Day) }), err)
+}
+
+func (cs *Cases) allIDs(tx casework.Tx) (all []casework.CaseID, _ error) {
+	if !cs.isReady() {
+		return nil, casework.Conflict.Because("the node is still reading its cases; try again in a moment")
+	}
+	for q := (casework.Query{Limit: 100}); ; {
+		ids, next, err := cs.ids(tx, q)
+		all, q.Cursor = append(all, ids...), next
+		if err != nil || next == "" {
+			return all, err
+		}
+	}
+}
+
+// RepairEarlierImports makes existing clients of the people who were imported on some days, or on all if days is empty.
+// If it is interrupted, a second call does the rest. The error is Invalid, Forbidden, or Conflict while the node starts.
+func (cs *Cases) RepairEarlierImports(ctx context.Context, by casework.Actor, days []casework.Day) (done ImportRepair, err error) {
+	var faults casework.Checker
+	for i, day := range days {
+		faults.NeedDay(casework.Indexed("days", i), day)
+	}
+	var leads []casework.Colleague
+	err = cs.cfg.Ask(ctx, by, casework.Import, ofImport, func(tx casework.Tx) (err error) {
+		leads, err = PossibleLeads(tx)
+		return cmp.Or(err, casework.Faulty(faults...))
+	})
+	if err != nil {
+		return done, err
+	}
+	all, err := cs.EarlierImports(ctx, by)
+	var ids []casework.CaseID
+	for _, batch := range all {
+		if len(days) == 0 || slices.Contains(days, batch.Day) {
+			ids = append(ids, batch.cases...)
+		}
+	}
+	repair := importRepairer{cs: cs, by: by, leads: leads, regions: namematch.Regions{}}
+	for some := range slices.Chunk(ids, repairBatch) {
+		err := cs.cfg.Write(ctx, by, casework.Import, ofImport, func(r *casework.Reader) error { return repair.cases(r, some) })
+		if err != nil {
+			return done, err
+		}
+	}
+	return repair.done, err
+}
+
+// An earlierCase is one that an earlier release imported.
+type earlierCase struct {
+	*caseTx
+	opening  stepRow
+	imported casework.Day
+}
+
+// importedEarlier returns nil for a case that needs no repair, or cannot take one now. What the register or
+// the staff have said against serving somebody stands.
+func (cs *Cases) importedEarlier(r *casework.Reader, by casework.Actor, id casework.CaseID) (*earlierCase, error) {
+	c, may, err := r.Listed(casework.Assign, id)
+	if !may || cs.editableOrClosed(c) != nil || c.Reason == casework.EndedHere || c.Reason == "tidak memenuhi kriteria" {
+		return nil, err
+	}
+	opening, at, err := importStep(r, c, cs.cfg.Balai)
+	fromArchive := c.NumberThere != "" && c.From == ""
+	needsRepair := opening.Stage == casework.Access || opening.Stage.NeedsAgreement() && c.State == casework.Open
+	if err != nil || at.IsZero() || !opening.Imported.At.IsZero() || fromArchive || !needsRepair {
+		return nil, err
+	}
+	opening.Imported = care.Imported{At: at}
+	old := &earlierCase{cs.caseIn(r, c, by.User), opening, cs.day(at)}
+	w, err := old.work()
+	if !w.has(casework.ToBeServed) {
+		return nil, err
+	}
+	return old, nil
+}
+
+type importRepairer struct {
+	cs      *Cases
+	by      casework.Actor
+	leads   []casework.Colleague
+	regions namematch.Regions
+	done    ImportRepair
+}
+
+func (p *importRepairer) cases(r *casework.Reader, ids []casework.CaseID) error {
+	for _, id := range ids {
+		old, err := p.cs.importedEarlier(r, p.by, id)
+		if err != nil {
+			return err
+		}
+		if old == nil { // it has changed since it was listed
+			continue
+		}
+		if err := cmp.Or(p.assign(old), p.addOrigin(old), old.countAsServed()); err != nil {
+			return err
+		}
+		r.AlsoAbout(id)
+		p.done.People++
+	}
+	return nil
+}
+
+// assign reads only the note of the import, which was written with the case.
+func (p *importRepairer) assign(f *earlierCase) error {
+	if f.c.Lead != "" || f.c.State != casework.Open {
+		return nil
+	}
+	notes, err := stored.Rows[casework.Note](f.tx, table.Notes, f.c.ID)
+	note, _ := casework.First(notes, func(n casework.Note) bool { return n.Written.Equal(f.opening.Imported.At) })
+	if worker, found := namematch.WorkerInNote(p.leads, note.Text); found {
+		f.c.Lead, f.c.Unit = worker.ID, cmp.Or(worker.Unit, f.c.Unit)
+		p.done.Assigned++
+	}
+	return err
+}
+
+func (p *importRepairer) addOrigin(f *earlierCase) error {
+	person, err := casework.PersonOf(f.tx, f.c)
+	code := p.regions.MatchAddress(person.Value(casework.ClaimAddress))
+	if err != nil || code == "" || person.Value(casework.ClaimRegion) != "" {
+		return err
+	}
+	p.done.Origins++
+	return f.addClaims(f.stampClaims([]casework.Claim{{Kind: casework.ClaimRegion, Value: code, Source: "impor"}}, f.by, f.now))
+}
+
+// countAsServed corrects the opening step, by which the report counts. It adds no move, which would count as work done.
+func (f *earlierCase) countAsServed() error {
+	switch {
+	case f.opening.Stage != casework.Access:
+	case f.c.Stage == casework.Assessment || f.c.Stage == casework.Planning: // its worker has begun, and goes on from there
+		f.opening.Stage = casework.Assessment
+	default:
+		f.opening.Stage = casework.Implementation
+		if err := f.skipIntake(); err != nil {
+			return err
+		}
+	}
+	step := casework.Step{What: casework.WasEdited, Words: servedSinceIntake}
+	risks, err := DangersOf(f.tx, f.c, f.cfg.Balai)
+	if err != nil {
+		return err
+	}
+	f.opening.Imported.Backlog = f.backlogDay(risks.HasSigns())
+	return cmp.Or(put(f.tx, table.Steps, f.c.ID, f.opening.ID, f.opening), f.step(step), f.save(true))
+}
+
+// skipIntake takes a case from stage 1 or 2 to stage 5. Its moves stay in the history as edits: the last dated step must
+// name the stage of the case.
+func (f *earlierCase) skipIntake() error {
+	if f.c.State != casework.Open || f.c.Stage > casework.Agreement {
+		return nil
+	}
+	f.c.Stage = casework.Implementation
+	rows, err := f.datedSteps()
+	for _, row := range rows {
+		row.Stage, row.ByWork = max(row.Stage, f.c.Stage), false
+		if row.What == casework.WasMoved {
+			row.What = casework.WasEdited
+		}
+		err = cmp.Or(err, put(f.tx, table.Steps, f.c.ID, row.ID, row))
+	}
+	return err
+}

@@ -1,0 +1,95 @@
+package namematch
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/casework"
+)
+
+// The lengths of region codes.
+const (
+	provinceCode = len("33")
+	regencyCode  = len("33.72")
+)
+
+// A Place is an origin as a register writes it.
+type Place struct{ Subdistrict, Regency, Province string }
+
+// Regions matches places, and remembers each name because a search reads the whole list. It is for one goroutine.
+type Regions map[string][]casework.Region
+
+func (m Regions) named(name string) []casework.Region {
+	found, known := m[name]
+	if !known {
+		found = casework.Region{Name: name}.Namesakes()
+		m[name] = found
+	}
+	return found
+}
+
+// Match returns the code of a place, or "" if it is unclear. The kecamatan or the province tells a kota from the
+// kabupaten of the same name.
+func (m Regions) Match(p Place) string {
+	regencies := slices.DeleteFunc(slices.Clone(m.named(p.Regency)), func(r casework.Region) bool { return len(r.Code) != regencyCode })
+	if len(regencies) == 0 {
+		return ""
+	}
+	inRegency := inside(m.named(p.Subdistrict+", "+p.Regency), regencies)
+	if len(inRegency) == 1 {
+		return inRegency[0].Code
+	}
+	if len(regencies) > 1 {
+		regencies = inside(regencies, m.named(p.Province))
+	}
+	if len(regencies) == 1 {
+		return regencies[0].Code
+	}
+	return ""
+}
+
+// inside returns the regions that are a part of one of around.
+func inside(regions, around []casework.Region) (found []casework.Region) {
+	for _, r := range regions {
+		if slices.ContainsFunc(around, func(a casework.Region) bool { return strings.HasPrefix(r.Code, a.Code+".") }) {
+			found = append(found, r)
+		}
+	}
+	return found
+}
+
+// MatchAddress returns the region at the end of an address, or "". Many villages share their name with a far
+// kabupaten, so the name counts only with its title, its kecamatan or its province.
+func (m Regions) MatchAddress(address string) string {
+	parts := strings.Split(address, ",")
+	if len(parts) < 2 {
+		return ""
+	}
+	var p Place
+	last := len(parts) - 1
+	province := m.named(parts[last])
+	if len(province) == 1 && len(province[0].Code) == provinceCode {
+		p.Province = parts[last]
+		last--
+	}
+	p.Regency = parts[last]
+	if last > 0 {
+		p.Subdistrict = parts[last-1]
+	}
+	code, words := m.Match(p), wordsOf(p.Regency)
+	titled := len(words) > 1 && slices.Contains([]string{"kab", "kabupaten", "kota"}, words[0])
+	if titled || len(code) > regencyCode || p.Province != "" && strings.HasPrefix(code, province[0].Code) {
+		return code
+	}
+	return ""
+}
+
+// Candidates returns the few regions that an unclear name may mean.
+func (m Regions) Candidates(name string) []casework.Region {
+	const most = 7
+	found := slices.Clone(m.named(name))
+	if len(found) == 0 || len(found[0].Code) > regencyCode {
+		found = append(casework.Region{Name: name}.SpelledAlike(), found...)
+	}
+	return found[:min(len(found), most)]
+}
