@@ -42,4 +42,8 @@ func TestImportFromTheCommandLine(t *testing.T) {
 	do("try c.csv", "B (Alamat Kos) is only partly known. What does it hold? [Jl. Satu | Jl. Dua]", 0)
 	do("try c.csv --answer B=address --answer C=sex --answer letter-p=L", "Bambang, male, address Jl. Dua", 0)
 	do("try c.csv", "2 ready, 0 marked", 0)
+	do("try c.csv", "Answered from the file: --answer served=no", 0)
+	do("run c.csv --answer served=yes --lead "+string(b.Worker()), "Being served: 2; left: 0; applicants: 0; without a social worker: 0", 2)
+	do("earlier -o json", `"items": []`, 2)
+	do("repair -o json", `"people": 0`, 2)
 }

@@ -82,7 +82,7 @@ type tasksQuery struct {
 	Whose  string `query:"whose" enum:"mine,unit,balai" doc:"Without it: mine"`
 	Late   string `query:"late" enum:"true" doc:"Only what is overdue"`
 	Within string `query:"within" pattern:"^[1-9][0-9]{0,2}$" patternDescription:"a number of days" doc:"Only what is due within so many days"`
-	Kind   string `query:"kind" enum:"task,stage,consent,review,goal,feedback,double,aftercare"`
+	Kind   string `query:"kind" enum:"task,stage,consent,review,goal,feedback,double,aftercare,assessment,plan"`
 	Paging
 }
 

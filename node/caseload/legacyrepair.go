@@ -26,7 +26,8 @@ type EarlierImport struct {
 	People    int          `json:"people"`
 	Uncounted int          `json:"uncounted" doc:"Of them, those whom the report does not count from their day of intake"`
 
-	cases []casework.CaseID
+	cases     []casework.CaseID
+	addresses []string
 }
 
 // An ImportRepair says what RepairEarlierImports has changed.
@@ -51,6 +52,9 @@ func (cs *Cases) EarlierImports(ctx context.Context, by casework.Actor) ([]Earli
 			}
 			batch := byDay[old.imported]
 			batch.Day, batch.cases = old.imported, append(batch.cases, id)
+			if address := old.person.Value(casework.ClaimAddress); address != "" {
+				batch.addresses = append(batch.addresses, address)
+			}
 			batch.People++
 			if !old.opening.Stage.NeedsAgreement() {
 				batch.Uncounted++
@@ -91,17 +95,17 @@ func (cs *Cases) RepairEarlierImports(ctx context.Context, by casework.Actor, da
 		return done, err
 	}
 	all, err := cs.EarlierImports(ctx, by)
-	var ids []casework.CaseID
-	for _, batch := range all {
-		if len(days) == 0 || slices.Contains(days, batch.Day) {
-			ids = append(ids, batch.cases...)
-		}
-	}
 	repair := importRepairer{cs: cs, by: by, leads: leads, regions: namematch.Regions{}}
-	for some := range slices.Chunk(ids, repairBatch) {
-		err := cs.cfg.Write(ctx, by, casework.Import, ofImport, func(r *casework.Reader) error { return repair.cases(r, some) })
-		if err != nil {
-			return done, err
+	for _, batch := range all {
+		if len(days) > 0 && !slices.Contains(days, batch.Day) {
+			continue
+		}
+		repair.hadRegencyColumn = repair.regions.EndInRegencies(batch.addresses)
+		for some := range slices.Chunk(batch.cases, repairBatch) {
+			err := cs.cfg.Write(ctx, by, casework.Import, ofImport, func(r *casework.Reader) error { return repair.cases(r, some) })
+			if err != nil {
+				return done, err
+			}
 		}
 	}
 	return repair.done, err
@@ -112,6 +116,7 @@ type earlierCase struct {
 	*caseTx
 	opening  stepRow
 	imported casework.Day
+	person   casework.Person
 }
 
 // importedEarlier returns nil for a case that needs no repair, or cannot take one now. What the register or
@@ -128,12 +133,13 @@ func (cs *Cases) importedEarlier(r *casework.Reader, by casework.Actor, id casew
 		return nil, err
 	}
 	opening.Imported = care.Imported{At: at}
-	old := &earlierCase{cs.caseIn(r, c, by.User), opening, cs.day(at)}
+	old := &earlierCase{caseTx: cs.caseIn(r, c, by.User), opening: opening, imported: cs.day(at)}
 	w, err := old.work()
 	if !w.has(casework.ToBeServed) {
 		return nil, err
 	}
-	return old, nil
+	old.person, err = casework.PersonOf(r, c)
+	return old, err
 }
 
 type importRepairer struct {
@@ -142,6 +148,8 @@ type importRepairer struct {
 	leads   []casework.Colleague
 	regions namematch.Regions
 	done    ImportRepair
+
+	hadRegencyColumn bool // of the import that is being repaired
 }
 
 func (p *importRepairer) cases(r *casework.Reader, ids []casework.CaseID) error {
@@ -177,10 +185,13 @@ func (p *importRepairer) assign(f *earlierCase) error {
 }
 
 func (p *importRepairer) addOrigin(f *earlierCase) error {
-	person, err := casework.PersonOf(f.tx, f.c)
-	code := p.regions.MatchAddress(person.Value(casework.ClaimAddress))
-	if err != nil || code == "" || person.Value(casework.ClaimRegion) != "" {
-		return err
+	address := f.person.Value(casework.ClaimAddress)
+	code := p.regions.MatchAddress(address)
+	if code == "" && p.hadRegencyColumn {
+		code = p.regions.MatchLastPart(address)
+	}
+	if code == "" || f.person.Value(casework.ClaimRegion) != "" {
+		return nil
 	}
 	p.done.Origins++
 	return f.addClaims(f.stampClaims([]casework.Claim{{Kind: casework.ClaimRegion, Value: code, Source: "impor"}}, f.by, f.now))

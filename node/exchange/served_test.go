@@ -138,15 +138,10 @@ func (w *world) importAsBefore(file string) (ids []casework.CaseID) {
 	u.Targets[3] = "note"
 	for _, r := range w.rows(w.start(w.answer(u, "served", "no"), exchange.RunChoice{}), "") {
 		var steps []casework.Step
-		var people []casework.Person
 		w.must(w.db.View(func(tx casework.Tx) (err error) {
-			if steps, err = stored.Rows[casework.Step](tx, table.Steps, r.Case); err == nil {
-				people, err = stored.Rows[casework.Person](tx, table.Persons, r.Case)
-			}
+			steps, err = stored.Rows[casework.Step](tx, table.Steps, r.Case)
 			return err
 		}))
-		people[0].Claims = people[0].Claims[:2] // name and address
-		w.put(table.Persons, r.Case, string(people[0].ID), people[0])
 		w.put(table.Steps, r.Case, steps[0].ID, steps[0])
 		ids = append(ids, r.Case)
 	}
@@ -155,7 +150,7 @@ func (w *world) importAsBefore(file string) (ids []casework.CaseID) {
 
 func TestEarlierImportsArePutRightInOneStep(t *testing.T) {
 	w, ctx := worldWithWorker(t), t.Context()
-	const headings, rest = "Nama;Tgl Masuk;Alamat;Pekerja sosial;PPKS\n", ";13-02-2024;Satu, Kab. Cilacap;Sri Rekaan;"
+	const headings, rest = "Nama;Tgl Masuk;Alamat;Pekerja sosial;PPKS\n", ";13-02-2024;Satu, Cilacap;Sri Rekaan;"
 	ids := w.importAsBefore(headings + "Sastro" + rest + "\nKarto" + rest + "\nDarmo" + rest + "\nParto" + rest + "Korban NAPZA")
 	w.now = w.now.AddDate(0, 0, 1)
 	applicant := w.importAsBefore(headings + "Warto" + rest)[0]

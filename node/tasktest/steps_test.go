@@ -29,7 +29,7 @@ var commands = map[string]func(w *world, b *nodetest.Balai, args string){
 	"start":    func(*world, *nodetest.Balai, string) {}, // as every command does
 	"upload":   func(_ *world, b *nodetest.Balai, name string) { b.Upload("Nama;L/P\n" + name + ";P\n") },
 	"import": func(w *world, b *nodetest.Balai, name string) {
-		u := b.RunImport(b.Upload("Nama;L/P;Tanggal masuk;Urgensi\n" + name + ";P;13-02-2024;3d\n")) // urgent: its turn comes early
+		u := b.RunImport(b.Upload("Nama;L/P;Tanggal masuk\n" + name + ";P;13-02-2024\n"))
 		w.vars["import"] = string(u.ID)
 	},
 	"restore": func(w *world, b *nodetest.Balai, _ string) {

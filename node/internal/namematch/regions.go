@@ -84,6 +84,25 @@ func (m Regions) MatchAddress(address string) string {
 	return ""
 }
 
+func lastPart(address string) string { return address[strings.LastIndex(address, ",")+1:] }
+
+// EndInRegencies reports whether nearly all addresses of a register end in a kabupaten or kota. It then had a column for them.
+func (m Regions) EndInRegencies(addresses []string) bool {
+	const fewest = 4
+	n := 0
+	for _, address := range addresses {
+		if found := m.named(lastPart(address)); len(found) > 0 && len(found[0].Code) == regencyCode {
+			n++
+		}
+	}
+	return n >= fewest && 5*n >= 4*len(addresses)
+}
+
+// MatchLastPart is MatchAddress for a register of which EndInRegencies holds.
+func (m Regions) MatchLastPart(address string) string {
+	return m.Match(Place{Regency: lastPart(address)})
+}
+
 // Candidates returns the few regions that an unclear name may mean.
 func (m Regions) Candidates(name string) []casework.Region {
 	const most = 7

@@ -183,6 +183,9 @@ func serviceTodo(v *web.Visit, careService *caseload.Care, f web.CaseFile) Todo 
 	if f.Reached[casework.PlanApproved] && len(f.OpenGoals) == 0 {
 		return Todo{What: v.T("front.end"), Href: v.CasePath("terminasi"), Button: v.T("next.open.end")}
 	}
+	if !f.Reached[casework.PlanApproved] { // an imported client, whose services began long ago
+		return Todo{What: v.T("next.service"), Href: v.CasePath("layanan", "baru"), Button: v.T("next.open.service")}
+	}
 	todo := Todo{What: v.T("front.do.service"), Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
 	if todo.Form = func() (templ.Component, error) { return servicesInPlace(v, careService) }; !f.Days[casework.Served].IsZero() {
 		todo.What, todo.Besides = v.T("next.service"), []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
