@@ -70,7 +70,7 @@ var wordings = []struct {
 	{"care.provisions.data", "Alat bantu atau kursus {item}", []string{
 		"diukur {workshop.measured}", "ukuran {workshop.measures}", "dibuat {workshop.made}", "dicoba {workshop.fitted}",
 		"dijanjikan {workshop.promised}", "janji temu {workshop.appointment}", "pukul {workshop.hour}", "catatan {workshop.note}",
-		"dipesan di {order.balai}", "pesanan {order.state}",
+		"dipesan di {order.balai}", "pesanan {order.state}", "lulus {passed}",
 	}},
 	{"care.services.data", "Layanan {activity} {day}", []string{"barang {item}", "nilai Rp{value}"}},
 	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -247,9 +248,12 @@ func (k *marker) training(r care.Record[care.Provision], inherited care.Provisio
 	if v.State != inherited.State {
 		k.person(trainingCodes[v.State], monthOfDay(v.Since))
 	}
+	if inherited.PassedOn() == "" {
+		k.person("vocational.done", monthOfDay(v.Passed))
+	}
 	attends := mark{kind: perPerson, code: "vocational", first: monthOfDay(v.DayOf(care.Asked)), last: forEver}
 	if !v.IsUnderWay() {
-		attends.last = monthOfDay(v.Since)
+		attends.last = monthOfDay(cmp.Or(v.Passed, v.Since))
 	}
 	for _, next := range k.care.allProvisions {
 		if next.Data.Continues != "" && next.Data.Continues == r.ID {

@@ -147,7 +147,7 @@ func (s *Service) SetParticipant(
 			}
 		}
 		if x.Data.State != state || in.Day != "" {
-			x.Data.State, x.Data.Since = state, day
+			x.Data = x.Data.WithResult(state, day)
 		}
 		if err := s.cfg.Cases.SaveProvision(tx, by.User, &x.provision); err != nil {
 			return err

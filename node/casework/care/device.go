@@ -75,6 +75,7 @@ type DeviceOrder struct {
 // checkKept checks the fields that the node keeps, for a file from another balai.
 func (p Provision) checkKept(f *casework.Checker) {
 	f.Within("workshop", p.Work.Check())
+	f.Day("passed", p.Passed)
 	f.ID("course", string(p.Course))
 	f.ID("continues", string(p.Continues))
 	if p.Order != (DeviceOrder{}) {
@@ -88,6 +89,7 @@ func (p Provision) checkKept(f *casework.Checker) {
 func (p Provision) Keeping(was Provision) Provision {
 	p.Asked = cmp.Or(p.Asked, was.Asked) // the waiting list is sorted by it
 	p.Work, p.Order, p.Course, p.Continues = was.Work, was.Order, was.Course, was.Continues
+	p.Passed = was.WithResult(p.State, p.Since).Passed
 	switch p.State {
 	case Asked:
 		p.Work.Made, p.Work.Fitted = "", ""

@@ -91,6 +91,8 @@ type Provision struct {
 	Order     DeviceOrder `json:"order,omitzero" readOnly:"true"`
 	Course    ID          `json:"course,omitempty" readOnly:"true"`
 	Continues ID          `json:"continues,omitempty" readOnly:"true" doc:"The record of the balai that had the case before"`
+
+	Passed casework.Day `json:"passed,omitempty" readOnly:"true" doc:"When a training was completed, if the person has found work since"`
 }
 
 // Check returns what is wrong with p.
