@@ -44,7 +44,7 @@ var floors = withPages(map[string][]string{
 	},
 	cliDir + "demo": commandsWith(
 		cliDir+"accountcmd", cliDir+"nodeconfig", "node/circular", "node/council", "node/custody", "node/settings",
-		"node/web/words", "testdata",
+		"node/web/words", "testdata", "internal/simyear", "internal/simyear/truth",
 	),
 	cliDir + "exit": {},
 	cliDir + "federationcmd": commandsWith(
@@ -75,6 +75,10 @@ var floors = withPages(map[string][]string{
 	),
 	cliDir + "systemd":  commandsWith(cliDir + "nodeconfig"),
 	cliDir + "terminal": {cliDir + "exit", cliDir + "files", cliDir + "format"},
+
+	"internal/simyear":       {"internal/simyear/truth", "node/client", "node/search"},
+	"internal/simyear/truth": {}, // it must share no code with the reports that it checks
+	"node/yeartest":          {},
 
 	"cmd/mutants":             {},
 	"cmd/otherday":            {},

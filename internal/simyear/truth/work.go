@@ -1,0 +1,95 @@
+package truth
+
+import "time"
+
+var (
+	componentCodes = map[string]string{
+		"K1": "k1", "K2": "k2", "K3": "k3", "K4a": "k4", "K4b": "k4", "K4c": "k4", "K5": "k5", "K6": "k6", "K7": "k7",
+	}
+	baseCodes = map[string]string{
+		"keluarga": "base.family", "komunitas": "base.community", "residensial": "base.residential", "harian": "base.day",
+	}
+	countedEachTime = map[EventKind][]string{
+		Assessment: {"assessed"}, Conference: {"conferences"}, PlanApproval: {"planned"},
+		Illness: {"incidents"}, Violence: {"incidents", "violence"}, AftercareVisit: {"aftercare.done"},
+	}
+	countedPerPerson = map[EventKind]string{
+		Service: "served", NIKRecording: "nik.recording", NIKIssue: "nik.issued",
+		ProgrammeProposal: "programme.proposed", ProgrammeGrant: "programme.received",
+	}
+)
+
+// assessmentDeadline is in working days after the admission.
+const assessmentDeadline = 14
+
+// countWork counts what the balai did in an episode.
+func (t *tally) countWork(e *Episode) {
+	if e.ResponseHours > 0 && t.Has(e.Came) {
+		t.figures["response"]++
+		t.addToMedian("response.hours", e.ResponseHours)
+	}
+	t.addIf(e.Exit == Settled && t.Has(e.Left), "settled")
+	if e.Exit.HasAftercare() {
+		t.addIf(t.Has(e.Left.Month(3).First), "aftercare.due")
+		t.addIf(t.Has(e.Left.Month(6).First), "aftercare.due")
+	}
+	for _, event := range e.Events {
+		if t.Has(event.Day) && event.ForgottenUntil <= t.asOf {
+			t.countEvent(e, event)
+		}
+	}
+	t.countFunctioning(e)
+	if d := e.Device; d != nil {
+		t.addIf(t.Has(d.Asked), "devices.asked")
+		t.addIf(t.Has(d.Made), "devices.made")
+		t.addIf(t.Has(d.Delivered), "devices.given")
+		t.addIf(t.endsBetween(d.Asked, d.Delivered), "devices.queued")
+	}
+	if course := e.Training; course != nil {
+		t.addOnceIf(course.Began <= t.Last && course.Passed >= t.First, e.Person, "vocational")
+		t.addOnceIf(t.Has(course.Passed), e.Person, "vocational.done")
+		t.addOnceIf(t.Has(course.Employed) && !course.OwnBusiness, e.Person, "vocational.work")
+		t.addOnceIf(t.Has(course.Employed) && course.OwnBusiness, e.Person, "vocational.business")
+	}
+}
+
+func (t *tally) countEvent(e *Episode, event Event) {
+	t.addIf(true, countedEachTime[event.Kind]...)
+	code, perPerson := countedPerPerson[event.Kind]
+	t.addOnceIf(perPerson, e.Person, code)
+	if event.Kind == Assessment && e.Arrival != InRegister {
+		t.addToShare("assessed.on time", t.history.workingDays(e.Admitted+1, event.Day) <= assessmentDeadline)
+	}
+	if event.Kind == Service {
+		component := componentCodes[event.Component]
+		t.figures[component]++
+		t.isFirst(e.Person, component) // the national totals count people
+		t.addOnceIf(true, e.Person, baseCodes[event.Base])
+		t.addOnceIf(event.Activity == FamilyTracing, e.Person, "traced")
+	}
+}
+
+// countFunctioning compares the last assessment of the period with the first of the episode.
+func (t *tally) countFunctioning(e *Episode) {
+	var first, last int
+	for _, event := range e.Events {
+		if event.Kind == Assessment {
+			first = event.Score
+		}
+		if event.Kind == Reassessment && t.Has(event.Day) {
+			last = event.Score
+		}
+	}
+	if last > 0 {
+		t.addToShare("functioning", last > first)
+	}
+}
+
+func (h *History) workingDays(first, last Day) (n int) {
+	for d := first; d <= last; d++ {
+		if weekday := d.At(0).Weekday(); weekday != time.Saturday && weekday != time.Sunday && !h.Holidays[d.String()] {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,2 @@
+// Package yeartest enters a simulated year at three balai, and compares every report with what happened.
+package yeartest

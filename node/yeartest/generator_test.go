@@ -1,0 +1,42 @@
+package yeartest
+
+import (
+	"go/build"
+	"reflect"
+	"strings"
+	"testing"
+
+	"serasi/internal/simyear"
+	"serasi/internal/simyear/truth"
+)
+
+func TestTheTruthSharesNoCodeWithTheReport(t *testing.T) {
+	pkg, err := build.ImportDir("../../internal/simyear/truth", 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range pkg.Imports {
+		if root, _, _ := strings.Cut(path, "/"); root == "serasi" || strings.Contains(root, ".") {
+			t.Errorf("package truth imports %s, which is not in the standard library", path)
+		}
+	}
+}
+
+func TestASeedDecidesTheYear(t *testing.T) {
+	of := func(seed uint64) truth.History { return simyear.Generate(seed, wholeYear, simyear.Small()...).History }
+	first := of(7)
+	if !reflect.DeepEqual(first, of(7)) {
+		t.Error("one seed gave two years")
+	}
+	if reflect.DeepEqual(first, of(8)) {
+		t.Error("two seeds gave one year")
+	}
+}
+
+func TestTheFullSizeIsThatOfTheLargestBalai(t *testing.T) {
+	year := simyear.Generate(20, wholeYear, simyear.Full()...)
+	f := year.Report(year.Balai[0], wholeYear, truth.Never)
+	if people := f["open"] + f["in"]; people < 4500 || f["occupied"] < 250 || len(year.Balai[0].Staff) != 136 {
+		t.Errorf("%v people, %v residents, %v staff", people, f["occupied"], f["staff"])
+	}
+}
