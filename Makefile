@@ -17,11 +17,11 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof gate prove-races prove-deaths prove-histories prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof gate prove-year prove-races prove-deaths prove-histories prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
-## demo: five balai on this machine, invented people, a real handoff; stays up until Ctrl-C
+## demo: five balai on this machine, one with 600 invented people and a year of history; stays up until Ctrl-C
 demo: build
-	$(PROGRAM) demo --dir $(DEMO)
+	$(PROGRAM) demo --year --dir $(DEMO)
 
 ## test: all tests, once. The last lines name those that were skipped because a tool is missing,
 ## such as Chromium (Debian: apt-get install chromium).
@@ -38,7 +38,8 @@ CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the 
 TESTFLAGS := -vet=off -count=1 -timeout 60m
 DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
 LEAKS   := serasi/node/leaktest
-LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(DOORS))
+YEAR    := serasi/node/yeartest
+LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(YEAR) $(DOORS))
 QUICK    = $$($(LIST_QUICK))
 ## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
 ## The tests of `make gate` use the disk.
@@ -50,7 +51,7 @@ KEEP_LINKED := -o bin/tests/
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
+	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(YEAR) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
 	  $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
 
@@ -61,7 +62,7 @@ bin/$(SUM)-$(SUM_VER):
 
 ## proof: every check, before a release; deploy/guide/testing.md describes the parts.
 ## PROOF=1 makes a test try all its cases instead of a sample.
-proof: prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
+proof: prove-year prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
 
@@ -74,7 +75,7 @@ gate: prove-deaths prove-histories prove-guide
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
 SWEEPS := ^(TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
-prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
+prove-year prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 ## TestPromisedNamesStay only reads source, which takes minutes with the race detector.
 prove-races: export PROOF = 1
 prove-races:
@@ -92,6 +93,14 @@ prove-deaths:
 SEEDS ?= 980024787 4 5
 prove-histories:
 	SEED='$(SEEDS)' $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
+
+## prove-year: compare every report of a simulated year with what happened, for each of YEAR_SEEDS at
+## the small size and for each of FULL_SEEDS at the size of the largest balai
+YEAR_SEEDS ?= $(shell seq 1 19)
+FULL_SEEDS ?= 20
+prove-year:
+	$(if $(YEAR_SEEDS),YEAR_SEEDS='$(YEAR_SEEDS)' $(IN_MEMORY) $(SUMMED) $(YEAR) -- $(TESTFLAGS))
+	$(if $(FULL_SEEDS),YEAR_SEEDS='$(FULL_SEEDS)' YEAR_SIZE=full $(IN_MEMORY) $(SUMMED) $(YEAR) -- $(TESTFLAGS))
 
 ## prove-doors: all cases of the browser, command-line and package tests. One package runs at a time,
 ## because each starts many processes.

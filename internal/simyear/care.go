@@ -38,7 +38,10 @@ func (g *generator) addCare(e *truth.Episode, end truth.Day) {
 	first, last := g.start(e)+1, end-1
 	switch {
 	case e.Person.Category == truth.ConfidentialCategory: // the supervisor would need a grant to approve the plan
-	case g.sizes[e.Balai].FewForms && !g.oneIn(3):
+	case g.sizes[e.Balai].FewForms && !g.oneIn(4):
+		if e.Arrival == truth.InRegister {
+			addEvent(e, truth.LateConsent, g.between(first, min(last, first+90)))
+		}
 	case e.ResponseHours > 0 && !g.oneIn(3):
 		g.addAssessments(e, e.Admitted+g.between(3, 26), last)
 	case e.Arrival == truth.InRegister && g.oneIn(8):

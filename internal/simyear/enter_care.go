@@ -64,7 +64,11 @@ func (f *caseFile) addRecord(ctx context.Context, event truth.Event) error {
 
 func (f *caseFile) addIncident(ctx context.Context, in client.Incident) error {
 	in.Done = "Diperiksa di puskesmas."
-	return errOf(f.worker().AddCaseIncident(ctx, f.id, in))
+	saved, err := f.worker().AddCaseIncident(ctx, f.id, in)
+	if err != nil {
+		return err
+	}
+	return errOf(f.worker().HandleIncident(ctx, f.id, saved.ID, client.IncidentHandling{Done: in.Done}))
 }
 
 func (f *caseFile) plan(ctx context.Context, day truth.Day) error {

@@ -39,6 +39,7 @@ type Cluster struct {
 	TimerSlack time.Duration             // by which the timers of the nodes may be late
 	program    func(balai string) string // the program that a node runs, if not this one
 	day        time.Time                 // the date on the nodes' clocks; today if zero
+	withYear   bool                      // the first balai is founded with a simulated year
 	State      *State
 
 	mu        sync.Mutex // guards children
@@ -51,6 +52,7 @@ type Options struct {
 	Dir               string
 	port              int
 	Once, Keep, Again bool
+	Year              bool // give the first balai a simulated year
 	portGiven         bool
 	Program           func(balai string) string // the program that a node runs, if not this one
 	Day               time.Time                 // the date on the nodes' clocks; today if zero
@@ -74,6 +76,8 @@ func (a Commands) DemoCommand() *cobra.Command {
 	f.BoolVar(&w.Once, "once", false, a.T("mainkan ketiga cerita, periksa, lalu selesai", "play all three stories, check, and end"))
 	f.BoolVar(&w.Keep, "keep", false, a.T("dengan --once: tetap hidup sesudahnya", "with --once: stay up afterwards"))
 	f.BoolVar(&w.Again, "again", false, a.T("mainkan lagi cerita yang sudah selesai, dengan kasus baru", "play stories that are done again, with new cases"))
+	f.BoolVar(&w.Year, "year", false, a.T("di folder baru: Surakarta mendapat sekitar 600 orang dan riwayat satu tahun",
+		"in a new folder: give Surakarta about 600 people and a year of history"))
 	return cmd
 }
 
@@ -94,6 +98,7 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		Port:      w.port,
 		program:   w.Program,
 		day:       w.Day,
+		withYear:  w.Year,
 		Env:       relaxedGC(),
 		Processes: map[string]*Process{},
 	}
@@ -171,11 +176,16 @@ func (d *Cluster) tellStories(ctx context.Context, w Options) error {
 
 // bringUp brings the five nodes up, founding them if they are not there yet.
 func (d *Cluster) bringUp(ctx context.Context) error {
+	if d.State.Ready && d.withYear && !d.State.Year {
+		d.Tell(d.T("Folder %s dibuat tanpa --year. Hapus folder itu untuk mendapat riwayat satu tahun.",
+			"The folder %s was made without --year. Delete it to get the year of history."), d.typed)
+	}
 	if !d.State.Ready {
 		if err := d.found(ctx); err != nil {
 			return fmt.Errorf("%s: %w", d.T("menyiapkan demo", "set the demo up"), err)
 		}
 		d.State.Ready = true
+		d.State.Year = d.withYear
 		if err := d.save(); err != nil {
 			return err
 		}

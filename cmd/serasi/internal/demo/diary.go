@@ -88,6 +88,10 @@ func (d *Cluster) playPast(ctx context.Context) error {
 		return err
 	}
 	first := d.State.Nodes[0]
+	year, err := d.beginYear(ctx)
+	if err != nil {
+		return err
+	}
 	if err := s.setUp(first); err != nil {
 		return err
 	}
@@ -95,6 +99,9 @@ func (d *Cluster) playPast(ctx context.Context) error {
 		if s.now = s.today; page.Day < 0 {
 			day := workday(s.today, page.Day)
 			s.now = time.Date(day.Year(), day.Month(), day.Day(), 17, 0, 0, 0, format.WIB)
+		}
+		if err := year.workUntil(ctx, s.now); err != nil {
+			return err
 		}
 		if err := moveClock(first.clock, time.Until(s.now)); err != nil {
 			return err
@@ -114,7 +121,7 @@ func (d *Cluster) playPast(ctx context.Context) error {
 	if err := os.Remove(first.clock); err != nil {
 		return err
 	}
-	return d.confirmTime(ctx, first)
+	return errors.Join(d.confirmTime(ctx, first), year.signReports(ctx))
 }
 
 // confirmTime tells a node that is alone that the days it has skipped did pass.

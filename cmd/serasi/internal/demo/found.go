@@ -35,7 +35,7 @@ func (d *Cluster) found(ctx context.Context) (err error) {
 		return err
 	}
 	first.clock = d.clockOf(first.Code)
-	if err := moveClock(first.clock, -longAgo); err != nil {
+	if err := moveClock(first.clock, d.foundingOffset()); err != nil {
 		return err
 	}
 	cfg.Clock = first.clock

@@ -1,0 +1,37 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/client"
+)
+
+func TestTheDemoWithAYearOfHistory(t *testing.T) {
+	if os.Getenv("PROOF") == "" {
+		t.Skip("two more starts of five nodes; PROOF=1 runs them")
+	}
+	dir := filepath.Join(t.TempDir(), "demo")
+	_, stop := playDemo(t, demo.Options{Dir: dir, Year: true})
+	at := readDemo(t, dir)
+	readStories(t, at)
+	head := client.Client{URL: at.Nodes[0].URL, Token: at.Nodes[0].Tokens[demo.Head]}
+	months, err := head.ListReports(t.Context(), client.ListReportsQuery{})
+	if err != nil || len(months.Items) != 13 {
+		t.Fatalf("%d months: %v", len(months.Items), err)
+	}
+	for back, m := range months.Items {
+		if m.Closing < 520 || m.Closing > 680 || (m.Signed != nil) != (back > 1) {
+			t.Errorf("%s: %d people, signed: %t", m.Month, m.Closing, m.Signed != nil)
+		}
+	}
+	stop()
+
+	var again screen
+	if code := run(t.Context(), []string{"demo", "--dir", dir, "--year", "--once"}, strings.NewReader(""), &again, &again); code != 0 {
+		t.Fatalf("the second start ends with %d:\n%s", code, &again)
+	}
+}
