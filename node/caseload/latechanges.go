@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // A node whose whole disk was set back cannot know it before it hears the ledger, and lets
@@ -23,9 +24,9 @@ import (
 // stepRow is a row of Steps. Only the Step travels with the file.
 type stepRow struct {
 	casework.Step
-	Changes []string `json:"changes,omitempty"` // one line for each field, in Indonesian as all of the file
-	ByWork  bool     `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
-	NewLead bool     `json:"newLead,omitempty"` // an edit that gave the case to somebody
+	room.StepChanges
+	ByWork  bool `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
+	NewLead bool `json:"newLead,omitempty"` // an edit that gave the case to somebody
 
 	Imported care.Imported `json:"imported,omitzero"` // of the step with which an import opened the case
 }

@@ -148,7 +148,7 @@ var floors = withPages(map[string][]string{
 	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
 	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
 	"node/derived":   {"node/casework"},
-	"node/report":    {"node/derived", "node/casework", "node/outreach", "node/access", "node/partner"},
+	"node/report":    {"node/derived", "node/casework", "node/outreach", "node/access", "node/partner", "node/letter"},
 	"node/national":  {"node/casework", "node/access", "node/directory", "node/report", "node/spread", "replication/ledger"},
 	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
 	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},

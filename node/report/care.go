@@ -113,9 +113,6 @@ func (p period) countCases(t tallies, m *memory, beds []Thing) {
 		t.begin(m.keeps[name], codes...)
 	}
 	countBeds(t, beds, p.countMarks(t, m.cases))
-	if !m.keeps[table.Visits] {
-		delete(t, "aftercare.due")
-	}
 	t.conclude("response.hours", median)
 	t.conclude("assessed.on time", share(func(days float64) bool { return int(days) <= p.calendar.Deadlines.Assessment }))
 	t.conclude("functioning", share(func(gained float64) bool { return gained > 0 }))

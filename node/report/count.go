@@ -111,11 +111,11 @@ type beneficiary struct {
 	End     []string        `json:"z,omitempty"` // nil: as at the start
 }
 
-// beneficiaryOf counts a span of a case in the month. ok is false if it lies outside.
-func (p period) beneficiaryOf(d *digest, s span, firstDay, dayAfter dayNumber) (m beneficiary, ok bool) {
+// beneficiaryOf counts a presence in the period. ok is false if it lies outside.
+func (p period) beneficiaryOf(s presence, firstDay, dayAfter dayNumber) (m beneficiary, ok bool) {
 	open := s.out.IsZero()
 	m = beneficiary{
-		Case:    d.id,
+		Case:    s.id,
 		Opening: s.in.Before(p.from) && (open || !s.out.Before(p.from)),
 		In:      p.has(s.in),
 		Out:     !open && p.has(s.out) && s.in.Before(p.until),
@@ -126,14 +126,14 @@ func (p period) beneficiaryOf(d *digest, s span, firstDay, dayAfter dayNumber) (
 	}
 	switch {
 	case m.Opening:
-		m.Start = d.served.groupsOn(s, firstDay)
-		if m.Closing && d.served.born.ageGroup(dayAfter) != m.Start[ageColumn] {
-			m.End = d.served.groupsOn(s, dayAfter)
+		m.Start = s.groupsOn(firstDay)
+		if m.Closing && s.served.born.ageGroup(dayAfter) != m.Start[ageColumn] {
+			m.End = s.groupsOn(dayAfter)
 		}
 	case m.Out:
-		m.Start = d.served.groupsOn(s, numberOfDay(s.out.In(p.zone)))
+		m.Start = s.groupsOn(numberOfDay(s.out.In(p.zone)))
 	default:
-		m.Start = d.served.groupsOn(s, dayAfter)
+		m.Start = s.groupsOn(dayAfter)
 	}
 	return m, true
 }
@@ -156,7 +156,7 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 			times = asOnePresence(times)
 		}
 		for _, one := range times {
-			if m, ok := p.beneficiaryOf(one.digest, one.span, firstDay, dayAfter); ok {
+			if m, ok := p.beneficiaryOf(one, firstDay, dayAfter); ok {
 				movers = append(movers, m)
 				t.flow(m, one, one.served.householdIn(p.last))
 			}

@@ -10,7 +10,7 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/room"
+	"serasi/node/letter"
 )
 
 // settling is how long after coming in a number may be typed in and still count
@@ -64,12 +64,6 @@ func (f *caseFacts) hasNIKPaper(code string) bool {
 
 func (f *caseFacts) gotNIKLater() bool { return f.nik.At.After(f.p.Created.Add(settling)) }
 
-// retractionRow is what the report reads of a row of table.Retractions.
-type retractionRow struct {
-	revocation.Retraction
-	Origin room.EntryOrigin `json:"origin"`
-}
-
 // readFirstNIK finds when the person's NIK was first written down. A mistyped one shows that they had it by then.
 func (f *caseFacts) readFirstNIK(tx casework.Tx) error {
 	for _, c := range f.p.Claims {
@@ -83,11 +77,17 @@ func (f *caseFacts) readFirstNIK(tx casework.Tx) error {
 	if !f.gotNIKLater() {
 		return nil
 	}
-	rows, err := stored.Rows[retractionRow](tx, table.Retractions, f.c.ID)
+	rows, err := stored.Rows[revocation.Retraction](tx, table.Retractions, f.c.ID)
 	for _, r := range rows {
-		mistyped := r.InForce() && r.Claim == casework.ClaimNIK && r.Reason != revocation.WrongPerson
-		if mistyped && !r.Origin.Written.IsZero() && r.Origin.Written.Before(f.nik.At) {
-			f.nik.At, f.nik.Balai = r.Origin.Written, r.Origin.Balai
+		if !r.InForce() || r.Claim != casework.ClaimNIK || r.Reason == revocation.WrongPerson {
+			continue
+		}
+		row, err := stored.Row[letter.Quoted](tx, table.Retractions, f.c.ID, r.ID)
+		if err != nil {
+			return err
+		}
+		if mistyped := row.Origin; !mistyped.Written.IsZero() && mistyped.Written.Before(f.nik.At) {
+			f.nik.At, f.nik.Balai = mistyped.Written, mistyped.Balai
 		}
 	}
 	return err
@@ -149,8 +149,8 @@ func (k *marker) advancedTo(stage casework.Stage) time.Time {
 }
 
 // firstAssessment returns when the file's first comprehensive assessment was signed, if this balai signed it.
-func firstAssessment(rows []stepRow, own ownWork) time.Time {
-	var first stepRow
+func firstAssessment(rows []casework.Step, own ownWork) time.Time {
+	var first casework.Step
 	for _, s := range rows {
 		if s.What == casework.FormSigned && s.Words == forms.Assessment && (first.At.IsZero() || s.At.Before(first.At)) {
 			first = s

@@ -42,7 +42,7 @@ type span struct {
 
 // fill reads the other rows of the case, and keeps those that are this balai's work.
 func (k *marker) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
-	rows, err := stored.Rows[stepRow](tx, table.Steps, k.c.ID)
+	rows, err := readSteps(tx, k.c.ID)
 	if err != nil {
 		return err
 	}

@@ -26,15 +26,19 @@ func (f *caseFacts) groups(age string) []string {
 	return list
 }
 
-func (s *servedPerson) groupsOn(stay span, day dayNumber) []string {
-	groups := s.groups
-	if age := s.born.ageGroup(day); age != groups[ageColumn] {
-		groups = slices.Clone(groups)
-		groups[ageColumn] = age
+// sourceOf minds a return by transfer, after which the case still has the source of its first admission.
+func (s *servedPerson) sourceOf(stay span) string {
+	if stay.how == inHandoff {
+		return casework.FromBalai
 	}
-	if stay.how == inHandoff && groups[sourceColumn] != casework.FromBalai { // the case keeps the source of its first admission
+	return s.groups[sourceColumn]
+}
+
+func (p presence) groupsOn(day dayNumber) []string {
+	groups := p.served.groups
+	if age := p.served.born.ageGroup(day); age != groups[ageColumn] || p.source != groups[sourceColumn] {
 		groups = slices.Clone(groups)
-		groups[sourceColumn] = casework.FromBalai
+		groups[ageColumn], groups[sourceColumn] = age, p.source
 	}
 	return groups
 }

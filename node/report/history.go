@@ -8,36 +8,33 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
-// stepRow is what the report reads of a row of table.Steps.
-type stepRow struct {
-	casework.Step
-	Changes []string `json:"changes"`
-}
-
-// reason returns why a step closed the case. Earlier releases kept that only among the changed fields.
-func (s stepRow) reason() string {
-	for _, line := range s.Changes {
-		if reason, found := strings.CutPrefix(line, "Keadaan kasus: ditutup, "); found {
-			return cmp.Or(s.Words, reason)
+// readSteps returns all steps of a case. A closure that a reopening followed has its reason in Words.
+func readSteps(tx casework.Tx, id casework.CaseID) ([]casework.Step, error) {
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, id)
+	if err != nil || !slices.ContainsFunc(steps, func(s casework.Step) bool { return s.What == casework.WasReopened }) {
+		return steps, err
+	}
+	// Earlier releases kept the reason only among the changed fields.
+	rows, err := stored.Rows[room.StepChanges](tx, table.Steps, id)
+	for i, row := range rows {
+		for _, line := range row.Changes {
+			if reason, found := strings.CutPrefix(line, "Keadaan kasus: ditutup, "); found {
+				steps[i].Words = cmp.Or(steps[i].Words, reason)
+			}
 		}
 	}
-	return s.Words
+	return steps, err
 }
 
 // eventsOf returns the steps that happened to the person, oldest first, without those that only corrected the file.
 // The Words of a closure are its reason.
-func (k *marker) eventsOf(rows []stepRow) []casework.Step {
-	var steps []casework.Step
-	for _, row := range rows {
-		if row.What == casework.WasClosed {
-			row.Words = row.reason()
-		}
-		if row.Dated() {
-			steps = append(steps, row.Step)
-		}
-	}
+func (k *marker) eventsOf(rows []casework.Step) []casework.Step {
+	steps := slices.DeleteFunc(slices.Clone(rows), func(s casework.Step) bool { return !s.Dated() })
 	slices.SortStableFunc(steps, func(a, b casework.Step) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	steps = k.withoutCorrections(steps)
 	if last := len(steps) - 1; last >= 0 && steps[last].What == casework.WasClosed && k.c.State == casework.Closed {
@@ -93,6 +90,9 @@ func (k *marker) untilDeath(spans []span) []span {
 		return spans
 	}
 	for i, s := range spans {
+		if s.how == inAgain && k.day(s.in) > k.c.Died { // opened by mistake: the death belongs to the time before
+			return spans[:i]
+		}
 		if s.out.IsZero() || s.why == outDied || k.day(s.out) > k.c.Died {
 			died := k.c.Died.In(k.zone).Add(24*time.Hour - time.Second).UTC()
 			if died.Before(s.in) {

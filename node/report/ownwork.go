@@ -16,7 +16,7 @@ type ownWork struct {
 	cancelled []casework.HandoffID // transfers to this balai with which the person did not come
 }
 
-func ownWorkOf(balai casework.BalaiCode, c casework.Case, steps []stepRow) ownWork {
+func ownWorkOf(balai casework.BalaiCode, c casework.Case, steps []casework.Step) ownWork {
 	own := ownWork{balai: balai}
 	if c.State == casework.Arriving {
 		own.cancelled = append(own.cancelled, c.Handoff)

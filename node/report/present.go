@@ -12,6 +12,7 @@ import (
 type presence struct {
 	*digest
 	span
+	source string // the group in BySource, which goes with how
 }
 
 // beneficiaries returns the cases of each person who was ever served, in the order of their first ids.
@@ -39,7 +40,7 @@ func (p period) presences(list []presence, cases []*digest) []presence {
 	for _, d := range cases {
 		for _, s := range d.served.spans {
 			if s.in.Before(p.until) && (s.out.IsZero() || !s.out.Before(p.from)) {
-				list = append(list, presence{d, s})
+				list = append(list, presence{d, s, d.served.sourceOf(s)})
 			}
 		}
 	}
@@ -78,6 +79,6 @@ func (p presence) join(next presence) presence {
 	if p.out.IsZero() || !next.out.IsZero() && !next.out.After(p.out) {
 		return p
 	}
-	next.in, next.how = p.in, p.how
+	next.in, next.how, next.source = p.in, p.how, p.source
 	return next
 }

@@ -135,6 +135,11 @@ func (d *days) play(t *rapid.T) {
 				}
 			}
 		},
+		"take a closure back": func() {
+			if !d.isDead(id) {
+				d.went(errorOf(d.cases.TakeBackClosure(ctx, d.lead(id), id, d.get(id).Version, "")))
+			}
+		},
 		"close": func() { d.went(d.close(id, "tujuan tercapai", day)) },
 		"die": func() {
 			d.dies(id, rapid.SampledFrom([]func() error{
@@ -280,7 +285,7 @@ func (d *days) canActOn(a casework.Actor, c casework.Case, page []waits.Errand) 
 func (d *days) monthFaults() []string {
 	served := map[casework.CaseID]bool{}
 	for _, id := range d.ids {
-		if d.get(id).State == casework.Open && casework.Beneficiary(rows[casework.Step](d.balai, table.Steps, id)) {
+		if d.get(id).State == casework.Open && !d.isDead(id) && casework.Beneficiary(rows[casework.Step](d.balai, table.Steps, id)) {
 			served[d.person(id)] = true
 		}
 	}

@@ -8,15 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/report"
 )
-
-// inUsersLanguage returns the name of a code.
-func (a Commands) inUsersLanguage(name func(string, casework.Language) string, code string) string {
-	return cmp.Or(a.T(name(code, casework.Indonesian), name(code, casework.English)), code)
-}
 
 func (a Commands) reportCheck() *cobra.Command {
 	short := a.T("Yang janggal atau berubah, dan hash untuk tanda tangan", "What looks wrong or has changed, and the hash to sign")
@@ -27,7 +20,7 @@ func (a Commands) reportCheck() *cobra.Command {
 		}
 		var rows [][]string
 		for _, w := range r.Warnings {
-			rows = append(rows, []string{a.inUsersLanguage(report.CheckName, w.Code), fmt.Sprint(w.Count)})
+			rows = append(rows, []string{w.Code, fmt.Sprint(w.Count)})
 		}
 		for _, changed := range r.Corrections {
 			rows = append(rows, []string{changed.Code, changed.Was + " -> " + changed.Now})
@@ -52,8 +45,7 @@ func (a Commands) reportChanges() *cobra.Command {
 		}
 		var rows [][]string
 		for _, one := range all.Items {
-			cause := a.inUsersLanguage(report.CauseName, one.Cause)
-			rows = append(rows, []string{one.Card.Number, cause, strings.Join(one.Gained, ", "), strings.Join(one.Lost, ", ")})
+			rows = append(rows, []string{one.Card.Number, one.Cause, strings.Join(one.Gained, ", "), strings.Join(one.Lost, ", ")})
 		}
 		if all.Hidden > 0 {
 			rows = append(rows, []string{fmt.Sprint("+", all.Hidden), a.T("Rahasia, atau sudah dihapus", "Confidential, or erased"), "", ""})
