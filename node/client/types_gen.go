@@ -5130,6 +5130,7 @@ type Provision struct {
 	Order     DeviceOrder `json:"order,omitzero"`
 	Course    string      `json:"course,omitempty"`
 	Continues string      `json:"continues,omitempty"` // The record of the balai that had the case before
+	Passed    string      `json:"passed,omitempty"`    // When a training was completed, if the person has found work since
 }
 
 // PublicPassage is the schema PublicPassage of the OpenAPI document.
