@@ -21,6 +21,9 @@ func (c Claim) Check() []Fault {
 	oneCodeOf(&f, "standing", c.Standing, standings...)
 	f.Text("source", c.Source, MaxValue)
 	f.Text("village", c.Village, MaxValue)
+	if c.Village != "" && !c.isAddress() {
+		f.Addf("village", "goes only with an address or a domicile")
+	}
 	f.ID("by", string(c.By))
 	if c.Balai != "" && !IsBalai(c.Balai) {
 		f.Addf("balai", "is not the code of a balai")

@@ -12,13 +12,13 @@ func (p Person) Village() string {
 	return cmp.Or(address.Village, domicile.Village)
 }
 
+func (c Claim) isAddress() bool { return c.Kind == ClaimAddress || c.Kind == ClaimDomicile }
+
 // WithVillageInValue makes the text of an address name its village, for letters and for older nodes, which drop the field.
-// Any other kind of claim has no village.
 func (c Claim) WithVillageInValue() Claim {
 	c.Village = strings.TrimSpace(c.Village)
 	switch {
-	case c.Kind != ClaimAddress && c.Kind != ClaimDomicile:
-		c.Village = ""
+	case !c.isAddress(): // Check refuses its village
 	case c.Value == "" || c.Value == NotYet:
 		c.Value = cmp.Or(c.Village, c.Value)
 	case !strings.Contains(strings.ToLower(c.Value), strings.ToLower(c.Village)):

@@ -78,7 +78,8 @@ func TestAnswersAreRememberedForTheirLayout(t *testing.T) {
 	w.run()
 	const headings = "Nama;NIK;Nama Anak;NIK Anak;Alamat Kos;JK;Tgl Keluar\n"
 	u := w.upload(headings + "Slamet;3372011208750123;Dika;3372010403150234;Jl. Satu;P;\nKarto;;Sri;;Jl. Dua;Wanita;\nDarmo;;Eka;;Jl. Tiga;P;\nSuro;;Ani;;Jl. Empat;P;\n")
-	if q := u.Questions; len(q) != 4 || fmt.Sprint(q[0].Choices[1].Examples, q[1].Examples) != "[Dika Sri Eka] [Jl. Satu Jl. Dua Jl. Tiga]" || u.Marked != 4 {
+	if q := u.Questions; len(q) != 4 ||
+		fmt.Sprint(q[0].Choices[1].Examples, q[1].Examples) != "[Dika Sri Eka] [Jl. Satu Jl. Dua Jl. Tiga]" || u.Marked != 4 {
 		t.Fatalf("%d marked, asked %+v", u.Marked, q)
 	}
 	if _, err := w.desk.Map(t.Context(), chief, u.ID, u.Version, exchange.Mapping{

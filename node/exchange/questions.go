@@ -43,8 +43,10 @@ const (
 
 // An ImportQuestion is what the file alone cannot tell. While it is open, the rows that depend on it are marked.
 type ImportQuestion struct {
-	Key        string             `json:"key" doc:"Names it in answers"`
-	About      string             `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker or region"`
+	Key string `json:"key" doc:"Names it in answers"`
+
+	About string `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker or region"`
+
 	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered"`
 	Field      Target             `json:"field,omitempty"`
 	Columns    []int              `json:"columns,omitempty" doc:"From 0"`

@@ -85,7 +85,8 @@ func (a *arrival) takeDocument(of *entry, attachment element, title string) erro
 		a.warnings[of] = casework.Invalid.Because("the balai fetches nothing from an address; send a document as attachment.data or as a Binary")
 	case !known:
 		a.note("Dokumen tidak dapat disimpan", title)
-		a.warnings[of] = casework.Invalid.Because("this document was not kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
+		a.warnings[of] = casework.Invalid.Because(
+			"this document was not kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
 	default:
 		fate = attached
 		a.documents = append(a.documents, district.NewDocument{Kind: cmp.Or(documentKinds[of.kind], "medical"), Title: title, Content: content})
