@@ -29,16 +29,24 @@ const (
 	StepErase    RequestStep = "erase"
 	StepConfirm  RequestStep = "confirm" // the erasure waits for its second person
 	StepAnswer   RequestStep = "answer"  // it was carried out, and the person has yet to be told
+
+	// Only of a correction request about a case that was handed over.
+	StepForwarded RequestStep = "forwarded" // it waits for the balai that holds the case
+	StepRefused   RequestStep = "refused"   // that balai has refused it
+	StepContact   RequestStep = "contact"   // it could not be forwarded
 )
 
 var firstSteps = map[string]RequestStep{
-	AskCopy: StepCopy, AskLooks: StepPrint, AskMend: StepCorrect, AskRestrict: StepRestrict, AskObject: StepRestrict,
+	AskCopy: StepCopy, AskLooks: StepPrint, AskRestrict: StepRestrict, AskObject: StepRestrict,
 }
 
 // NextStep returns what an open request about c needs, and in which case of the person.
 func NextStep(tx casework.Tx, c casework.Case, r SubjectRequest) (RequestStep, casework.Case, error) {
 	if r.Kind == AskErase {
 		return erasureStep(tx, c)
+	}
+	if r.Kind == AskMend {
+		return correctionStep(c, r), c, nil
 	}
 	done, err := wasCarriedOut(tx, c, r.Kind, r.At)
 	if done {
@@ -84,25 +92,21 @@ func wasCarriedOut(tx casework.Tx, c casework.Case, kind string, since time.Time
 		}
 	case AskLooks:
 		proves = func(l casework.Line) bool { return l.Act == string(casework.ReadAudit) && l.What == "printout" }
-	case AskMend:
-		proves = func(l casework.Line) bool { return l.Act == string(casework.WriteCase) && l.What == "claims" }
 	default:
 		return false, nil
 	}
 	return trailShows(tx, c.ID, since, proves)
 }
 
-// mayBeCarriedOut also accepts what only a person can judge: any change of the case may be the correction,
+// mayBeCarriedOut also accepts what only a person can judge: whoever answers a correction request confirms it,
 // and an objection may have been met by ending the service or a consent.
-func mayBeCarriedOut(tx casework.Tx, c casework.Case, kind string, since, until time.Time) (bool, error) {
+func mayBeCarriedOut(tx casework.Tx, c casework.Case, kind string, since time.Time) (bool, error) {
 	if done, err := wasCarriedOut(tx, c, kind, since); done || err != nil {
 		return done, err
 	}
 	switch kind {
 	case AskMend:
-		return trailShows(tx, c.ID, since, func(l casework.Line) bool {
-			return (l.Act == string(casework.WriteCase) || l.Act == string(casework.AddToCase)) && !l.At.After(until)
-		})
+		return true, nil
 	case AskObject:
 		consents, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 		withdrawn := slices.ContainsFunc(consents, func(x casework.Consent) bool { return !x.Withdrawn.Before(since) })
@@ -126,8 +130,11 @@ func trailShows(tx casework.Tx, id casework.CaseID, since time.Time, matches fun
 }
 
 // checkCarriedOut refuses the claim that r was carried out if the node knows that it was not.
-func checkCarriedOut(tx casework.Tx, c casework.Case, r SubjectRequest, now time.Time) error {
-	if done, err := mayBeCarriedOut(tx, c, r.Kind, r.At, now); done || err != nil {
+func checkCarriedOut(tx casework.Tx, c casework.Case, r SubjectRequest) error {
+	if r.Kind == AskMend {
+		return checkCorrected(c, r)
+	}
+	if done, err := mayBeCarriedOut(tx, c, r.Kind, r.At); done || err != nil {
 		return err
 	}
 	switch r.Kind {
@@ -135,8 +142,6 @@ func checkCarriedOut(tx casework.Tx, c casework.Case, r SubjectRequest, now time
 		return casework.Conflict.Because("no copy was made since this request; make it first, or refuse the request")
 	case AskLooks:
 		return casework.Conflict.Because("the access list was not opened since this request; print it first, or refuse the request")
-	case AskMend:
-		return casework.Conflict.Because("the case has not changed since this request; have it corrected first, or refuse the request")
 	case AskErase:
 		return casework.Conflict.Because("nothing has been erased; the request ends when two people erase the case, or when you refuse it")
 	}
@@ -201,7 +206,7 @@ func (p *Privacy) recheck(tx casework.Tx, r SubjectRequest) error {
 		return err
 	}
 	const slack = 24 * time.Hour // earlier releases let people do the work and record it in either order
-	r.CarriedOut, err = mayBeCarriedOut(tx, c, r.Kind, r.At.Add(-slack), r.Done.Add(slack))
+	r.CarriedOut, err = mayBeCarriedOut(tx, c, r.Kind, r.At.Add(-slack))
 	if err == nil && !r.CarriedOut && firstSteps[r.Kind] == StepRestrict {
 		r.CarriedOut, err = trailShows(tx, c.ID, r.At, func(l casework.Line) bool { return l.What == "restriction lifted" })
 	}

@@ -67,7 +67,7 @@ func (p *Privacy) AskRequest(ctx context.Context, by casework.Actor, id casework
 	}
 	err := p.guard.WriteCase(ctx, by, casework.KeepPrivacy, "request", id, func(tx *casework.Reader, c casework.Case) error {
 		r.Number = c.Number
-		if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
+		if err := p.putRequest(tx, c, &r); err != nil {
 			return fmt.Errorf("request: %w", err)
 		}
 		return p.tellWatchers(tx, c, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
@@ -95,14 +95,14 @@ func (p *Privacy) AnswerRequest(
 		case r.Done.IsZero():
 			r.Done, r.DoneBy, r.Refused, r.CarriedOut = p.clock().UTC(), by.User, in.Refused, !in.Refused
 			if r.CarriedOut {
-				err = checkCarriedOut(tx, c, r, r.Done)
+				err = checkCarriedOut(tx, c, r)
 			}
 		}
 		if err != nil {
 			return err
 		}
 		r.Answer = in.Answer
-		return tx.Put(table.Requests, string(id), r.ID, r)
+		return p.putRequest(tx, c, &r)
 	})
 	return stored.UnlessFailed(r, err)
 }
@@ -114,6 +114,7 @@ func (p *Privacy) Requests(ctx context.Context, by casework.Actor) (list []Subje
 		if secrecyHides(by, c) {
 			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
 		}
+		r.hideOtherBalai(c)
 		if r.Done.IsZero() {
 			r.Next, _, err = NextStep(tx, c, *r)
 		}

@@ -70,9 +70,12 @@ type SubjectRequest struct {
 	Refused bool            `json:"refused,omitempty"`
 	Answer  string          `json:"answer,omitempty"`
 
-	CarriedOut bool          `json:"carriedOut,omitempty" doc:"The node has a record of the work that ended it"`
-	Next       RequestStep   `json:"next,omitempty" doc:"In lists: copy, print, correct, restrict, held, close, erase, confirm or answer"`
+	CarriedOut bool          `json:"carriedOut,omitempty" doc:"The node has a record of the work that ended it, or a person has confirmed the correction"`
+	Next       RequestStep   `json:"next,omitempty" doc:"In lists: copy, print, correct, restrict, held, close, erase, confirm, answer, forwarded, refused or contact"`
 	Earlier    EarlierAnswer `json:"earlier,omitzero" doc:"An answer that said carried out although it was not"`
+
+	Forwarded Forwarding    `json:"forwarded,omitzero" doc:"Of a correction request about a case that was handed over"`
+	Origin    RequestOrigin `json:"origin,omitzero" doc:"Of a correction request that another balai has forwarded"`
 }
 
 // An EarlierAnswer is kept with a request that was opened again.

@@ -25,6 +25,11 @@ func (a caseCalls) retractionRoutes() {
 	r.post("/cases/{id}/retractions/preview", "previewMove", casework.AddToCase, or(casework.Assign), or(access.Assist)).does(
 		"Whose case retractEntry would move the entry into; nothing changes",
 		passIDBody(cases.PreviewMove))
+	r.get("/cases/{id}/requests/{request}/changes", "listRequestChanges", casework.KeepPrivacy).does(
+		"What was written or marked as entered in error since a data subject request; answering a correction request confirms it",
+		noInput(func(c call) (caseload.CaseChanges, error) {
+			return cases.ChangesSince(c, c.by, c.caseID(), c.param("request"))
+		}))
 	r.get("/cases/{id}/retractions", "listRetractions", casework.ReadCase, or(casework.FollowUp), or(access.Assist)).does(
 		"What was marked as entered in error: who, when and why",
 		noInput(func(c call) (casework.Page[caseload.Retraction], error) {

@@ -82,7 +82,7 @@ func (svc *Service) fileHolders(tx casework.Tx, c casework.Case) ([]room.Holding
 		}
 	}
 	if owner != "" {
-		note(owner, func(h *room.Holding) { *h = room.Holding{Since: h.Since, Unaware: h.Unaware} })
+		note(owner, func(h *room.Holding) { *h = room.Holding{Since: h.Since, Unaware: h.Unaware, Custodian: true} })
 	}
 	delete(all, svc.cfg.Balai)
 	var list []room.Holding

@@ -23,6 +23,10 @@ const (
 	Hide WishKind = "hide"
 )
 
+// CorrectionRequest is raised when a request for a correction is recorded or answered. It concerns only the
+// balai that holds the case, so it is not among the WishKinds.
+const CorrectionRequest WishKind = "correction request"
+
 // WishKinds lists them all.
 var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide, InError, Reinstated}
 
@@ -63,6 +67,8 @@ type Holding struct {
 	Idle    bool      `json:"-"` // it came to nothing, so news of the person are not its business
 	Unaware bool      `json:"-"` // the case has a secret that this holder was not given
 	Recalls bool      `json:"-"` // its own room takes it back when the case is restricted or erased, and says no word why
+
+	Custodian bool `json:"-"` // it is responsible for the case now
 
 	Kinds     []casework.ClaimKind `json:"-"` // that it was given: see Gave
 	Basis     casework.Basis       `json:"-"` // on which a partner got it; empty: consent

@@ -185,7 +185,7 @@ var kinds = map[string]Kind{
 	ToCheckExposure:         {Harm: HarmRights},
 	ToDecideBasis:           {Harm: HarmRights},
 	ToCloseForErasure:       {Harm: HarmRights},
-	ToCorrect:               {Harm: HarmRights},
+	ToCorrect:               {Harm: HarmRights, Acknowledged: true},
 	AskGuardian:             {Harm: HarmRights},
 	AskAdult:                {Harm: HarmRights},
 	ToStop:                  {Harm: HarmRights},

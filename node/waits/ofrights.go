@@ -42,7 +42,7 @@ func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
 		return overdue(e), err
 	case step == access.StepClose && c.State == casework.Open:
 		work.Kind, work.Path = ToCloseForErasure, "/kasus/"+string(c.ID)+"/terminasi"
-	case step == access.StepCorrect && c.State == casework.Open:
+	case step == access.StepCorrect && (c.State == casework.Open || c.State == casework.Closed):
 		work.Kind, work.Path, work.Words = ToCorrect, "/kasus/"+string(c.ID)+"/klaim", q.Words
 	default:
 		return list, err

@@ -48,6 +48,9 @@ func (s *Service) ring() { loop.Ring(s.wake) }
 
 // Run calls Follow until ctx ends. While nothing is owed it reads and sends nothing.
 func (s *Service) Run(ctx context.Context) {
+	if err := s.forwarder.forwardEarlier(ctx); err != nil && ctx.Err() == nil {
+		s.cfg.Log.Warn("a correction request could not be forwarded", "err", err)
+	}
 	said := ""
 	for range loop.AfterEvery(ctx, cmp.Or(s.cfg.Poll, 15*time.Second), s.wake) {
 		if err := s.Follow(ctx); err != nil && ctx.Err() == nil && err.Error() != said {

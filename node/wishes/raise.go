@@ -27,6 +27,9 @@ func (s *Service) Answers() room.Answers {
 }
 
 func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
+	if w.Kind == room.CorrectionRequest {
+		return s.forwarder.update(tx, w.Cases[0])
+	}
 	cases, sheet := w.Cases, s.cfg.NewID()
 	if w.Kind == room.Restriction || w.Kind == room.Correction { // they are about the person
 		if cases, err = casework.CasesWithSecret(tx, w.Cases[0]); err != nil {
@@ -152,8 +155,11 @@ func (s *Service) dropAll(tx casework.Tx, list []row) (err error) {
 	return err
 }
 
-// answerHandover lets a restriction follow the person. One from afar stops no transfer, and no file carries it.
+// answerHandover lets correction requests and a restriction follow the person. One from afar stops no transfer, and no file carries it.
 func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
+	if err := s.forwarder.update(tx, h.Case); err != nil {
+		return err
+	}
 	if person, err := standing.Of(tx, h.Case.ID); err != nil || !person.Restricted {
 		return err
 	}

@@ -61,6 +61,9 @@ func (b *balai) undecided(by casework.Actor) int { return len(must(b.cases.Withd
 func TestNoRequestIsCarriedOutBySayingSo(t *testing.T) {
 	w, _, _, srk := newWorld(t)
 	for _, kind := range access.SubjectAsks {
+		if kind == access.AskMend { // only a person can judge a correction
+			continue
+		}
 		id := srk.askFor(kind)
 		w.is(casework.Conflict, srk.claimDone(id))
 		w.want("[asked]", srk.rightsTasks(dpo))
@@ -78,7 +81,7 @@ func TestTheWorkCarriesARequestOutEachTime(t *testing.T) {
 		must(srk.privacy.Looks(ctx, dpo, srk.id))
 		srk.correct(name)
 		srk.restrict()
-		w.want("answer answer true []",
+		w.want("answer correct true [correct]",
 			srk.request(looks).Next, srk.request(correction).Next, srk.request(restriction).CarriedOut, srk.rightsTasks(worker))
 		for _, id := range []string{looks, correction, restriction} {
 			w.is(nil, srk.claimDone(id))
@@ -126,11 +129,10 @@ func TestAStoredAnswerThatWasUntrueIsATaskAgain(t *testing.T) {
 	mgl.restrict() // at srk it is only another balai's restriction
 	w.is(nil, mgl.privacy.Lift(ctx, dpo, mgl.id))
 	w.pass(48 * time.Hour)
-	must(srk.cases.AddNote(ctx, worker, srk.id, casework.Note{Kind: "progress", Text: "bukan perbaikan"}))
 	for range 2 {
 		w.is(nil, srk.privacy.ReopenUnfulfilled(ctx))
 		w.is(nil, mgl.privacy.ReopenUnfulfilled(ctx))
-		w.want("6 [correct erasure close] sudah []",
+		w.want("5 [erasure close] sudah []",
 			len(srk.rightsTasks(dpo)), srk.rightsTasks(worker), srk.request(access.AskErase).Earlier.Answer, mgl.rightsTasks(dpo))
 	}
 }

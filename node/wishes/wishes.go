@@ -65,6 +65,8 @@ type Service struct {
 	shares []room.Share
 	wake   chan struct{}
 
+	forwarder *requestForwarder
+
 	following sync.Mutex // held by Follow
 	pending   follow.Extracts[row, pending]
 }
@@ -86,6 +88,7 @@ func New(cfg Config) (*Service, error) {
 	s.post = cfg.Courier.Join("wishes", openWishes{s})
 	courier.Handle(s.post, kindWord, courier.Handler[word]{Receive: s.hear, Done: s.wordDone, Urgent: s.isNewRevocation, Origin: s.payerOf})
 	courier.Handle(s.post, kindAnswer, courier.Handler[answer]{Receive: s.hearAnswer})
+	s.forwarder = newRequestForwarder(s)
 	return s, nil
 }
 

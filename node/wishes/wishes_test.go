@@ -398,7 +398,10 @@ func TestWhatALaterRoomGaveIsNotForgotten(t *testing.T) {
 
 // Whatever a member says, the node does not fail, and erases or changes nothing by itself.
 func FuzzAWordOfAnotherBalai(f *testing.F) {
-	w, _, _, srk := newWorld(f)
+	w, first, _, srk := newWorld(f)
+	first.askFor(access.AskMend)
+	w.settle()
+	w.is(nil, srk.claimDone(srk.requests()[0].ID))
 	srk.correct("Paimin")
 	must(srk.cases.RecordDeath(ctx, worker, srk.id, caseload.DeathReport{Day: "2026-03-02"}))
 	w.settle()

@@ -171,6 +171,7 @@ func (b *balai) Shares() []room.Share {
 		for _, code := range b.chain {
 			if code != b.code {
 				list = append(list, room.Holding{Thing: room.Thing{Way: room.TheFile, Ref: handle, Proof: handle}, Holder: code, Unaware: c.NeedsGrant()})
+				list[len(list)-1].Custodian = code == b.chain[len(b.chain)-1]
 			}
 		}
 		for _, h := range b.more {

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/web"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -111,13 +112,7 @@ func (v *visit) quotingLinks(r caseload.Retraction) []ui.NavItem {
 }
 
 func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind) string {
-	switch {
-	case claim != "":
-		return v.Code("claim", string(claim))
-	case words.Has(v.Ctx, "retract.kind."+string(kind)):
-		return v.Code("retract.kind", string(kind))
-	}
-	return caseload.EntryTitle(kind)
+	return parts.EntryKind(v.Visit, kind, claim)
 }
 
 func (v *visit) entryLine(f web.CaseFile, e caseload.FileEntry, act ui.Act) ui.LineProps {

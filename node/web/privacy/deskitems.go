@@ -98,7 +98,7 @@ func (v *visit) incidentItem(i access.Breach) deskItem {
 }
 
 func (v *visit) requestItem(r access.SubjectRequest) deskItem {
-	waitsForOthers := slices.Contains([]access.RequestStep{access.StepCorrect, access.StepClose, access.StepConfirm}, r.Next)
+	waitsForOthers := slices.Contains([]access.RequestStep{access.StepForwarded, access.StepClose, access.StepConfirm}, r.Next)
 	return deskItem{
 		kind:    kindRequest,
 		cases:   []casework.CaseID{r.Case},

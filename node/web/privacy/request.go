@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/exchange"
 	"serasi/node/web"
@@ -25,7 +26,8 @@ func requestRoutes(r router) {
 	r.Page("GET /privasi/permohonan", web.Unfilled((*visit).showFind), web.OnlyForm, casework.KeepPrivacy)
 	r.Page("POST /privasi/permohonan", (*visit).findSubject, "findDataSubject", casework.KeepPrivacy)
 	r.Page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", casework.KeepPrivacy)
-	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*visit).showRequest), "listRequests", casework.Oversee)
+	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*visit).showRequest),
+		"listRequests listRequestChanges", casework.Oversee)
 	r.Page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", casework.KeepPrivacy)
 	r.Page("POST /privasi/permintaan/{case}/{request}/batasi", (*visit).restrictOnRequest, "restrictCase", casework.KeepPrivacy)
 	r.Page("POST /privasi/permintaan/{case}/{request}/hapus", (*visit).eraseOnRequest, "askErasure", casework.Erase)
@@ -89,7 +91,21 @@ func (v *visit) showRequest(f *ui.Form) error {
 	}
 	whose, errWhose := v.whose(r.Case, r.Number)
 	act, errAct := v.requestAct(r)
-	return v.Present(cmp.Or(errWhose, errAct), ui.PageProps{Title: v.T("request.title"), Lead: whose, Form: f}, requestBody(v, f, r, act))
+	changes, errChanges := v.changesSince(r)
+	page := ui.PageProps{Title: v.T("request.title"), Lead: whose, Form: f}
+	return v.Present(cmp.Or(errWhose, errAct, errChanges), page, requestBody(v, f, r, act, changes))
+}
+
+// changesSince returns nil unless r waits for a correction here, and the user may see what has changed.
+func (v *visit) changesSince(r access.SubjectRequest) (*caseload.CaseChanges, error) {
+	if r.Next != access.StepCorrect || !v.May(casework.KeepPrivacy) {
+		return nil, nil
+	}
+	changes, err := v.cases.ChangesSince(v.Ctx, v.By, r.Case, r.ID)
+	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+		return nil, nil
+	}
+	return &changes, err
 }
 
 // requestAct is the button of the next step, unless that needs a form or somebody else.
