@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // everyReaderCouldRead fails for a reader who was signed out on the way, and whose silence would prove nothing.
@@ -67,7 +68,7 @@ func (w *world) readWithGrant(a *atlas) {
 func (w *world) blindSpots() (faults []string) {
 	secret, given := w.secretOne(), 0
 	for _, m := range w.markers {
-		if m.of == secret {
+		if m.of == secret && !strings.Contains(m.written, ".prefill.") { // a prefill is compared, and never stored
 			given++
 		}
 	}

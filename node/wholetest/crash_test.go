@@ -277,6 +277,9 @@ func (s *shift) advance(j *job) bool {
 			"urgency": "normal", "basis": "vital interest", "claims": []map[string]string{{"kind": "name", "value": "Uji", "standing": "stated"}},
 		}, &out)
 		j.id, j.opened = out.Case.ID, err == nil
+		if j.opened && j.ends == "received" {
+			_ = s.sender.TryDocument(j.id, out.Case.Handle, "surat "+string(j.id)) // Check looks for those that were stored
+		}
 		return false
 	case j.handoff == "":
 		j.handoff = s.offered(j.id)
