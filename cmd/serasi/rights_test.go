@@ -168,7 +168,7 @@ var asking = map[string]askingVerb{
 
 	"import list":     {casework.PrepareImport, ""},
 	"import earlier":  {casework.PrepareImport, ""},
-	"import repair":   {casework.Import, ""},
+	"import repair":   {casework.Import, "--yes"},
 	"import try":      {casework.PrepareImport, "KEY"},
 	"import run":      {casework.PrepareImport, "KEY"},
 	"import template": {casework.PrepareImport, ""},
