@@ -44,7 +44,7 @@ var floors = withPages(map[string][]string{
 	},
 	cliDir + "demo": commandsWith(
 		cliDir+"accountcmd", cliDir+"nodeconfig", "node/circular", "node/council", "node/custody", "node/settings",
-		"node/web/words", "testdata", "internal/simyear", "internal/simyear/truth",
+		"node/web/words", "testdata", "node/bench",
 	),
 	cliDir + "exit": {},
 	cliDir + "federationcmd": commandsWith(
@@ -76,9 +76,9 @@ var floors = withPages(map[string][]string{
 	cliDir + "systemd":  commandsWith(cliDir + "nodeconfig"),
 	cliDir + "terminal": {cliDir + "exit", cliDir + "files", cliDir + "format"},
 
-	"internal/simyear":       {"internal/simyear/truth", "node/client", "node/search"},
-	"internal/simyear/truth": {}, // it must share no code with the reports that it checks
-	"node/yeartest":          {},
+	"node/internal/simyear":       {"node/internal/simyear/truth", "node/client", "node/search"},
+	"node/internal/simyear/truth": {}, // it must share no code with the reports that it checks
+	"node/yeartest":               {},
 
 	"cmd/mutants":             {},
 	"cmd/otherday":            {},
@@ -193,6 +193,7 @@ var floors = withPages(map[string][]string{
 	"node/peer":                  {"node/casework"},
 
 	"node/bench": {
+		"node/internal/simyear", "node/internal/simyear/truth",
 		"node/waits", "node/courier", "node/tracing", "federation/rpc", "node/housekeeping", "node/report",
 		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
 		"federation/link", "replication", "replication/ledger",

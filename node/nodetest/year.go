@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/simyear"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/handoff"
+	"serasi/node/internal/simyear"
 )
 
 const (

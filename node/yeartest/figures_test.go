@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/simyear"
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear"
+	"serasi/node/internal/simyear/truth"
 	"serasi/node/report"
 )
 

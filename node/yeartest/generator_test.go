@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/simyear"
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear"
+	"serasi/node/internal/simyear/truth"
 )
 
 func TestTheTruthSharesNoCodeWithTheReport(t *testing.T) {
-	pkg, err := build.ImportDir("../../internal/simyear/truth", 0)
+	pkg, err := build.ImportDir("../../node/internal/simyear/truth", 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 // smallestShown is the smallest count of people that may leave a balai.

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/simyear"
-	"serasi/internal/simyear/truth"
 	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/internal/simyear"
+	"serasi/node/internal/simyear/truth"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )

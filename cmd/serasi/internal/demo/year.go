@@ -9,8 +9,7 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/poll"
-	"serasi/internal/simyear"
-	"serasi/internal/simyear/truth"
+	"serasi/node/bench"
 	"serasi/node/client"
 )
 
@@ -24,15 +23,15 @@ var yearWorkers = []string{
 type pastYear struct {
 	*Cluster
 	node   *Node
-	year   *simyear.Year
-	clerk  *simyear.Clerk
+	year   *bench.Year
+	clerk  *bench.YearClerk
 	tokens sync.Map // of yearWorkers, by login
 }
 
 // simulatedPeriod is twelve whole months, and this one until yesterday.
-func simulatedPeriod() truth.Period {
-	today := truth.DayOf(time.Now())
-	return truth.Period{First: today.Month(-12).First, Last: today - 1}
+func simulatedPeriod() bench.YearPeriod {
+	today := bench.YearDay(time.Now())
+	return bench.YearPeriod{First: today.Month(-12).First, Last: today - 1}
 }
 
 // foundingOffset is how far the first balai's clock is moved when it is founded.
@@ -49,18 +48,18 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 		return y, nil
 	}
 	n, period := d.State.Nodes[0], simulatedPeriod()
-	size := simyear.Size{
+	size := bench.YearSize{
 		Code: n.Code, Clients: 560, Residents: 80, Admissions: 120, Workers: 1 + len(yearWorkers), Staff: 60, ServiceGap: 120, FewForms: true,
 	}
 	d.scene(n.Code, Head,
 		d.T("mengimpor daftar %d orang; lalu satu tahun kerja …", "imports a register of %d people; a year of work follows …"), size.Clients)
-	y = &pastYear{Cluster: d, node: n, year: simyear.Generate(1, period, size)}
+	y = &pastYear{Cluster: d, node: n, year: bench.GenerateYear(1, period, size)}
 	office, err := y.hireWorkers(ctx)
 	if err != nil {
 		return nil, err
 	}
-	y.clerk = simyear.NewClerk(y.year, simyear.Environment{
-		Offices: map[string]simyear.Office{n.Code: office}, SetClock: y.setClock, Wait: poll.Until, Parallel: 8,
+	y.clerk = bench.NewYearClerk(y.year, bench.YearEnvironment{
+		Offices: map[string]bench.YearOffice{n.Code: office}, SetClock: y.setClock, Wait: poll.Until, Parallel: 8,
 	})
 	if err := y.workUntil(ctx, time.Now().Add(-longAgo)); err != nil {
 		return nil, err
@@ -96,16 +95,16 @@ func (y *pastYear) userOf(role string) string {
 
 func loginOf(name string) string { return strings.ToLower(strings.Fields(name)[0]) }
 
-func (y *pastYear) hireWorkers(ctx context.Context) (simyear.Office, error) {
-	first := simyear.Account{ID: y.userOf(Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
-	office := simyear.Office{As: y.clientOf, Head: Head, Supervisor: "supervisor", Workers: []simyear.Account{first}}
+func (y *pastYear) hireWorkers(ctx context.Context) (bench.YearOffice, error) {
+	first := bench.YearAccount{ID: y.userOf(Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
+	office := bench.YearOffice{As: y.clientOf, Head: Head, Supervisor: "supervisor", Workers: []bench.YearAccount{first}}
 	for _, name := range yearWorkers {
 		in := client.NewUser{Login: loginOf(name), Name: name, Roles: []string{Worker}, Unit: "rehabilitasi", Password: y.State.Password}
 		u, err := y.As(y.node.Code, Admin).CreateUser(ctx, in)
 		if err != nil {
 			return office, fmt.Errorf("account %s: %w", in.Login, err)
 		}
-		office.Workers = append(office.Workers, simyear.Account{ID: u.ID, Login: in.Login, Name: name})
+		office.Workers = append(office.Workers, bench.YearAccount{ID: u.ID, Login: in.Login, Name: name})
 	}
 	return office, y.signInWorkers(ctx)
 }
@@ -139,7 +138,7 @@ func (y *pastYear) workUntil(ctx context.Context, t time.Time) error {
 	if y == nil {
 		return nil
 	}
-	return y.clerk.WorkUntil(ctx, min(truth.DayOf(t), y.year.Last))
+	return y.clerk.WorkUntil(ctx, min(bench.YearDay(t), y.year.Last))
 }
 
 // signReports comes after the diary, whose houses and staff count in earlier months too. It leaves the last two months

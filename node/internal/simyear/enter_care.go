@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 func (c *Clerk) eventEntries(f *caseFile, event truth.Event) []entry {

@@ -1,6 +1,6 @@
 package simyear
 
-import "serasi/internal/simyear/truth"
+import "serasi/node/internal/simyear/truth"
 
 type activity struct{ component, name string }
 

@@ -3,7 +3,7 @@ package simyear
 import (
 	"slices"
 
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear/truth"
 )
 
 const shortestStay = 12 // days; long enough for a transfer

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net/http"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 // A handoff is a transfer as the two heads enter it.

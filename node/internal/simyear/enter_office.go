@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 type office struct {

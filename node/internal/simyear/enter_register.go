@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 const bedsPerHouse, bedsPerRoom = 24, 4

@@ -1,7 +1,7 @@
 package simyear
 
 import (
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear/truth"
 )
 
 // addScenarios adds what every year must contain, whatever the seed: each mistake, each end of a transfer, and something

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 // A Mistake is what staff get wrong in one episode, and correct later. None of them may change a figure.

@@ -9,7 +9,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear/truth"
 )
 
 // A Size says how large one balai is. The scenarios that every year contains add about 30 people to the first balai.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear/truth"
 	"serasi/node/search"
 )
 

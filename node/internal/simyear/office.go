@@ -3,7 +3,7 @@ package simyear
 import (
 	"fmt"
 
-	"serasi/internal/simyear/truth"
+	"serasi/node/internal/simyear/truth"
 )
 
 var (

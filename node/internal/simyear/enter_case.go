@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"serasi/internal/simyear/truth"
 	"serasi/node/client"
+	"serasi/node/internal/simyear/truth"
 )
 
 // A caseFile is an episode with what the node has answered about it.
