@@ -97,6 +97,9 @@ func (w *wire) leaves(n int) time.Time {
 	return w.free
 }
 
+// queued is how much a wire takes ahead, as a router does. Without a queue, each late timer would leave it idle.
+const queued = 50 * time.Millisecond
+
 // piece is what is on its way.
 type piece struct {
 	b   []byte
@@ -124,7 +127,7 @@ func (w *wire) carry(to io.WriteCloser, from io.ReadCloser, carried *atomic.Uint
 		n, err := from.Read(b)
 		if n > 0 {
 			at := w.leaves(n)
-			wait(at)
+			wait(at.Add(-queued))
 			onTheWay <- piece{b[:n], at.Add(w.q.Delay)}
 		}
 		if err != nil {
