@@ -811,6 +811,12 @@ func (c *Client) AnswerRequest(ctx context.Context, id string, request string, i
 	return call[SubjectRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/requests/" + segment(request) + "/answer", Body: in})
 }
 
+// ListRequestChanges calls GET /api/v1/cases/{id}/requests/{request}/changes.
+// What was written or marked as entered in error since a data subject request; answering a correction request confirms it.
+func (c *Client) ListRequestChanges(ctx context.Context, id string, request string) (CaseChanges, error) {
+	return call[CaseChanges](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/requests/" + segment(request) + "/changes"})
+}
+
 // GetRestriction calls GET /api/v1/cases/{id}/restriction.
 // Why the use of a case is restricted; not found if it is not.
 func (c *Client) GetRestriction(ctx context.Context, id string) (Restriction, error) {

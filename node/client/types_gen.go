@@ -825,6 +825,21 @@ type Case struct {
 	Changed     time.Time `json:"changed"`
 }
 
+// CaseChange is the schema CaseChange of the OpenAPI document.
+type CaseChange struct {
+	Kind      string    `json:"kind"` // Its table, as for an entry
+	Claim     string    `json:"claim,omitempty"`
+	Text      string    `json:"text,omitempty"` // The data protection officer gets it only for identity details
+	At        time.Time `json:"at"`
+	Retracted bool      `json:"retracted,omitempty"`
+}
+
+// CaseChanges is the schema CaseChanges of the OpenAPI document.
+type CaseChanges struct {
+	Items []CaseChange `json:"items"`          // Identity details and retractions first, then the newest; at most 50
+	More  int          `json:"more,omitempty"` // How many others there are
+}
+
 // CaseForms is the schema CaseForms of the OpenAPI document.
 type CaseForms struct {
 	Case    Case        `json:"case"`
@@ -2390,6 +2405,12 @@ type FormerName struct {
 	Region   string `json:"region"`
 	Until    string `json:"until"`            // Last day of the name
 	Merged   bool   `json:"merged,omitempty"` // It was a balai of its own
+}
+
+// Forwarding is the schema Forwarding of the OpenAPI document.
+type Forwarding struct {
+	To    string `json:"to,omitempty"` // Absent for a confidential case
+	State string `json:"state"`
 }
 
 // FreePlaces is the schema FreePlaces of the OpenAPI document.
@@ -5750,6 +5771,12 @@ type RequestEnding struct {
 	Outcome   string `json:"outcome"`          // served, referred, closed or spam
 }
 
+// RequestOrigin is the schema RequestOrigin of the OpenAPI document.
+type RequestOrigin struct {
+	Balai string `json:"balai,omitempty"` // Absent for a confidential case
+	ID    string `json:"id"`              // Of the request there
+}
+
 // RequestPassing is the schema RequestPassing of the OpenAPI document.
 type RequestPassing struct {
 	Bidang string `json:"bidang,omitempty"`
@@ -6368,9 +6395,11 @@ type SubjectRequest struct {
 	DoneBy     string        `json:"doneBy,omitempty"`
 	Refused    bool          `json:"refused,omitempty"`
 	Answer     string        `json:"answer,omitempty"`
-	CarriedOut bool          `json:"carriedOut,omitempty"` // The node has a record of the work that ended it
-	Next       string        `json:"next,omitempty"`       // In lists: copy, print, correct, restrict, held, close, erase, confirm or answer
+	CarriedOut bool          `json:"carriedOut,omitempty"` // The node has a record of the work that ended it, or a person has confirmed the correction
+	Next       string        `json:"next,omitempty"`       // In lists: copy, print, correct, restrict, held, close, erase, confirm, answer, forwarded, refused or contact
 	Earlier    EarlierAnswer `json:"earlier,omitzero"`     // An answer that said carried out although it was not
+	Forwarded  Forwarding    `json:"forwarded,omitzero"`   // Of a correction request about a case that was handed over
+	Origin     RequestOrigin `json:"origin,omitzero"`      // Of a correction request that another balai has forwarded
 }
 
 // Submission is the schema Submission of the OpenAPI document.
