@@ -186,6 +186,7 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "boss", "GET", at+"/looks", "", 200)
 	r := id(do(w, "dpo", "POST", at+"/requests", `{"kind":"salinan","from":"wali","words":"minta salinan berkas anak"}`, 201))
 	do(w, "dpo", "GET", base+"/requests", "", 200)
+	do(w, "dpo", "GET", at+"/requests/"+r+"/changes", "", 200)
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"answer":"salinan diserahkan langsung"}`, 409)
 	do(w, "dpo", "POST", at+"/requests/"+r+"/answer", `{"refused":true,"answer":"pemohon bukan walinya"}`, 200)
 	w.do("dpo", "GET", at+"/restriction", "").want(404)

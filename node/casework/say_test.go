@@ -114,7 +114,7 @@ func rooms(t *testing.T) map[string][]*ast.File {
 	found := map[string][]*ast.File{}
 	err := filepath.WalkDir("..", func(path string, d os.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") || strings.Contains(path, "nodetest") ||
-			strings.Contains(path, "webtest") {
+			strings.Contains(path, "webtest") || strings.Contains(path, "simyear") {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)

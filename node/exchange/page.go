@@ -274,6 +274,7 @@ var fieldNames = map[string]string{
 	"companion": "pendamping", "consent": "persetujuan", "decile": "desil", "funds": "sumber dana", "given": "diberikan",
 	"noAfter": "tanpa pascalayanan", "results": "hasil", "step": "langkah", "where": "tempat", "words": "uraian",
 	"month": "bulan", "for": "untuk", "by": "oleh", "sex": "jenis kelamin", "born": "lahir", "need": "kebutuhan", "persons": "jumlah jiwa",
+	"value": "nilai (Rp)", "passed": "lulus",
 }
 
 // signatureList tells a name that somebody typed from a signature.

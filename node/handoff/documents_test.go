@@ -129,7 +129,9 @@ func (b *balai) movesRecord(id casework.CaseID, to *balai) (casework.HandoffID, 
 }
 
 func (b *balai) mayErase(id casework.CaseID) error {
-	return store{b.disk, &life{}}.View(func(tx casework.Tx) error { return room.KeepersOf(b.desk).MayErase(tx, must(casework.CaseOf(tx, id))) })
+	return store{b.disk, &life{}}.View(func(tx casework.Tx) error {
+		return room.KeepersOf(b.desk).MayErase(tx, must(casework.CaseOf(tx, id)))
+	})
 }
 
 // sealedDocuments counts the files of documents on their way.

@@ -49,6 +49,9 @@ func TestWorkGoesOnWhileDocumentsAreOnTheirWay(t *testing.T) {
 				t.Errorf("%s: %v, want %q", what, got, want)
 			}
 		}
+		for _, b := range []*nodetest.Balai{tmg, kpg} {
+			says("the page at "+b.Code, pageOf(t, b, "head", "/rujukan/"+string(h.ID)), "1 dari 3 dokumen sudah tiba")
+		}
 		says("the paper, which goes before photos", read(string(paper.ID)), "resep")
 		says("the photo", read(string(photo.ID)), "still on its way")
 		packed, err := client.ReadAll(kpg.As("head").ArchiveCase(ctx, string(there), client.ArchiveCaseInput{Kind: "whole"}))

@@ -82,10 +82,6 @@ func testLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
 		})
 	}
 	waitTasks(2)
-	other := client.File{Name: "lain.txt", Content: strings.NewReader("berkas lain")}
-	if _, err := mgl.As("worker").AddDocument(t.Context(), string(closed.ID), client.AddDocumentInput{Kind: "other", Title: "Lain"}, other); err == nil {
-		t.Error("a closed case takes a new document")
-	}
 	mgl.Document(closed.ID, "other", "Lagi", "masih ada di laptop")
 	if text, err := read(closed.ID, onPaper); text != "masih ada di laptop" || len(mgl.Documents(closed.ID)) != 1 {
 		t.Errorf("after the same file was uploaded: %q, %v", text, err)

@@ -67,7 +67,8 @@ func (v *visit) showHeard(f *ui.Form) error {
 		ui.Fill(f, *q.Answer)
 	}
 	fillHours(f, q.Answer)
-	return v.Show(ui.PageProps{Title: v.T("around.one", "balai", v.BalaiName(q.From)), Form: f}, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
+	page := ui.PageProps{Title: v.T("around.one", "balai", v.BalaiName(q.From)), Form: f}
+	return v.Show(page, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
 }
 
 func (v *visit) answerHeard() error {

@@ -276,7 +276,8 @@ func (v *visit) stageOfOptions() []ui.Option {
 func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
 	for _, it := range list {
 		if it.Type == "handoff" {
-			options = append(options, ui.Option{Value: it.ID, Label: words.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, v.SpokenBalai(it.Balai))})
+			label := words.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, v.SpokenBalai(it.Balai))
+			options = append(options, ui.Option{Value: it.ID, Label: label})
 		}
 	}
 	return options
