@@ -60,7 +60,7 @@ var pageParts = map[string][]string{
 	"formparts":     {"node/caseload"},
 	"healthparts":   {"node/health", "node/membership"},
 	"nextstep":      {"node/caseload", "node/directory", "node/waits"},
-	"parts":         {"node/letter", "node/report"},
+	"parts":         {"node/caseload", "node/letter", "node/report"},
 	"paths":         {"node/letter", "node/waits"},
 	"referralparts": {"node/directory", "node/district", "node/partner"},
 	"requestparts":  {"node/directory", "node/inbox", "node/request"},
