@@ -1,6 +1,7 @@
 package wholetest_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
@@ -26,7 +27,9 @@ func (h *history) offerThickCase(from, to *nodetest.Balai) (casework.Case, refer
 
 // acceptRecord returns the destination's copy of the case, as soon as its record is there.
 func (h *history) acceptRecord(to *nodetest.Balai, id casework.HandoffID) casework.CaseID {
-	h.await("the offer to be accepted", func() bool { return to.TryAct(id, "accept", map[string]any{}) == nil })
+	lead, err := to.As("worker").Me(context.Background())
+	h.must(err)
+	h.await("the offer to be accepted", func() bool { return to.TryAct(id, "accept", map[string]any{"worker": lead.User}) == nil })
 	h.await("the record", func() bool { return to.Handoff(id).Case != "" })
 	return to.Handoff(id).Case
 }
