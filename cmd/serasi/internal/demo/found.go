@@ -54,6 +54,9 @@ func (d *Cluster) found(ctx context.Context) (err error) {
 	if err := d.CreateAllAccounts(ctx, first); err != nil {
 		return err
 	}
+	if err := d.nameBalai(ctx, first); err != nil {
+		return err
+	}
 	if err := d.playPast(ctx); err != nil {
 		return fmt.Errorf("%s: %w", first.Code, err)
 	}

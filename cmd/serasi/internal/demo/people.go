@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"net/http"
 	"slices"
 	"time"
 
@@ -110,7 +111,20 @@ func (d *Cluster) furnish(ctx context.Context, n *Node) error {
 		return err
 	}
 	own.Profile.Code, own.Profile.Name = n.Code, n.Name
-	_, err = d.As(n.Code, Head).SetOwnProfile(ctx, 0, own.Profile)
+	named, err := d.As(n.Code, Head).OwnProfile(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = d.As(n.Code, Head).SetOwnProfile(ctx, named.Version, own.Profile)
+	return err
+}
+
+// nameBalai comes before the first balai's past, whose letters and national totals need its name.
+func (d *Cluster) nameBalai(ctx context.Context, n *Node) error {
+	_, err := d.As(n.Code, Head).IdentifyBalai(ctx, client.BalaiIdentity{Name: n.Name})
+	if client.IsStatus(err, http.StatusNotFound) || client.IsStatus(err, http.StatusMethodNotAllowed) {
+		return nil // an earlier release knows the name by the code
+	}
 	return err
 }
 
