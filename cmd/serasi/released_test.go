@@ -51,6 +51,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			delete(was, "now")
 			was.forgetLeft()
 			was.forgetPrograms()
+			was.forgetPlaceOfDrafts()
 			_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
 			stop()
@@ -152,6 +153,17 @@ func (t testimony) forgetPrograms() {
 				delete(m.(map[string]any), "version")
 				delete(m.(map[string]any), "reachable")
 			}
+		}
+	}
+}
+
+// forgetPlaceOfDrafts drops the default place before a draft's date, which follows the balai until the letter is signed.
+func (t testimony) forgetPlaceOfDrafts() {
+	for _, answer := range t {
+		view, _ := answer.(map[string]any)
+		if letter, _ := view["letter"].(map[string]any); letter["state"] == "draft" {
+			head, _ := letter["head"].(map[string]any)
+			delete(head, "place")
 		}
 	}
 }

@@ -105,7 +105,7 @@ func retractionLine(tx casework.Tx, row RetractionRow) (found casework.Line, _ e
 			return found, err
 		}
 		isWrite := line.Outcome == casework.Done && line.Act != string(casework.ReadCase)
-		if isWrite && line.User == row.By && line.What == ofRetraction && line.At.Sub(row.At) < time.Minute {
+		if isWrite && line.User == row.By && line.What == ofRetraction && line.At.Before(row.At.Add(time.Minute)) {
 			found = line
 		}
 	}

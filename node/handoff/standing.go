@@ -101,6 +101,7 @@ func (svc *Service) touched(tx casework.Tx) (list []record, err error) {
 		return recordsWhere(tx, func(r record) bool { return r.Case != "" && !r.Erased })
 	}
 	delete(ids, "") // it stands for the rows of an erased owner, which are never handoffs
+
 	for id := range stops { // a stop, like a mark of danger, counts for all cases of its person
 		c, err := casework.CaseOf(tx, casework.CaseID(id))
 		if errors.Is(err, casework.NotFound) {

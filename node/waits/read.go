@@ -198,26 +198,8 @@ func (r *reader) ofCaseSince(c casework.Case, since time.Time) (*entry, error) {
 	if f.Plans, err = stored.Rows[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}
-	links, err := stored.Rows[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
-	if err != nil {
+	if err := r.addHandoffs(&f); err != nil {
 		return nil, err
-	}
-	for _, l := range links {
-		h, found, err := r.handoff(l.Handoff)
-		if err != nil {
-			return nil, err
-		}
-		if found {
-			f.Handoffs = append(f.Handoffs, h)
-		}
-		if c.From != "" && l.At.After(f.Since) {
-			f.Since = l.At
-		}
-	}
-	if len(f.Handoffs) > 0 {
-		if f.Underway, err = r.underway(c.ID); err != nil {
-			return nil, err
-		}
 	}
 	if f.Stays, err = stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
 		return nil, err
@@ -255,6 +237,32 @@ func (r *reader) ofCaseSince(c casework.Case, since time.Time) (*entry, error) {
 	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err
+}
+
+func (r *reader) addHandoffs(f *CaseFile) error {
+	c := f.Case
+	links, err := stored.Rows[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
+	if err != nil {
+		return err
+	}
+	for _, l := range links {
+		h, found, err := r.handoff(l.Handoff)
+		if err != nil {
+			return err
+		}
+		if found {
+			f.Handoffs = append(f.Handoffs, h)
+		}
+		if c.From != "" && l.At.After(f.Since) {
+			f.Since = l.At
+		}
+	}
+	if len(f.Handoffs) > 0 {
+		if f.Underway, err = r.underway(c.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // underway is when somebody last prepared to refer the person of a case elsewhere, or

@@ -31,12 +31,12 @@ func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
 			}
 			return q
 		}
-		r.ok(errOf(first.As("dpo").AskRequest(ctx, string(id), client.NewSubjectRequest{Kind: "perbaikan", From: "wali", Words: "nama salah"})))
+		r.ok(errOf(first.As("head").AskRequest(ctx, string(id), client.NewSubjectRequest{Kind: "perbaikan", From: "wali", Words: "nama"})))
 		shows(first, "forwarded", "Kasus kini dipegang "+holder.Name())
 		shows(holder, "correct", "Belum ada perubahan")
 		holder.Claim(there, casework.ClaimName, "Sumirah", casework.Documented, "KTP")
 		q := shows(holder, "correct", "Sumirah")
-		r.ok(errOf(holder.As("dpo").AnswerRequest(ctx, q.Case, q.ID, client.SubjectAnswer{Answer: "sudah sesuai KTP"})))
+		r.ok(errOf(holder.As("head").AnswerRequest(ctx, q.Case, q.ID, client.SubjectAnswer{Answer: "sudah sesuai KTP"})))
 		shows(first, "answer", "Jawaban untuk pemohon")
 	})
 }

@@ -134,10 +134,10 @@ func (v *visit) bedsForGroup(own directory.Profile, offers ...referral.Handoff) 
 
 // groupActs are the buttons of the form.
 func (v *visit) groupActs(g groupView) []ui.Act {
-	switch {
-	case g.phase == referral.PhaseAnswer:
+	switch g.phase {
+	case referral.PhaseAnswer:
 		return []ui.Act{ui.Press("", "", v.T("group.answer.send")).Filled()}
-	case g.phase == referral.PhaseArrival:
+	case referral.PhaseArrival:
 		return []ui.Act{ui.Press("", "", v.T("handoff.step.serah-terima")).Filled(), ui.Press("tiba", "baik", v.T("f8.well"))}
 	}
 	plan := ui.Press("jadwal", "1", v.T("handoff.step.jadwalkan"))
