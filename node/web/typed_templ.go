@@ -18,6 +18,8 @@ import (
 )
 
 // typedBody gives back what was typed, ready to copy.
+//
+//go:noinline
 func typedBody(typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -118,6 +120,8 @@ func typedBody(typed []written) templ.Component {
 }
 
 // keptBody is what was typed when a session ended, of a form without drafts.
+//
+//go:noinline
 func keptBody(typed []written, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -164,6 +168,7 @@ func keptBody(typed []written, back string) templ.Component {
 	})
 }
 
+//go:noinline
 func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -290,6 +295,8 @@ func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ
 
 // sentBody says that a form was sent before. What was typed since is the reader's to
 // send or to leave.
+//
+//go:noinline
 func sentBody(v *Visit, why, led string, typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.Entrance, refusal string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,6 +101,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 	})
 }
 
+//go:noinline
 func reviewState(v *visit, state access.RestoreReview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -256,6 +258,7 @@ func reviewState(v *visit, state access.RestoreReview) templ.Component {
 	})
 }
 
+//go:noinline
 func reviewReminders(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -351,6 +354,7 @@ func reviewReminders(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -451,6 +455,7 @@ func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 	})
 }
 
+//go:noinline
 func secretCases(v *visit, cases []access.SecretCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -32,6 +32,7 @@ func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 	return templ.Join(drawn...), nil
 }
 
+//go:noinline
 func portNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,6 +78,7 @@ func portNotice(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,6 +358,7 @@ func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 	})
 }
 
+//go:noinline
 func termsFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,6 +388,7 @@ func termsFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -563,6 +567,7 @@ func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) tem
 	})
 }
 
+//go:noinline
 func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -878,6 +883,7 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 	})
 }
 
+//go:noinline
 func keyBody(v *visit, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

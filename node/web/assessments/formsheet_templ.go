@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -149,6 +150,7 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -212,6 +214,8 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 }
 
 // sectionAnswers is a section to read. Secret answers come only when the reader asks for that section.
+//
+//go:noinline
 func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -271,6 +275,7 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -422,6 +427,8 @@ func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 }
 
 // afterSheet is what remains of the stage that a sheet belongs to.
+//
+//go:noinline
 func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

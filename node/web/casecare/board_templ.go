@@ -23,6 +23,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -183,6 +184,7 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 	})
 }
 
+//go:noinline
 func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,6 +260,7 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	})
 }
 
+//go:noinline
 func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,6 +426,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 	})
 }
 
+//go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

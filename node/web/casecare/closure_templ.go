@@ -20,6 +20,8 @@ import (
 )
 
 // contactFields are offered for every case, so that a request does not tell of a risk that is confidential.
+//
+//go:noinline
 func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,6 +76,7 @@ func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -101,6 +104,7 @@ func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -144,6 +148,8 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 }
 
 // reopenLinks stand under the record of termination. A death is taken back on its own page.
+//
+//go:noinline
 func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -187,6 +193,7 @@ func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -255,6 +262,7 @@ func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	})
 }
 
+//go:noinline
 func reopenBody(v *visit, f *ui.Form, c casework.Case, others []caseload.CaseLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

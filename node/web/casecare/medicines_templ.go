@@ -24,6 +24,8 @@ import (
 
 // medicinesGroup is the doses of today. m is nil for a reader who may not see medicines.
 // It says whose they are, because a link from Hari ini jumps past the name.
+//
+//go:noinline
 func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -126,6 +128,8 @@ func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 }
 
 // namedMedicines are those that an assessment names. Nothing is due until somebody puts them on the list.
+//
+//go:noinline
 func namedMedicines(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -180,6 +184,7 @@ func namedMedicines(v *visit, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 func allergyLine(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -220,6 +225,7 @@ func allergyLine(v *visit, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -252,6 +258,7 @@ func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -489,6 +496,7 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 	})
 }
 
+//go:noinline
 func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -554,6 +562,7 @@ func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) t
 	})
 }
 
+//go:noinline
 func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -739,6 +748,7 @@ func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Co
 	})
 }
 
+//go:noinline
 func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change, stop *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -871,6 +881,7 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change,
 	})
 }
 
+//go:noinline
 func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.Slot, beaten bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -48,6 +49,7 @@ func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,6 +117,7 @@ func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
 	})
 }
 
+//go:noinline
 func mistakenRegistrationBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,8 @@ import (
 )
 
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
+//
+//go:noinline
 func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -129,6 +131,7 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	})
 }
 
+//go:noinline
 func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -241,6 +244,8 @@ func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Componen
 }
 
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
+//
+//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -302,6 +307,8 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 }
 
 // ownWork is the goals and the sessions of a profession.
+//
+//go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -377,6 +384,7 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -463,6 +471,8 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 }
 
 // ownRequests are the sections that the reader is asked for.
+//
+//go:noinline
 func ownRequests(v *visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,8 @@ import (
 )
 
 // planStep says what the plan lacks or whom it waits for, and has the one button that takes it on.
+//
+//go:noinline
 func planStep(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -134,6 +136,7 @@ func planStep(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 func planGroups(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -249,6 +252,7 @@ func planGroups(v *visit, file care.File) templ.Component {
 	})
 }
 
+//go:noinline
 func addGoalLink(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -277,6 +281,8 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 }
 
 // goalLines shows the goals of one version. Those of the draft can be changed.
+//
+//go:noinline
 func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -157,6 +158,7 @@ func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Compone
 	})
 }
 
+//go:noinline
 func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,6 +206,7 @@ func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -353,6 +356,7 @@ func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	})
 }
 
+//go:noinline
 func claimForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -430,6 +434,7 @@ func claimForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

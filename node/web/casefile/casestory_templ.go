@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,6 +80,7 @@ func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) 
 	})
 }
 
+//go:noinline
 func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -131,6 +133,7 @@ func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Compon
 	})
 }
 
+//go:noinline
 func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -229,6 +232,7 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 	})
 }
 
+//go:noinline
 func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -307,6 +311,7 @@ func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	})
 }
 
+//go:noinline
 func noteText(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,6 +177,7 @@ func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) 
 	})
 }
 
+//go:noinline
 func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -221,6 +223,7 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,6 +311,7 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 	})
 }
 
+//go:noinline
 func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -363,6 +367,7 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 
 // goneBody is what stays of a case that was handed over: where it went, when, whom
 // to call, and what is left to do here.
+//
+//go:noinline
 func goneBody(v *visit, f web.CaseFile, late []casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

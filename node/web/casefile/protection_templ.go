@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -73,6 +74,7 @@ func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component
 	})
 }
 
+//go:noinline
 func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -157,6 +159,7 @@ func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.
 	})
 }
 
+//go:noinline
 func followUps(v *visit, list []caseload.RiskFollowedUp) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

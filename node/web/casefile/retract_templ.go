@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,6 +117,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 	})
 }
 
+//go:noinline
 func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, entries casework.Page[caseload.FileEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,6 +259,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 	})
 }
 
+//go:noinline
 func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -315,6 +318,7 @@ func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.
 	})
 }
 
+//go:noinline
 func exposure(v *visit, r caseload.Retraction) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,6 +101,7 @@ func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	})
 }
 
+//go:noinline
 func group(v *web.Visit, title string, list []circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -145,6 +147,7 @@ func group(v *web.Visit, title string, list []circular.Circular) templ.Component
 	})
 }
 
+//go:noinline
 func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -387,6 +390,8 @@ func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 }
 
 // standing says what the circular means for this balai.
+//
+//go:noinline
 func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -446,6 +451,7 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	})
 }
 
+//go:noinline
 func changes(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

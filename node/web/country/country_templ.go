@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -348,6 +349,7 @@ func meanings(p sheet) (facts []ui.Fact) {
 	return facts
 }
 
+//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -444,6 +446,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	})
 }
 
+//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -511,6 +514,7 @@ func charts(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -538,6 +542,7 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
+//go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -566,6 +571,8 @@ func amounts(v *visit, f national.Figures) templ.Component {
 }
 
 // balaiTable gives a province a row of its own where it has several balai.
+//
+//go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -751,6 +758,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	})
 }
 
+//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -859,6 +867,7 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -989,6 +998,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
+//go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1194,6 +1204,7 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1241,6 +1252,7 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
+//go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,6 +25,8 @@ import (
 )
 
 // circleBody says who is around the person, and what each may hear.
+//
+//go:noinline
 func circleBody(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +156,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 func familyAndReferrers(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -313,6 +316,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -397,6 +401,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 	})
 }
 
+//go:noinline
 func addSomeone(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -440,6 +445,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -533,6 +539,8 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 }
 
 // someoneFields leave out what is not shown of a.
+//
+//go:noinline
 func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -611,6 +619,7 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	})
 }
 
+//go:noinline
 func teamGroup(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

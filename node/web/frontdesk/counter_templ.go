@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -270,6 +271,8 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 
 // visitorQuestions show six at a time: to the front desk those that decide the place in the queue, and
 // to everybody else those that a case begins with.
+//
+//go:noinline
 func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,6 +426,8 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 }
 
 // settleButtons leave out the service where a balai only informs and refers.
+//
+//go:noinline
 func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -454,6 +459,7 @@ func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	})
 }
 
+//go:noinline
 func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -559,6 +565,7 @@ func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 	})
 }
 
+//go:noinline
 func expectedVisitors(v *visit, list []counter.ExpectedVisitor) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,8 @@ import (
 )
 
 // ticketBody prints the slip alone.
+//
+//go:noinline
 func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,6 +335,8 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 // missedCall offers the way back into the queue, and asks after somebody urgent.
+//
+//go:noinline
 func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,6 +424,7 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
+//go:noinline
 func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -527,6 +532,7 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
+//go:noinline
 func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -574,6 +580,7 @@ func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	})
 }
 
+//go:noinline
 func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[counter.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

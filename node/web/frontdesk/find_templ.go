@@ -29,6 +29,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func findBody(v *visit, list caseList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -228,6 +229,7 @@ func findBody(v *visit, list caseList) templ.Component {
 	})
 }
 
+//go:noinline
 func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -482,6 +484,7 @@ func caseRow(v *visit, line waits.CaseLine, worker string) templ.Component {
 	})
 }
 
+//go:noinline
 func giveCasesBody(v *visit, f *ui.Form, list caseList, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -549,6 +552,8 @@ func giveCasesBody(v *visit, f *ui.Form, list caseList, leads []ui.Option) templ
 }
 
 // foundRequests stand in the search for cases when it has found none.
+//
+//go:noinline
 func foundRequests(v *visit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,6 +25,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,6 +259,8 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 }
 
 // firstQuestions are those that the short and the full form share.
+//
+//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -338,6 +341,8 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 }
 
 // secrecyAndAlert are folded, because others can see the screen of a counter.
+//
+//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -381,6 +386,7 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -410,6 +416,7 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
+//go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -575,6 +582,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -638,6 +646,7 @@ func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -680,6 +689,8 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 // topicList has the open topics, and a button for each other one.
+//
+//go:noinline
 func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -746,6 +757,7 @@ func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) te
 	})
 }
 
+//go:noinline
 func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -831,6 +843,8 @@ func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Com
 
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
+//
+//go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -932,6 +946,7 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 	})
 }
 
+//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1029,6 +1044,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
+//go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1129,6 +1145,8 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 }
 
 // toldOf says who knows that somebody has come.
+//
+//go:noinline
 func toldOf(told []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -124,6 +125,7 @@ func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	})
 }
 
+//go:noinline
 func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -286,6 +288,7 @@ func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 	})
 }
 
+//go:noinline
 func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -321,6 +324,7 @@ func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	})
 }
 
+//go:noinline
 func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,6 +360,7 @@ func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	})
 }
 
+//go:noinline
 func handbookPartBody(v *visit, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -24,6 +24,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -195,6 +196,7 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	})
 }
 
+//go:noinline
 func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -434,6 +436,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 	})
 }
 
+//go:noinline
 func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -616,6 +619,7 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
+//go:noinline
 func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -724,6 +728,7 @@ func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
+//go:noinline
 func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -841,6 +846,7 @@ func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Compon
 	})
 }
 
+//go:noinline
 func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnnex) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -942,6 +948,7 @@ func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnne
 	})
 }
 
+//go:noinline
 func ownListsBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

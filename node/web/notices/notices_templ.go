@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -197,6 +198,7 @@ func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -383,6 +385,7 @@ func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 func obstacle(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -427,6 +430,7 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -548,6 +552,7 @@ func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 func caseNotices(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -723,6 +728,7 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -869,6 +875,7 @@ func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) temp
 	})
 }
 
+//go:noinline
 func detailFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -920,6 +927,7 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1038,6 +1046,7 @@ func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) tem
 	})
 }
 
+//go:noinline
 func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1237,6 +1246,7 @@ func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	})
 }
 
+//go:noinline
 func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1347,6 +1357,7 @@ func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	})
 }
 
+//go:noinline
 func budgetsBody(v *visit, list []tracing.Budget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/wishes"
 )
 
+//go:noinline
 func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -80,6 +81,7 @@ func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	})
 }
 
+//go:noinline
 func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -125,6 +127,7 @@ func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	})
 }
 
+//go:noinline
 func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +330,7 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	})
 }
 
+//go:noinline
 func ownLine(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -376,6 +380,7 @@ func ownLine(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
+//go:noinline
 func nextStep(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,6 +441,7 @@ func nextStep(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
+//go:noinline
 func step(title, what, more string, acts ...ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -492,6 +498,7 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -679,6 +686,7 @@ func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -724,6 +732,7 @@ func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Comp
 	})
 }
 
+//go:noinline
 func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -888,6 +897,7 @@ func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	})
 }
 
+//go:noinline
 func letterPaper(v *visit, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

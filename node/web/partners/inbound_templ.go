@@ -25,6 +25,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -99,6 +100,8 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 }
 
 // inboundFields ask about the person. Children stand before the folds.
+//
+//go:noinline
 func inboundFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -224,6 +227,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -267,6 +271,7 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -520,6 +525,7 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 	})
 }
 
+//go:noinline
 func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -629,6 +635,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known
 	})
 }
 
+//go:noinline
 func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -758,6 +765,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 	})
 }
 
+//go:noinline
 func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -786,6 +794,8 @@ func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 }
 
 // inboundContent is what both sides have written, the latest first.
+//
+//go:noinline
 func inboundContent(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

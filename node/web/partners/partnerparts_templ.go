@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, warnings []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -130,6 +131,7 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 	})
 }
 
+//go:noinline
 func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -240,6 +242,7 @@ func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Co
 	})
 }
 
+//go:noinline
 func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, editable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +330,7 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 	})
 }
 
+//go:noinline
 func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -416,6 +420,7 @@ func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []distric
 	})
 }
 
+//go:noinline
 func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -534,6 +539,7 @@ func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.C
 	})
 }
 
+//go:noinline
 func publicPortOffNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -561,6 +567,7 @@ func publicPortOffNotice(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func looksBody(v *visit, page casework.Page[casework.Line]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -144,6 +145,7 @@ func looksBody(v *visit, page casework.Page[casework.Line]) templ.Component {
 	})
 }
 
+//go:noinline
 func looksPaperBody(v *visit, looks []access.Look) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -299,6 +301,7 @@ func looksPaperBody(v *visit, looks []access.Look) templ.Component {
 	})
 }
 
+//go:noinline
 func glassBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -354,6 +357,7 @@ func glassBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func grantsBody(v *visit, f *ui.Form, page []access.Grant, next string, names map[casework.UserID]string, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -476,6 +480,8 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, next string, names ma
 
 // loosenBody asks why a case leaves its secrecy groups, or need not be in those of its
 // categories.
+//
+//go:noinline
 func loosenBody(v *visit, form *ui.Form, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

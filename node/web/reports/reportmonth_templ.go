@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func reportBody(v *visit, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -271,6 +272,7 @@ func reportBody(v *visit, p monthPage) templ.Component {
 	})
 }
 
+//go:noinline
 func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -316,6 +318,7 @@ func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ
 	})
 }
 
+//go:noinline
 func reportSide(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -491,6 +494,8 @@ func reportSide(v *visit, r report.Report) templ.Component {
 }
 
 // chapterFigures puts text below the table, because it does not fit a column of numbers.
+//
+//go:noinline
 func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -563,6 +568,7 @@ func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	})
 }
 
+//go:noinline
 func figureRow(v *visit, p monthPage, f report.Figure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -180,6 +181,7 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 	})
 }
 
+//go:noinline
 func submissionFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -229,6 +231,7 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -292,6 +295,7 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,6 +389,7 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	})
 }
 
+//go:noinline
 func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -476,6 +481,7 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	})
 }
 
+//go:noinline
 func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -697,6 +703,7 @@ func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) te
 	})
 }
 
+//go:noinline
 func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

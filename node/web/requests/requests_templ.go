@@ -25,6 +25,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []request.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -302,6 +303,8 @@ func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []r
 }
 
 // requestStep is one thing that staff can do with a request. Its fields are the children.
+//
+//go:noinline
 func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -364,6 +367,7 @@ func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 	})
 }
 
+//go:noinline
 func requestToCaseOrBalai(v *visit, f *ui.Form, r request.PublicRequest, others []request.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -467,6 +471,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r request.PublicRequest, others 
 	})
 }
 
+//go:noinline
 func requestEndingStep(v *visit, f *ui.Form, r request.PublicRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,6 +551,7 @@ func requestEndingStep(v *visit, f *ui.Form, r request.PublicRequest) templ.Comp
 	})
 }
 
+//go:noinline
 func takeDownBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -589,6 +595,7 @@ func takeDownBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func publicPortBody(v *visit, f *ui.Form, port request.PublicPort) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -137,6 +138,7 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 	})
 }
 
+//go:noinline
 func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -198,6 +200,7 @@ func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -263,6 +266,7 @@ func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	})
 }
 
+//go:noinline
 func unfiledVisits(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,6 +312,7 @@ func unfiledVisits(v *visit, state fieldState) templ.Component {
 	})
 }
 
+//go:noinline
 func offlineRule(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -28,6 +28,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -370,6 +371,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 	})
 }
 
+//go:noinline
 func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -403,6 +405,7 @@ func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component
 	})
 }
 
+//go:noinline
 func partialDay(partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -430,6 +433,7 @@ func partialDay(partial bool) templ.Component {
 	})
 }
 
+//go:noinline
 func errandGroup(v *visit, title, kind string, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -476,6 +480,8 @@ func errandGroup(v *visit, title, kind string, sections []waits.DaySection, work
 }
 
 // errandLines is one list of several sections, and the ways to the rest of each. Children are further lines.
+//
+//go:noinline
 func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -576,6 +582,7 @@ func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) t
 	})
 }
 
+//go:noinline
 func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -648,6 +655,7 @@ func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
+//go:noinline
 func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -693,6 +701,7 @@ func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	})
 }
 
+//go:noinline
 func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -731,6 +740,8 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 }
 
 // graveAilments are what whoever runs the node must see on the first page.
+//
+//go:noinline
 func graveAilments(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -82,6 +83,7 @@ func tripsBody(v *visit, list outreach.TripList) templ.Component {
 	})
 }
 
+//go:noinline
 func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -221,6 +223,7 @@ func tripPlanBody(v *visit, f *ui.Form, t outreach.Trip, colleagues []ui.Option)
 	})
 }
 
+//go:noinline
 func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -472,6 +475,7 @@ func tripBody(v *visit, f *ui.Form, t outreach.Trip, people outreach.PeopleList)
 	})
 }
 
+//go:noinline
 func meetingForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -593,6 +597,7 @@ func meetingForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -679,6 +684,7 @@ func peopleMet(v *visit, t outreach.Trip, people outreach.PeopleList) templ.Comp
 	})
 }
 
+//go:noinline
 func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -851,6 +857,7 @@ func personMetBody(v *visit, f *ui.Form, t outreach.Trip, p outreach.PersonMet) 
 	})
 }
 
+//go:noinline
 func tripReportBody(v *visit, f *ui.Form, t outreach.Trip) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,6 +16,8 @@ import (
 
 // Atlas is a map that cuts itself to its marks, the most important first, and places their
 // labels. In size a line of text is 12 high. Without marks it is absent.
+//
+//go:noinline
 func Atlas(description, caption, land string, size image.Point, marks []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -277,6 +279,8 @@ func Atlas(description, caption, land string, size image.Point, marks []Mark) te
 
 // Spare is a large number of free places at the end of a NewsItem, or the word for none.
 // A screen reader says the sentence instead.
+//
+//go:noinline
 func Spare(free int, none, sentence string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -332,6 +336,8 @@ func Spare(free int, none, sentence string) templ.Component {
 }
 
 // Directory flows its DirectoryGroup children into up to three columns.
+//
+//go:noinline
 func Directory() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,6 +377,8 @@ func Directory() templ.Component {
 }
 
 // DirectoryGroup holds the NewsItem lines of one region.
+//
+//go:noinline
 func DirectoryGroup(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -41,6 +41,8 @@ func longestBar(bars []Bar) int {
 
 // Bars draws each Value thick. With a legend, which explains the two, it also draws
 // Last thin and says the difference.
+//
+//go:noinline
 func Bars(caption, legend string, bars []Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,6 +201,8 @@ func Bars(caption, legend string, bars []Bar) templ.Component {
 type Term struct{ Label, Value string }
 
 // Sum is a line that adds up to its last term. A Trend may be its child.
+//
+//go:noinline
 func Sum(terms []Term) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -274,6 +278,8 @@ func Sum(terms []Term) templ.Component {
 }
 
 // Trend is a column for each period, the present one last.
+//
+//go:noinline
 func Trend(description string, periods []Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -68,6 +68,8 @@ func placeGaps(blobs []Blob, gaps []Mark) (placed []placedMark) {
 func cross(at image.Point) string { return fmt.Sprintf("M%d %dl6 6m0-6l-6 6", at.X-3, at.Y-3) }
 
 // CountryMap is the whole country with a circle for each of its parts, and a cross for each gap.
+//
+//go:noinline
 func CountryMap(description, caption, land string, blobs []Blob, gaps []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -367,6 +369,8 @@ type Amount struct {
 }
 
 // AmountCell is a Num for an Amount.
+//
+//go:noinline
 func AmountCell(a Amount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -468,6 +472,8 @@ func longestShare(rows []Share) int {
 }
 
 // Shares is Bars for numbers that may be bounds, between which no difference can be told.
+//
+//go:noinline
 func Shares(caption, note string, rows []Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -599,6 +605,8 @@ func Shares(caption, note string, rows []Share) templ.Component {
 }
 
 // Halves puts its children two beside each other, where there is room.
+//
+//go:noinline
 func Halves() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -638,6 +646,8 @@ func Halves() templ.Component {
 }
 
 // SumRow is a row of Figures that adds up the rows above it.
+//
+//go:noinline
 func SumRow() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -677,6 +687,8 @@ func SumRow() templ.Component {
 }
 
 // WordsCell stands across several columns, in place of their numbers.
+//
+//go:noinline
 func WordsCell(columns int, kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

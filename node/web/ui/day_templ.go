@@ -12,6 +12,8 @@ import templruntime "github.com/a-h/templ/runtime"
 import "serasi/node/web/words"
 
 // Counts holds Count items.
+//
+//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -60,6 +62,8 @@ func Counts(label string) templ.Component {
 }
 
 // Count is a large number and what it counts. href may be empty.
+//
+//go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,6 +174,8 @@ func Count(kind string, n int, label, href string) templ.Component {
 }
 
 // Agenda holds AgendaItem lines and at most one AgendaNow.
+//
+//go:noinline
 func Agenda() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -205,6 +211,8 @@ func Agenda() templ.Component {
 }
 
 // AgendaItem is what happens at a time of the day. href may be empty.
+//
+//go:noinline
 func AgendaItem(clock, what, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,6 +265,8 @@ func AgendaItem(clock, what, href string) templ.Component {
 }
 
 // AgendaNow is the line between what was and what comes.
+//
+//go:noinline
 func AgendaNow(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

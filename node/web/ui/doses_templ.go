@@ -28,6 +28,8 @@ type GoalProps struct {
 const mostBeads = 24
 
 // Goal is an item of Lines: a goal, with a bead for each planned service that is filled once it was given.
+//
+//go:noinline
 func Goal(aim string, p GoalProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -244,6 +246,8 @@ type Dose struct {
 }
 
 // Doses is the medicines of a day. corner stands above their names.
+//
+//go:noinline
 func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -464,6 +468,7 @@ func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.C
 	})
 }
 
+//go:noinline
 func dose(d Dose) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -592,6 +597,8 @@ func dose(d Dose) templ.Component {
 }
 
 // Beds is one Room by itself, in the Side.
+//
+//go:noinline
 func Beds() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -649,6 +656,8 @@ func Beds() templ.Component {
 }
 
 // SideLine is an item of News that has a sentence below its title. Of act, only a link is drawn.
+//
+//go:noinline
 func SideLine(title, href, what string, act Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 )
 
 // labelOf is the visible name of a field.
+//
+//go:noinline
 func labelOf(label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -71,6 +73,7 @@ func labelOf(label string, p FieldProps) templ.Component {
 	})
 }
 
+//go:noinline
 func hintOf(f *Form, name string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,6 +173,8 @@ func hintOf(f *Form, name string, p FieldProps) templ.Component {
 }
 
 // field is the label, the hint and the fault above one control.
+//
+//go:noinline
 func field(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -266,6 +271,8 @@ func field(f *Form, name, label string, p FieldProps) templ.Component {
 }
 
 // fieldset is field for several controls.
+//
+//go:noinline
 func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,6 +364,8 @@ func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes)
 }
 
 // Field is a line of text.
+//
+//go:noinline
 func Field(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -559,6 +568,8 @@ func Field(f *Form, name, label string, p FieldProps) templ.Component {
 }
 
 // TextArea is text of many lines.
+//
+//go:noinline
 func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -700,6 +711,8 @@ func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 }
 
 // FileField takes a file. Its form must be Multipart.
+//
+//go:noinline
 func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -830,6 +843,8 @@ func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 }
 
 // Select is a choice from a longer list. An empty Value is "not chosen".
+//
+//go:noinline
 func Select(f *Form, name, label string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -986,6 +1001,8 @@ func Select(f *Form, name, label string, options []Option, p FieldProps) templ.C
 }
 
 // Radios is a choice of one from a few.
+//
+//go:noinline
 func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1012,6 +1029,8 @@ func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.
 }
 
 // Checks is a choice of any from a few.
+//
+//go:noinline
 func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1042,6 +1061,8 @@ func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.
 }
 
 // boxMarker tells a draft that a box was on the page: a browser does not send an unticked one.
+//
+//go:noinline
 func boxMarker(f *Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1069,6 +1090,7 @@ func boxMarker(f *Form, name string) templ.Component {
 	})
 }
 
+//go:noinline
 func choices(f *Form, name, legend, kind string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1158,6 +1180,7 @@ func choices(f *Form, name, legend, kind string, options []Option, p FieldProps)
 	})
 }
 
+//go:noinline
 func choice(f *Form, name, kind, id string, o Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1349,6 +1372,8 @@ func choice(f *Form, name, kind, id string, o Option) templ.Component {
 }
 
 // Check is one box to tick; its value is "1".
+//
+//go:noinline
 func Check(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1427,6 +1452,8 @@ func Check(f *Form, name, label string, p FieldProps) templ.Component {
 }
 
 // Confirm is the Check with which somebody answers a doubt. It appears once the doubt was raised.
+//
+//go:noinline
 func Confirm(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1456,6 +1483,8 @@ func Confirm(f *Form, name, label string) templ.Component {
 
 // DateField is a day in three fields: name.d, name.m and name.y. Read it with
 // Form.Date; parts may stay empty if the use case takes them so.
+//
+//go:noinline
 func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1516,6 +1545,8 @@ func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
 }
 
 // Rows is a list of records of the same few fields; its rows are the children.
+//
+//go:noinline
 func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1561,6 +1592,8 @@ func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 }
 
 // Row is one record of Rows.
+//
+//go:noinline
 func Row(name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1623,6 +1656,8 @@ func Row(name, legend string) templ.Component {
 
 // DefaultButton is what the Enter key presses in a form whose first button is
 // another one. Nobody sees it.
+//
+//go:noinline
 func DefaultButton(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1674,6 +1709,7 @@ func DefaultButton(name, value string) templ.Component {
 	})
 }
 
+//go:noinline
 func datePart(f *Form, name, part, id, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1805,6 +1841,8 @@ func datePart(f *Form, name, part, id, label string) templ.Component {
 }
 
 // Hidden carries what the reader does not see.
+//
+//go:noinline
 func Hidden(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1857,6 +1895,8 @@ func Hidden(name, value string) templ.Component {
 }
 
 // NotKnownYet is the box below a required question for whoever cannot answer it yet.
+//
+//go:noinline
 func NotKnownYet(f *Form, name, label, question string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -13,6 +13,8 @@ import "serasi/node/web/words"
 
 // PostForm sends what stands in it to f.Action. With f.Draft the node keeps
 // what is typed. It ends in its acts, unless the children draw the buttons.
+//
+//go:noinline
 func PostForm(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -66,6 +68,8 @@ func PostForm(f *Form, acts ...Act) templ.Component {
 }
 
 // SendForm is a PostForm that ends in its filled button, and other ways on behind it.
+//
+//go:noinline
 func SendForm(f *Form, button string, others ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,6 +115,8 @@ func SendForm(f *Form, button string, others ...Act) templ.Component {
 }
 
 // Multipart is a PostForm with files.
+//
+//go:noinline
 func Multipart(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,6 +169,7 @@ func Multipart(f *Form, acts ...Act) templ.Component {
 	})
 }
 
+//go:noinline
 func formOf(f *Form, enc string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -331,6 +338,8 @@ func formOf(f *Form, enc string) templ.Component {
 }
 
 // GetForm is for filters and searching.
+//
+//go:noinline
 func GetForm(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -380,6 +389,8 @@ func GetForm(action string) templ.Component {
 
 // Search is one box with its button. With post, the search is not put into the address:
 // use that wherever somebody may type a name. Hidden fields are the children.
+//
+//go:noinline
 func Search(f *Form, name, label string, post bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -560,6 +571,8 @@ func method(post bool) string {
 }
 
 // Pair puts fields that belong together beside each other, as far as there is room.
+//
+//go:noinline
 func Pair() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -595,6 +608,8 @@ func Pair() templ.Component {
 }
 
 // Picks is a choice of one from a few short answers, beside each other.
+//
+//go:noinline
 func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -622,6 +637,8 @@ func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.C
 }
 
 // CodeField takes a short code, such as the six digits from a telephone.
+//
+//go:noinline
 func CodeField(f *Form, name, label, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -648,6 +665,8 @@ func CodeField(f *Form, name, label, hint string) templ.Component {
 }
 
 // FieldError says what is wrong where no field can say it. Without text it is absent.
+//
+//go:noinline
 func FieldError(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -689,6 +708,8 @@ func FieldError(text string) templ.Component {
 }
 
 // Saved says that something is stored.
+//
+//go:noinline
 func Saved(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -736,6 +757,8 @@ func Saved(text string) templ.Component {
 }
 
 // Versus shows the two texts of a stale edit beside each other.
+//
+//go:noinline
 func Versus(label, theirs, yours string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -9,6 +9,7 @@ package ui
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
+//go:noinline
 func letterSheet(label, lang string, lines int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -110,6 +111,8 @@ func letterSheet(label, lang string, lines int) templ.Component {
 }
 
 // Letterhead names the sender below the bodies that it belongs to.
+//
+//go:noinline
 func Letterhead(above []string, sender, address string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -185,6 +188,8 @@ func Letterhead(above []string, sender, address string) templ.Component {
 }
 
 // LetterNumber is the number and subject of a letter, with its date at the right.
+//
+//go:noinline
 func LetterNumber(facts []Fact, date string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -232,6 +237,8 @@ func LetterNumber(facts []Fact, date string) templ.Component {
 }
 
 // LetterFacts is the table in the body of a letter.
+//
+//go:noinline
 func LetterFacts(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -265,6 +272,7 @@ func LetterFacts(facts []Fact) templ.Component {
 	})
 }
 
+//go:noinline
 func letterTable(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +335,8 @@ func letterTable(facts []Fact) templ.Component {
 }
 
 // Signature ends a letter. Its children, a QR and its words, stand beside it.
+//
+//go:noinline
 func Signature(office, name, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -401,6 +411,8 @@ func Signature(office, name, number string) templ.Component {
 }
 
 // LetterCopies lists who gets a copy.
+//
+//go:noinline
 func LetterCopies(label string, recipients []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -465,6 +477,8 @@ func LetterCopies(label string, recipients []string) templ.Component {
 }
 
 // LetterPart is a passage of a letter; title may be empty. A QR among its children stands at the right.
+//
+//go:noinline
 func LetterPart(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -519,6 +533,8 @@ func LetterPart(title string) templ.Component {
 }
 
 // LetterStamp is one word across a letter that is no longer valid.
+//
+//go:noinline
 func LetterStamp(word string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -558,6 +574,8 @@ func LetterStamp(word string) templ.Component {
 }
 
 // LetterAnnex is printed on a sheet of its own, so that it can be sealed apart.
+//
+//go:noinline
 func LetterAnnex(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -606,6 +624,8 @@ func LetterAnnex(title string) templ.Component {
 }
 
 // SignatureBoxes leave room for the people who sign on the paper, above a blank for their names.
+//
+//go:noinline
 func SignatureBoxes(roles []string, blank string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

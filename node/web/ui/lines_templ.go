@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func lines() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -65,6 +66,8 @@ type LineProps struct {
 }
 
 // Line says who, what and by when, and offers one act. Children stand below What.
+//
+//go:noinline
 func Line(title string, p LineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -242,6 +245,7 @@ func Line(title string, p LineProps) templ.Component {
 	})
 }
 
+//go:noinline
 func news() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -284,6 +288,8 @@ type NewsProps struct {
 }
 
 // NewsItem is one short line. Children stand at the right.
+//
+//go:noinline
 func NewsItem(title string, p NewsProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,6 +342,8 @@ func NewsItem(title string, p NewsProps) templ.Component {
 
 // Filters is a row of chips: the views of a list, or the pages of one area.
 // A count of zero is left out.
+//
+//go:noinline
 func Filters(label string, chips []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -448,6 +456,8 @@ func Filters(label string, chips []NavItem) templ.Component {
 }
 
 // Pager leads through a long list; an empty address is left out.
+//
+//go:noinline
 func Pager(first, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -26,6 +26,8 @@ type OfflineProps struct {
 
 // OfflineVisits sends the visits that this browser keeps, and says how many are left. A form among
 // its children, with the fields "who" and "text", is sealed and kept whenever there is a Key.
+//
+//go:noinline
 func OfflineVisits(p OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

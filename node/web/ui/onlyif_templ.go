@@ -18,6 +18,8 @@ import (
 // OnlyIf holds a question that shows while an answer that calls for it is chosen, without script:
 // see Option.Showing. It must stand beside the question of that answer, and needs all of its
 // numbers. On paper and in a browser that cannot hide it, it says when it is asked.
+//
+//go:noinline
 func OnlyIf(numbers []int, when string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,8 @@ type Reason struct {
 }
 
 // OptionCards holds OptionCard items: a choice that needs reasons.
+//
+//go:noinline
 func OptionCards(f *Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,6 +77,8 @@ func OptionCards(f *Form, name, legend string) templ.Component {
 }
 
 // OptionCard is one choice with its reasons. Children, such as Dots, stand at the right.
+//
+//go:noinline
 func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -252,6 +256,8 @@ func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Componen
 const maxDots = 40
 
 // Dots is a number, what it counts, and one dot for each.
+//
+//go:noinline
 func Dots(n int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,6 +342,8 @@ func Dots(n int, label string) templ.Component {
 }
 
 // Answers holds Answer lines.
+//
+//go:noinline
 func Answers() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -375,6 +383,8 @@ func Answers() templ.Component {
 }
 
 // Answer is a field, its child, with a button of its own.
+//
+//go:noinline
 func Answer(act Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -418,6 +428,8 @@ func Answer(act Act) templ.Component {
 }
 
 // OptionNote follows an OptionCard, and shows while that is chosen.
+//
+//go:noinline
 func OptionNote(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

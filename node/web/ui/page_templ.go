@@ -15,6 +15,8 @@ import (
 )
 
 // Page is the frame around every page.
+//
+//go:noinline
 func Page(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -598,6 +600,7 @@ func Page(p PageProps) templ.Component {
 	})
 }
 
+//go:noinline
 func topLine(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -703,6 +706,8 @@ func topLine(p PageProps) templ.Component {
 const kawung = "M11 11C4 11 3 7 3 3c4 0 8 1 8 8zm2 0c0-7 4-8 8-8 0 4-1 8-8 8zm-2 2c0 7-4 8-8 8 0-4 1-8 8-8zm2 0c7 0 8 4 8 8-4 0-8-1-8-8z"
 
 // menu draws twice the entries that only a wide screen has room for: in the line, and folded.
+//
+//go:noinline
 func menu(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -877,6 +882,7 @@ func menu(p PageProps) templ.Component {
 	})
 }
 
+//go:noinline
 func navLink(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -948,6 +954,7 @@ func navLink(n NavItem) templ.Component {
 	})
 }
 
+//go:noinline
 func navCount(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1001,6 +1008,7 @@ func navCount(n NavItem) templ.Component {
 	})
 }
 
+//go:noinline
 func errorSummary(f *Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

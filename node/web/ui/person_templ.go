@@ -25,6 +25,8 @@ type PersonProps struct {
 }
 
 // Person is the head of a case, with its h1: use it with PageProps.OwnHead.
+//
+//go:noinline
 func Person(name string, p PersonProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -135,6 +137,8 @@ type Stage struct {
 
 // Stages is a line of seven, four or any few stations. now counts from 1; beyond the
 // last station, all are done.
+//
+//go:noinline
 func Stages(label string, now int, stages []Stage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -306,6 +310,8 @@ func Stages(label string, now int, stages []Stage) templ.Component {
 }
 
 // NoteBox is a form for a few lines. Its children stand in one row below the text.
+//
+//go:noinline
 func NoteBox(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -384,6 +390,7 @@ func NoteBox(f *Form, name, label string) templ.Component {
 	})
 }
 
+//go:noinline
 func story() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,6 +430,8 @@ func story() templ.Component {
 }
 
 // StoryEntry is one thing that happened. The children say what; links stand behind who.
+//
+//go:noinline
 func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -537,6 +546,8 @@ func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 }
 
 // PrintedInPart says, on paper only, that a Story goes on elsewhere.
+//
+//go:noinline
 func PrintedInPart() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,6 +17,8 @@ import (
 
 // NextStep is the one panel of a page that says what to do now. Title is the small
 // heading, what the large sentence. Children stand below it.
+//
+//go:noinline
 func NextStep(title, what string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -91,6 +93,7 @@ func NextStep(title, what string, acts ...Act) templ.Component {
 	})
 }
 
+//go:noinline
 func ticks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -126,6 +129,8 @@ func ticks() templ.Component {
 }
 
 // Tick is one thing that is done or still missing. href may be empty.
+//
+//go:noinline
 func Tick(label, href string, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -207,6 +212,8 @@ func Tick(label, href string, done bool) templ.Component {
 }
 
 // Instructions numbers its li children.
+//
+//go:noinline
 func Instructions() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -251,6 +258,7 @@ const (
 	Later Progress = "later"
 )
 
+//go:noinline
 func route() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -286,6 +294,8 @@ func route() templ.Component {
 }
 
 // Stop is one place or step of a Route.
+//
+//go:noinline
 func Stop(progress Progress, title, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -386,6 +396,8 @@ func Stop(progress Progress, title, note string) templ.Component {
 }
 
 // MiniStages is a small line of steps, of which number now (from 1) is the present one.
+//
+//go:noinline
 func MiniStages(now, of int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

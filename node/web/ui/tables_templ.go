@@ -10,6 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 // Table compares records. On a narrow screen each Td repeats the name of its column.
+//
+//go:noinline
 func Table(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -56,6 +58,8 @@ func Table(caption string, columns ...string) templ.Component {
 
 // List is a dense table whose whole row is the link in its Th. On a narrow screen
 // its cells run on without the names of their columns.
+//
+//go:noinline
 func List(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -102,6 +106,8 @@ func List(caption string, columns ...string) templ.Component {
 
 // Figures is a table of one Th and a few Num a row. Headings stand above their
 // numbers, and it stays a table on a narrow screen.
+//
+//go:noinline
 func Figures(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -146,6 +152,7 @@ func Figures(caption string, columns ...string) templ.Component {
 	})
 }
 
+//go:noinline
 func table(class, caption string, columns []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -253,6 +260,8 @@ func table(class, caption string, columns []string) templ.Component {
 }
 
 // Tr is a row of a Table.
+//
+//go:noinline
 func Tr() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -288,6 +297,8 @@ func Tr() templ.Component {
 }
 
 // Th is the cell that names its row.
+//
+//go:noinline
 func Th(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,6 +347,8 @@ func Th(column string) templ.Component {
 }
 
 // Td is a cell of the column with a name.
+//
+//go:noinline
 func Td(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -384,6 +397,8 @@ func Td(column string) templ.Component {
 }
 
 // Num is a cell that holds a number.
+//
+//go:noinline
 func Num(column, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,6 +451,8 @@ func Num(column, value string) templ.Component {
 }
 
 // Cell is a Td of plain text.
+//
+//go:noinline
 func Cell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -488,6 +505,8 @@ func Cell(column, text string) templ.Component {
 }
 
 // HeadCell is a Th of plain text.
+//
+//go:noinline
 func HeadCell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -25,6 +25,8 @@ const (
 )
 
 // Tag is a short word about a state. Without the word there is no colour either.
+//
+//go:noinline
 func Tag(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,6 +117,8 @@ func Tag(kind, text string) templ.Component {
 }
 
 // TagLine is a Tag in a paragraph of its own.
+//
+//go:noinline
 func TagLine(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +158,8 @@ func TagLine(kind, text string) templ.Component {
 }
 
 // Notice is something to know before reading on.
+//
+//go:noinline
 func Notice(kind, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -251,6 +257,8 @@ func Notice(kind, title string) templ.Component {
 }
 
 // ShortNotice is a Notice that begins with a paragraph.
+//
+//go:noinline
 func ShortNotice(kind, title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -313,6 +321,8 @@ func ShortNotice(kind, title, text string) templ.Component {
 }
 
 // Empty stands where a list has nothing to show, and says what to do. Without text it is absent.
+//
+//go:noinline
 func Empty(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -363,6 +373,8 @@ func Empty(text string) templ.Component {
 }
 
 // Text is what somebody wrote, with its line breaks. Without text it is absent.
+//
+//go:noinline
 func Text(s string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -404,6 +416,8 @@ func Text(s string) templ.Component {
 }
 
 // When is a point in time in the node's zone.
+//
+//go:noinline
 func When(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -458,6 +472,8 @@ func When(t time.Time) templ.Component {
 }
 
 // OnDay is a day.
+//
+//go:noinline
 func OnDay(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -512,6 +528,8 @@ func OnDay(t time.Time) templ.Component {
 }
 
 // Hint is a paragraph of second importance. Without text it is absent.
+//
+//go:noinline
 func Hint(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -553,6 +571,8 @@ func Hint(text string) templ.Component {
 }
 
 // Refusal shows the words of an error, which begin in small letters, as a sentence.
+//
+//go:noinline
 func Refusal(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -594,6 +614,8 @@ func Refusal(text string) templ.Component {
 }
 
 // Soft is words of second importance inside a line.
+//
+//go:noinline
 func Soft(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,6 +657,8 @@ func Soft(text string) templ.Component {
 }
 
 // Spoken is words for screen readers only.
+//
+//go:noinline
 func Spoken(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -674,6 +698,8 @@ func Spoken(text string) templ.Component {
 }
 
 // Warning is one line that must be known at once. Without text it is absent.
+//
+//go:noinline
 func Warning(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -730,6 +756,8 @@ const (
 )
 
 // icon is not exported, because an icon never stands without words.
+//
+//go:noinline
 func icon(path string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -777,6 +805,8 @@ func attr(name, value string) templ.Attributes {
 }
 
 // CopyText is a text to pass on. Its button needs script, and is hidden without it.
+//
+//go:noinline
 func CopyText(id, text, label, done string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,6 +15,7 @@ import (
 	"serasi/node/webhook"
 )
 
+//go:noinline
 func part(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -107,6 +108,7 @@ func part(v *visit, w webhook.Webhook) templ.Component {
 	})
 }
 
+//go:noinline
 func addressField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -132,6 +134,7 @@ func addressField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -330,6 +333,7 @@ func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.Web
 	})
 }
 
+//go:noinline
 func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -489,6 +493,7 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook
 	})
 }
 
+//go:noinline
 func secretBody(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

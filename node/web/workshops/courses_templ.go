@@ -21,6 +21,7 @@ import (
 	"serasi/node/workshop"
 )
 
+//go:noinline
 func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,6 +79,7 @@ func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.C
 	})
 }
 
+//go:noinline
 func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -298,6 +300,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 	})
 }
 
+//go:noinline
 func classList(v *visit, c workshop.CourseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,6 +423,7 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 	})
 }
 
+//go:noinline
 func courseFormBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,7 @@ import (
 	"serasi/node/workshop"
 )
 
+//go:noinline
 func workshopBody(v *visit, w workshopView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -230,6 +231,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 	})
 }
 
+//go:noinline
 func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -301,6 +303,7 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 	})
 }
 
+//go:noinline
 func promisesBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -367,6 +370,8 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 }
 
 // formForCase begins with the question whom it is for.
+//
+//go:noinline
 func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -434,6 +439,7 @@ func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.
 	})
 }
 
+//go:noinline
 func measuresField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -459,6 +465,7 @@ func measuresField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -516,6 +523,7 @@ func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Compo
 	})
 }
 
+//go:noinline
 func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -733,6 +741,7 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 	})
 }
 
+//go:noinline
 func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -783,6 +792,8 @@ func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option
 }
 
 // deviceForm is one of the forms of a device. The one that came back with faults is open.
+//
+//go:noinline
 func deviceForm(v *visit, f *ui.Form, name string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -66,6 +67,7 @@ func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	})
 }
 
+//go:noinline
 func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,6 +141,8 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 }
 
 // BriefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
+//
+//go:noinline
 func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,6 +176,7 @@ func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	})
 }
 
+//go:noinline
 func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,8 @@ import (
 // Field is one question. Its name begins with prefix. Compact is for long
 // pages: choices become lists. Marked says of each question that may stay empty
 // that it may.
+//
+//go:noinline
 func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,6 +74,7 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 	})
 }
 
+//go:noinline
 func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -150,6 +153,8 @@ func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s form
 // rowsField is a list of records. Its buttons send the form, so that rows come
 // and go without script. The first button of all is not to be seen: it is the
 // one that the Enter key presses.
+//
+//go:noinline
 func rowsField(v *web.Visit, form *ui.Form, name string, def forms.Form, f forms.Field, p ui.FieldProps, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -54,6 +55,7 @@ func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	})
 }
 
+//go:noinline
 func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -161,6 +163,7 @@ func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.
 	})
 }
 
+//go:noinline
 func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -220,6 +223,7 @@ func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Com
 	})
 }
 
+//go:noinline
 func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -279,6 +283,7 @@ func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix st
 	})
 }
 
+//go:noinline
 func AskAuthor(v *web.Visit, f web.CaseFile, a *forms.Answer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
