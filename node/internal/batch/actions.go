@@ -1,0 +1,35 @@
+package batch
+
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+)
+
+// The names of the actions. They are stored.
+const (
+	Assign        = "assign"
+	RecordService = "service"
+	ScheduleVisit = "visit"
+	Refer         = "refer"
+	Propose       = "propose"
+	Enrol         = "enrol"
+	Close         = "close"
+)
+
+// An Action is something that can be done to many cases at once.
+type Action struct {
+	Name string
+	// Permission says which roles are offered the action. Each case is checked again by its own use case.
+	Permission casework.Action
+}
+
+// Actions lists the actions in the order of their buttons.
+var Actions = []Action{
+	{RecordService, casework.AddToCase},
+	{Assign, casework.Assign},
+	{ScheduleVisit, casework.AddToCase},
+	{Refer, casework.PrepareOffer},
+	{Propose, casework.PrepareOffer},
+	{Enrol, access.RunCourses},
+	{Close, casework.WriteCase},
+}

@@ -1,0 +1,2 @@
+// Package batch applies one action to many cases.
+package batch
