@@ -14,6 +14,7 @@ type Page[T any] struct {
 	Items   []T    `json:"items"`
 	Next    string `json:"next,omitempty"`
 	Partial bool   `json:"partial,omitempty"` // the index is still being built: there may be more
+	Total   int    `json:"total,omitempty" doc:"How many rows all pages have together; absent if the list is not counted"`
 }
 
 // A Query asks for a page of cases. Text looks for names and numbers and gives

@@ -7,6 +7,7 @@ type Page[T any] struct {
 	Items   []T    `json:"items"`
 	Next    string `json:"next,omitempty"`    // the cursor of the next page; empty on the last
 	Partial bool   `json:"partial,omitempty"` // the node is still building its index: there may be more
+	Total   int    `json:"total,omitempty"`   // the rows of all pages; 0 if the list is not counted
 }
 
 // All yields the items of a list, and calls fetch for each page when it needs it. An

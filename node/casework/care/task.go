@@ -99,6 +99,7 @@ type Due struct {
 	Unit    string           `json:"unit,omitempty"`
 	Urgency casework.Urgency `json:"urgency"`
 	Backlog bool             `json:"backlog,omitempty" doc:"It completes an imported file"`
+	AtRisk  bool             `json:"atRisk,omitempty" doc:"In a list of many cases: the person has a risk mark that you may see"`
 
 	bed *bedNeed // see BedReason
 }
@@ -343,10 +344,11 @@ func (b *dueCollector) served() bool {
 
 // SortKey orders by day, urgency and time of day.
 func (d Due) SortKey() listing.Key {
-	return listing.By.Text(string(d.Due)).Least(int64(d.Urgency.Rank())).Text(d.At).Text(d.Number).Text(string(d.ID)).Text(string(d.Case))
+	byDeadline := listing.By.First(d.AtRisk).Text(string(d.Due)).Least(int64(d.Urgency.Rank()))
+	return byDeadline.Text(d.At).Text(d.Number).Text(string(d.ID)).Text(string(d.Case))
 }
 
-// SortDues sorts by SortKey, which puts what is late before what is not.
+// SortDues sorts by SortKey, which puts people at risk first, and then what is late.
 func SortDues(list []Due) { listing.Sort(list, (*Due).SortKey) }
 
 // Whose tasks a list shows.
@@ -358,10 +360,11 @@ const (
 
 // A TaskQuery asks for a page of what is due.
 type TaskQuery struct {
-	Whose  string // TasksMine, TasksUnit or TasksAll; "": TasksMine
-	Late   bool   // only what is overdue
-	Within int    // only what is due within so many days; 0: all
-	Kind   string // "": all
+	Whose  string          // TasksMine, TasksUnit or TasksAll; "": TasksMine
+	For    casework.UserID // only the tasks of this user, in place of Whose
+	Late   bool            // only what is overdue
+	Within int             // only what is due within so many days; 0: all
+	Kind   string          // "": all
 	Cursor string
 	Limit  int // 1 to 100; 0: 50
 }
@@ -370,6 +373,7 @@ type TaskQuery struct {
 func (q TaskQuery) Check() []casework.Fault {
 	var f casework.Checker
 	f.OneOfOrEmpty("whose", q.Whose, TasksMine, TasksUnit, TasksAll)
+	f.ID("for", string(q.For))
 	f.OneOfOrEmpty("kind", q.Kind, DueKinds...)
 	if q.Within < 0 || q.Within > 365 {
 		f.Addf("within", "must be 0 to 365 days")

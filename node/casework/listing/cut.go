@@ -20,11 +20,30 @@ func Limit(asked int) (int, error) {
 // the whole rest. The cursor is the key of the last row given, so rows may come and go between two
 // pages, that row too, and no other is skipped. The error is ErrCursor.
 func Cut[T any](all []T, key func(T) Key, cursor string, limit int) (casework.Page[T], error) {
-	return CutShown(all, key, cursor, limit, func(T) (bool, error) { return true, nil })
+	page, err := CutShown(all, key, cursor, limit, func(T) (bool, error) { return true, nil })
+	if err == nil {
+		page.Total = len(all)
+	}
+	return page, err
+}
+
+// CutCounted is Cut for the rows that the reader may see. It asks about every row, so that the total includes no other.
+func CutCounted[T any](all []T, key func(T) Key, cursor string, limit int, shown func(T) (bool, error)) (casework.Page[T], error) {
+	var visible []T
+	for _, row := range all {
+		ok, err := shown(row)
+		if err != nil {
+			return casework.Page[T]{}, err
+		}
+		if ok {
+			visible = append(visible, row)
+		}
+	}
+	return Cut(visible, key, cursor, limit)
 }
 
 // CutShown is Cut for a list in which it is costly to learn whether the reader may see a row. It
-// asks about no more rows than the page needs, and no cursor tells of a row that is not shown.
+// asks about no more rows than the page needs, and no cursor tells of a row that is not shown. It gives no total.
 func CutShown[T any](all []T, key func(T) Key, cursor string, limit int, shown func(T) (bool, error)) (casework.Page[T], error) {
 	last, err := KeyIn(cursor)
 	if err != nil {
@@ -65,7 +84,7 @@ func Map[T, U any](page casework.Page[T], f func(T) (U, error)) (_ casework.Page
 			return casework.Page[U]{}, err
 		}
 	}
-	return casework.Page[U]{Items: items, Next: page.Next, Partial: page.Partial}, nil
+	return casework.Page[U]{Items: items, Next: page.Next, Partial: page.Partial, Total: page.Total}, nil
 }
 
 // CutSorted is Cut for a list that is in its order already, when no cursor may tell of that order:
@@ -88,7 +107,7 @@ func CutSorted[T any](all []T, id func(T) string, cursor string, limit int) (cas
 		from++
 	}
 	until := min(from+limit, len(all))
-	page := casework.Page[T]{Items: append([]T{}, all[from:until]...)}
+	page := casework.Page[T]{Items: append([]T{}, all[from:until]...), Total: len(all)}
 	if until < len(all) {
 		page.Next = (marks[until-1] + marks[until]).Cursor()
 	}
