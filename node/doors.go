@@ -86,6 +86,7 @@ func (n *Node) addAreas(ops operations) {
 	n.doors.add(api.PrivacyCalls(n.cases, n.privacy, ops.auditTrail), privacy.Pages(n.cases, n.privacy, n.partners, n.wishes))
 	n.doors.add(api.CaseCalls(n.cases, n.exchange, n.waits),
 		casefile.Pages(n.cases, forms, care, n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports))
+	n.doors.add(api.CaseListCalls(n.lists), frontdesk.ListPages(n.lists, n.cases, n.waits, n.directory, n.requests))
 	n.doors.add(api.FormCalls(forms), assessments.Pages(n.cases, forms, care, n.privacy))
 	n.doors.add(api.CounterCalls(n.counter),
 		frontdesk.Pages(n.cases, forms, n.waits, n.directory, n.partners, n.requests, n.counter, n.reports))

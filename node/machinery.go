@@ -63,6 +63,7 @@ func (n *Node) openMonitor() error {
 		Accounts: n.accounts, Handoffs: n.handoffs,
 		Indexes: housekeeping.Indexes{
 			Checkpoint: housekeeping.NewCheckpoint(n.folder), Cases: n.cases, Names: n.index, Tasks: n.waits, Reports: n.reports,
+			Lists: n.lists,
 		},
 	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)

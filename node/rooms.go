@@ -23,6 +23,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/internal/caselist"
 	"serasi/node/letter"
 	"serasi/node/national"
 	"serasi/node/once"
@@ -57,6 +58,7 @@ type rooms struct {
 	letters   *letter.Service
 	outreach  *outreach.Service
 	reports   *report.Service
+	lists     *caselist.Service
 	months    *report.Preparer
 	national  *national.Service
 	exchange  *exchange.Service
@@ -280,7 +282,11 @@ func (n *Node) openReports() (err error) {
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)
 	}
-	f.DB.AfterShred(n.reports.Forget)
+	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits, Spread: exchange.WriteSheets})
+	f.DB.AfterShred(func() {
+		n.reports.Forget()
+		n.lists.Refresh()
+	})
 	n.months = &report.Preparer{Service: n.reports, Cases: n.index.Len, Log: f.Log}
 	n.exchange, err = exchange.New(exchange.Config{
 		Base:    f.Base(),

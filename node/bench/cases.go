@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/housekeeping"
+	"serasi/node/internal/caselist"
 	"serasi/node/report"
 	"serasi/node/search"
 	"serasi/node/vault"
@@ -125,8 +126,10 @@ func (b Bench) start(ctx context.Context, dir string, cases int) error {
 func indexesOf(f *folder.Folder, cases *caseload.Cases, names *search.Index) (housekeeping.Indexes, error) {
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
 	reports, err := report.New(report.Config{Base: f.Base(), Spread: noSheets, Calendar: caseload.CalendarOf})
+	tasks := waits.Over(cases)
+	lists := caselist.New(caselist.Config{Base: f.Base(), Cases: cases, Tasks: tasks, Spread: noSheets})
 	return housekeeping.Indexes{
-		Checkpoint: housekeeping.NewCheckpoint(f), Cases: cases, Names: names, Tasks: waits.Over(cases), Reports: reports,
+		Checkpoint: housekeeping.NewCheckpoint(f), Cases: cases, Names: names, Tasks: tasks, Reports: reports, Lists: lists,
 	}, err
 }
 

@@ -194,7 +194,7 @@ var floors = withPages(map[string][]string{
 
 	"node/bench": {
 		"node/internal/simyear", "node/internal/simyear/truth",
-		"node/waits", "node/courier", "node/tracing", "federation/rpc", "node/housekeeping", "node/report",
+		"node/waits", "node/courier", "node/tracing", "federation/rpc", "node/housekeeping", "node/report", "node/internal/caselist",
 		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
 		"federation/link", "replication", "replication/ledger",
 	},
@@ -206,7 +206,8 @@ var floors = withPages(map[string][]string{
 		"node/trust", "federation/link"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership",
 		"node/store", "replication/ledger"},
-	"node/housekeeping": {"node/derived", "node/report", "node/store", "node/access", "node/caseload", "node/casework", "node/folder",
+	"node/internal/caselist": {"node/access", "node/caseload", "node/casework", "node/derived", "node/report", "node/waits"},
+	"node/housekeeping": {"node/internal/caselist", "node/derived", "node/report", "node/store", "node/access", "node/caseload", "node/casework", "node/folder",
 		"node/member", "node/search", "node/waits"},
 	"node/keeping": {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store", "replication/ledger"},
 	"node/monitor": {
@@ -222,6 +223,7 @@ var floors = withPages(map[string][]string{
 // forDoors are the rooms that REST may import. None of them
 // reaches the store, the vault or the ledger.
 var forDoors = []string{
+	"node/internal/caselist",
 	"node/trust",
 	"node/casework", "node/membership", "node/once", "node/workshop", "node/outreach", "node/programme",
 	"node/counter",
@@ -264,7 +266,7 @@ var fences = map[string][]string{
 	"github.com/hashicorp/go-metrics":     {"node/health"},
 	"github.com/pquerna/otp":              {}, // tests use it as the app
 	"golang.org/x/crypto/argon2":          {"node/access", "node/vault"},
-	"github.com/RoaringBitmap/roaring/v2": {"node/search"},
+	"github.com/RoaringBitmap/roaring/v2": {"node/search", "node/internal/caselist"},
 	"github.com/a-h/templ":                {"node/web", "node/web/ui"},
 	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
 	"github.com/yuin/goldmark":            {"node/web/handbook"},

@@ -20,6 +20,7 @@ var pageAreas = map[string][]string{
 	"custodies": {"node/membership"},
 	"family":    {"node/caseload", "node/partner", "node/request"},
 	"frontdesk": {
+		"node/internal/batch", "node/internal/caselist",
 		"node/caseload", "node/counter", "node/directory", "node/inbox", "node/partner", "node/report", "node/request",
 		"node/waits", "node/web/voice",
 	},

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/derived"
 	"serasi/node/folder"
+	"serasi/node/internal/caselist"
 	"serasi/node/loop"
 	"serasi/node/report"
 	"serasi/node/search"
@@ -24,13 +25,14 @@ import (
 // checkpointFrom is the number of cases from which a node keeps a checkpoint.
 const checkpointFrom = 1000
 
-// Indexes are what a node derives from all its cases and holds in memory: names, tasks and report figures.
+// Indexes are what a node derives from all its cases and holds in memory: names, tasks, report figures and the case list.
 type Indexes struct {
 	Checkpoint *derived.Checkpoint
 	Cases      *caseload.Cases
 	Names      *search.Index
 	Tasks      *waits.Index
 	Reports    *report.Service
+	Lists      *caselist.Service
 }
 
 var programDigest = sync.OnceValues(folder.ProgramDigest)
@@ -49,16 +51,18 @@ type LoadFunc func(context.Context) (derived.Stats, error)
 // themselves. That function must be called once.
 func (x Indexes) BeginLoad() LoadFunc {
 	tasks := x.Tasks.BeginLoad()
+	lists := x.Lists.BeginLoad()
 	return func(ctx context.Context) (derived.Stats, error) {
 		loader := tasks
 		tasks = nil // the caller may hold this function for long
-		return x.load(ctx, loader)
+		return x.load(ctx, loader, lists)
 	}
 }
 
-func (x Indexes) load(ctx context.Context, tasks *waits.Loader) (stats derived.Stats, err error) {
+func (x Indexes) load(ctx context.Context, tasks *waits.Loader, lists *caselist.Loader) (stats derived.Stats, err error) {
 	reports, began, err := x.newReportLoader()
 	if err != nil {
+		lists.Finish(err)
 		return stats, tasks.Finish(ctx, err)
 	}
 	var names nameLoader
@@ -66,7 +70,7 @@ func (x Indexes) load(ctx context.Context, tasks *waits.Loader) (stats derived.S
 		var passErr error
 		loadErr := x.Names.Load(func(yield func(casework.Entry) bool) {
 			names.yield = yield
-			stats, passErr = x.Checkpoint.Load(ctx, names.part(), tasks.Part(), reports.Part())
+			stats, passErr = x.Checkpoint.Load(ctx, names.part(), tasks.Part(), reports.Part(), lists.Part())
 		})
 		return errors.Join(passErr, loadErr)
 	})
@@ -77,6 +81,7 @@ func (x Indexes) load(ctx context.Context, tasks *waits.Loader) (stats derived.S
 			return nil
 		})
 	}
+	lists.Finish(err)
 	return stats, errors.Join(tasks.Finish(ctx, err), names.err())
 }
 
@@ -137,7 +142,7 @@ func (x Indexes) SaveIfDue(ctx context.Context) (saved bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	parts := []*derived.Part{new(nameLoader).part(), x.Tasks.CheckpointPart(), reports.Part()}
+	parts := []*derived.Part{new(nameLoader).part(), x.Tasks.CheckpointPart(), reports.Part(), x.Lists.CheckpointPart()}
 	if !x.Checkpoint.SaveIsDue(parts...) {
 		return false, nil
 	}
@@ -149,6 +154,9 @@ func (x Indexes) SaveIfDue(ctx context.Context) (saved bool, err error) {
 func (x Indexes) keepCheckpoint(ctx context.Context) {
 	for pause := time.Minute; loop.Pause(ctx, pause, nil); {
 		began := time.Now()
+		if x.Names.Len() >= x.Checkpoint.MinOwners { // fewer cases are soon read again
+			x.Lists.Refresh()
+		}
 		saved, err := x.SaveIfDue(ctx)
 		pause = max(time.Minute, 20*time.Since(began))
 		switch {

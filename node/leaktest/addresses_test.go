@@ -90,6 +90,10 @@ func (w *world) staffAtlas() *atlas {
 		a.addThing(rest + w.common.expand(thing))
 	}
 	a.add(rest+w.common.expand("/calendar/booked?days=$today,$later"), "listBooked")
+	for _, typed := range []string{"village", "activity", "item"} {
+		a.add(withFilter("/case-list", "column="+typed), "filterCases")
+		a.add(withFilter("/case-list/count", "by="+typed), "countCases")
+	}
 	return a
 }
 
@@ -162,6 +166,9 @@ func (a *atlas) addPage(link string) {
 	}
 }
 
+// namesAnAttribute are parameters of the case list with hundreds of values. TestASecretCaseMakesNoDifference asks each.
+var namesAnAttribute = patternsOf("atribut, formulir, column, by, sort")
+
 // add takes an address if its path is new, or one value of its query is. That leaves out the countless
 // ways to join filters, and what is below the side cases. Of days, and of the values of a filter on
 // a single thing, it takes the first that is met.
@@ -183,7 +190,7 @@ func (a *atlas) add(link, route string) {
 	keys := []string{strings.Join(parts, "/")}
 	values, _ := url.ParseQuery(query) // what can be read is enough
 	for name, value := range values {
-		if aDay.MatchString(value[0]) || strings.HasPrefix(value[0], "/") || anID.MatchString(path) {
+		if aDay.MatchString(value[0]) || strings.HasPrefix(value[0], "/") || anID.MatchString(path) || namesAnAttribute.match(name) {
 			value[0] = ""
 		}
 		keys = append(keys, keys[0]+"?"+name+"="+value[0])

@@ -239,6 +239,7 @@ func archivesOf(id string) []post {
 // exports are the lists of names of the month.
 func (w *world) exports() (all []post) {
 	month := w.common.knows["month"]
+	all = append(all, post{"exportCases", "", `{}`})
 	for _, format := range []string{"csv", "xlsx"} {
 		all = append(all, post{"exportBehindFigure", month, `{"figure":"in","format":"` + format + `"}`})
 	}

@@ -151,6 +151,9 @@ func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Rout
 				keep(at.route, at.url+" and then", by.get("/tampilan")) // what a redirect has to say stands on the next page
 			}
 		}
+		for _, at := range w.questionsAboutEveryAttribute(by) {
+			keep(at.route, at.url, by.get(at.url))
+		}
 		for _, one := range posts {
 			keep(one.call, one.id+one.body, w.send(by, one))
 		}

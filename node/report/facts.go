@@ -42,6 +42,20 @@ type span struct {
 
 // fill reads the other rows of the case, and keeps those that are this balai's work.
 func (k *marker) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
+	if err := k.readHistory(tx, keeps, self); err != nil {
+		return err
+	}
+	k.inCare = k.timesInCare()
+	err := cmp.Or(k.readNotes(tx), k.readTeam(tx), k.readFirstNIK(tx), k.readCare(tx, keeps))
+	if err != nil || !keeps[table.FormSheets] {
+		return err
+	}
+	k.functioning, err = measures(tx, k.c.ID, k.own)
+	return err
+}
+
+// readHistory finds out who the person is, and when they were a beneficiary here.
+func (k *marker) readHistory(tx casework.Tx, keeps map[table.Name]bool, self casework.BalaiCode) error {
 	rows, err := readSteps(tx, k.c.ID)
 	if err != nil {
 		return err
@@ -54,12 +68,7 @@ func (k *marker) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.B
 		return err
 	}
 	k.spans = k.untilDeath(spansOf(again, k.steps, self))
-	k.inCare = k.timesInCare()
-	if err := cmp.Or(k.readNotes(tx), k.readTeam(tx), k.readFirstNIK(tx), k.readCare(tx, keeps)); err != nil || !keeps[table.FormSheets] {
-		return err
-	}
-	k.functioning, err = measures(tx, k.c.ID, k.own)
-	return err
+	return nil
 }
 
 // readPerson also reports whether the person was here under an earlier case.

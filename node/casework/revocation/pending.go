@@ -42,6 +42,17 @@ func PendingFor(tx casework.Tx, id casework.CaseID) (PendingList, error) {
 	return pendingIn(tx, string(id))
 }
 
+// PendingCases returns the cases for which something is pending.
+func PendingCases(tx casework.Tx) (ids []casework.CaseID, err error) {
+	err = stored.Each(tx, table.Settings, casework.NodeOwner, pendingRow, func(row string, _ PendingList) error {
+		if scope := row[len(pendingRow):]; casework.IsID(scope) {
+			ids = append(ids, casework.CaseID(scope))
+		}
+		return nil
+	})
+	return ids, err
+}
+
 // IsEnding reports whether the end of one of the node's own rows is pending, such as an account or a token.
 // It is true if that cannot be read.
 func IsEnding(tx casework.Tx, t table.Name, id string) bool {

@@ -8,41 +8,23 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/internal/batch"
 	"serasi/node/web"
-	"serasi/node/web/internal/caseparts"
-	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-func (v *visit) assignableCases(list caseList) (out []ui.Option) {
-	for _, line := range list.Items {
-		if c := line.Card; line.Version != 0 {
-			out = append(out, ui.Option{
-				Value: caseparts.CaseAtVersion(c.ID, line.Version),
-				Label: c.Name,
-				Hint:  words.Dotted(c.Number, parts.StageName(v.Visit, c.Stage), cmp.Or(list.who[c.Lead], v.T("find.chip.unassigned"))),
-			})
-		}
-	}
-	return out
+func assignRoutes(r router) {
+	r.Page("GET "+paths.AssignCases, (*visit).leadToList, "filterCases", casework.Assign)
+	r.Page("POST "+paths.AssignCases, (*visit).giveCases, "assignCase", casework.Assign)
 }
 
-func (v *visit) showGiveCases(f *ui.Form) error {
-	if !v.May(casework.Assign) {
-		return casework.Forbidden.Because("your role may not do this")
-	}
-	list, err := v.caseList()
-	if err != nil {
-		return err
-	}
-	leads, err := caseparts.WorkerOptions(v.Visit, v.reports)
-	if err != nil {
-		return err
-	}
-	f.Action = v.Request.URL.RequestURI()
-	return v.Show(ui.PageProps{Title: v.T("find.give"), Form: f}, giveCasesBody(v, f, list, leads))
+// leadToList serves the address of the former page for choosing cases.
+func (v *visit) leadToList() error {
+	query := v.Request.URL.Query()
+	query.Set("aksi", batch.Assign)
+	return v.Redirect(paths.WithQuery(listPath, query))
 }
 
 // giveCases assigns each case by itself: one that is refused does not hold up the others, and the
@@ -51,14 +33,9 @@ func (v *visit) giveCases() error {
 	f, staff := v.Form(), v.Colleagues()
 	cases := ui.Chosen[string](f, "kasus")
 	i := slices.IndexFunc(staff, func(c casework.Colleague) bool { return string(c.ID) == f.Value("lead") })
-	if i < 0 {
-		f.Faults = append(f.Faults, casework.Fault{Field: "lead", Words: v.T("ui.chooseone")})
-	}
-	if len(cases) == 0 || len(cases) > web.PerPage {
-		f.Faults = append(f.Faults, casework.Fault{Field: "kasus", Words: v.T("find.give.none")})
-	}
-	if f.Bad() {
-		return v.showGiveCases(f)
+	if i < 0 || len(cases) == 0 || len(cases) > web.PerPage {
+		v.Flash(v.T("find.give.none"))
+		return v.leadToList()
 	}
 	var refusals []error
 	for _, ticked := range cases {
@@ -68,13 +45,14 @@ func (v *visit) giveCases() error {
 			return err
 		}
 	}
-	if given := len(cases) - len(refusals); given > 0 {
-		v.Flash(v.N("find.given", given, "name", staff[i].Name))
+	if len(refusals) == len(cases) {
+		return refusals[0]
 	}
+	told := v.N("find.given", len(cases)-len(refusals), "name", staff[i].Name)
 	if len(refusals) > 0 {
-		f.Words = v.N("find.notgiven", len(refusals), "why", v.ErrorText(refusals[0]))
-		return v.showGiveCases(f)
+		told = words.Sentences(told, v.N("find.notgiven", len(refusals), "why", v.ErrorText(refusals[0])))
 	}
+	v.Flash(told)
 	return v.Redirect(paths.Local(cmp.Or(f.Value("kembali"), paths.WithQuery("/kasus", v.Request.URL.Query()))))
 }
 

@@ -42,7 +42,7 @@ func Pages(
 		return &visit{v, cases, forms, waits, directory, partners, requests, counter, reports}
 	})
 	counterRoutes(r)
-	findRoutes(r)
+	assignRoutes(r)
 	intakeRoutes(r)
 	return r.Section()
 }

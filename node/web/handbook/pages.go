@@ -10,6 +10,10 @@ import (
 // tasksOfPages says which task explains a page, by its route. A page without a row has that of the
 // nearest page above it. Of several tasks a reader gets the first that is in their part.
 var tasksOfPages = map[string]string{
+	"/kasus/saring":    "daftar-kasus",
+	"/kasus/rekap":     "daftar-kasus",
+	"/kasus/tersimpan": "daftar-kasus",
+
 	"/{$}":           "memimpin loket dampingan mulai",
 	"/tugas":         "mulai",
 	"/draf":          "mulai",

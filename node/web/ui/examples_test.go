@@ -25,7 +25,25 @@ func show(title string, parts ...templ.Component) example {
 func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
 
 func examples(f *ui.Form) []example {
-	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples(), watchExamples())
+	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples(), watchExamples(),
+		selectionExamples(f))
+}
+
+func selectionExamples(f *ui.Form) []example {
+	return []example{
+		show("Selecting rows",
+			with(ui.QueryForm("#"), ui.Field(f, "desa", "Desa", ui.FieldProps{})),
+			with(ui.SortedList("1 kasus", []ui.Column{{Label: "Nama", Href: "#", Order: "ascending"}, {Label: "Desa"}}),
+				with(ui.Tr(), with(ui.Th("Nama"), ui.RowCheck("kasus", "1", "Pilih Darmi"), text("Darmi")), ui.Cell("Desa", "Karangmangu"))),
+			with(ui.SelectionBar("#"), ui.SubmitTo("#", "Unduh Excel")),
+		),
+		show("A count",
+			ui.CountTable("Orang", []string{"Desa", "Semua"}, []ui.CountLine{
+				{Label: "Karangmangu", Share: 1, Figures: []ui.NavItem{{Href: "#", Label: "40"}}},
+				{Label: "Semua", Figures: []ui.NavItem{{Label: "40"}}},
+			}),
+		),
+	}
 }
 
 func pageExamples(f *ui.Form) []example {

@@ -6,6 +6,7 @@ import (
 	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/district"
+	"serasi/node/internal/caselist"
 	"serasi/node/letter"
 	"serasi/node/partner"
 	"serasi/node/programme"
@@ -48,6 +49,7 @@ type Config struct {
 	Counter   *counter.Service
 	Letters   *letter.Service
 	Proposals *programme.Service
+	Lists     *caselist.Service
 	Reports   *report.Service
 	Console   healthparts.Console
 }
@@ -65,6 +67,7 @@ func (c Config) Site() (*web.Site, error) {
 		casecare.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Handoffs, c.Directory, c.Letters, c.Proposals),
 		assessments.Pages(c.Cases, c.Forms, c.Care, c.People),
 		frontdesk.Pages(c.Cases, c.Forms, c.Waits, c.Directory, c.Partners, c.Requests, c.Counter, c.Reports),
+		frontdesk.ListPages(c.Lists, c.Cases, c.Waits, c.Directory, c.Requests),
 		referrals.Pages(c.Cases, c.Care, c.Waits, c.Handoffs, c.Directory, c.Partners, c.Letters),
 		centres.Pages(c.Directory, c.Requests),
 		partners.Pages(c.Cases, c.Directory, c.Partners, c.District, c.Requests, c.Imports),

@@ -23,6 +23,7 @@ import (
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/exchange"
+	"serasi/node/internal/caselist"
 	"serasi/node/letter"
 	"serasi/node/outreach"
 	"serasi/node/partner"
@@ -125,6 +126,7 @@ type Services struct {
 	Waits     *waits.Index
 	people    *access.Privacy
 	Letters   *letter.Service
+	Lists     *caselist.Service
 	Reports   *report.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -136,6 +138,12 @@ func NewServices(t *testing.T) *Services {
 	guard := casework.Guard{Store: r.Store, Gate: r.Gate, Trail: access.Trail{Clock: r.Clock}}
 	r.openCases()
 	r.openLetters(guard)
+	r.Lists = caselist.New(caselist.Config{
+		Base:   room.Base{Guard: guard, Clock: r.Clock, NewID: r.NewID, Balai: "SRK", Zone: WIB},
+		Cases:  r.Cases,
+		Tasks:  r.Waits,
+		Spread: exchange.WriteSheets,
+	})
 	var err error
 	r.Reports, err = report.New(report.Config{
 		Base: room.Base{

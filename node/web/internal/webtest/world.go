@@ -72,6 +72,7 @@ func New(t *testing.T, change ...func(*Config)) *World {
 		Care:      w.Cases.Care(),
 		Letters:   w.Letters,
 		Reports:   w.Reports,
+		Lists:     w.Lists,
 		Requests:  w.newRequests(),
 		Directory: w.Directory,
 		Partners:  w.Partners,

@@ -1,0 +1,154 @@
+package caselist
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/table"
+)
+
+// sourceTables are all tables that a summary is made of.
+var sourceTables = []table.Name{
+	table.Cases, table.Persons, table.Steps, table.Decisions, table.Services, table.Stays, table.FormSheets, table.FormAnswers,
+}
+
+// preloadUpTo bounds the memory of an idle node. With more cases, the first query builds the index.
+const preloadUpTo = 250_000
+
+// A cache keeps the index between requests.
+type cache struct {
+	mu       sync.Mutex // guards all below, and the index while a request uses it
+	index    *index     // nil until it is loaded or first needed
+	moment   follow.Moment
+	loading  chan struct{} // not nil while a Loader works
+	tooLarge bool          // to be preloaded
+}
+
+func (c *cache) awaitLoader(ctx context.Context) error {
+	c.mu.Lock()
+	loading := c.loading
+	c.mu.Unlock()
+	if loading != nil {
+		select {
+		case <-loading:
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err()
+}
+
+// wouldDelay reports whether a query would have to wait long for the index.
+func (c *cache) wouldDelay() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.loading != nil || c.tooLarge && c.index == nil
+}
+
+// currentIndex returns an index that is at least as new as tx. The caller holds the lock.
+func (s *Service) currentIndex(ctx context.Context, tx casework.Tx) (*index, error) {
+	tx = casework.AsNode(tx)
+	if s.catchUp(tx) {
+		return s.cache.index, nil
+	}
+	x := newIndex()
+	err := tx.All(table.Cases, func(owner, _ string, _ func(any) error) (bool, error) {
+		s.readCase(tx, x, casework.CaseID(owner))
+		return true, nil // goes on for a user who has left, or an impatient one would never get an index
+	})
+	if err == nil {
+		s.cache.index, s.cache.moment = x, follow.MomentOf(tx)
+	}
+	return x, errors.Join(err, ctx.Err())
+}
+
+// catchUp reads the changed cases again. It drops the index if the store no longer knows which they are.
+func (s *Service) catchUp(tx casework.Tx) (ok bool) {
+	c, now := &s.cache, follow.MomentOf(tx)
+	if c.index != nil && now != 0 && now < c.moment {
+		return true
+	}
+	changed, complete := changedSince(tx, c.moment)
+	if !complete || c.index == nil {
+		c.index = nil
+		return false
+	}
+	c.moment = now
+	if len(changed) == 0 {
+		return true
+	}
+	// The cases of a person share facts, and a new case is not yet among the links of the earlier ones.
+	related := c.index.relatedTo(changed)
+	s.readAgain(tx, changed)
+	maps.Copy(related, c.index.relatedTo(changed))
+	s.readAgain(tx, related)
+	return true
+}
+
+// changedSince also makes the store remember later writes.
+func changedSince(tx casework.Tx, moment follow.Moment) (changed map[casework.CaseID]bool, complete bool) {
+	changed, complete = map[casework.CaseID]bool{}, true
+	for _, t := range sourceTables {
+		known := moment.Written(tx, t, func(owner, _ string) { changed[casework.CaseID(owner)] = true })
+		complete = complete && known
+	}
+	delete(changed, casework.NodeOwner)
+	return changed, complete
+}
+
+func (x *index) relatedTo(ids map[casework.CaseID]bool) map[casework.CaseID]bool {
+	related := map[casework.CaseID]bool{}
+	for id := range ids {
+		if n, known := x.positions[keyOf(id)]; known {
+			for _, other := range x.links[n].others {
+				related[other] = true
+			}
+		}
+	}
+	maps.DeleteFunc(related, func(id casework.CaseID, _ bool) bool { return ids[id] })
+	return related
+}
+
+func (s *Service) readAgain(tx casework.Tx, ids map[casework.CaseID]bool) {
+	x := s.cache.index
+	if known := x.bitmapOf(slices.Collect(maps.Keys(ids))); !known.IsEmpty() {
+		x.clear(known)
+	}
+	for id := range ids {
+		s.readCase(tx, x, id)
+	}
+}
+
+// readCase lets the list work without a damaged case. Answers then say that they are partial.
+func (s *Service) readCase(tx casework.Tx, x *index, id casework.CaseID) {
+	delete(x.unreadable, id)
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		delete(x.positions, keyOf(id))
+		return
+	}
+	var sum *summary
+	if err == nil {
+		sum, err = s.summarize(tx, c)
+	}
+	if err != nil {
+		x.unreadable[id] = true
+		return
+	}
+	x.add(sum)
+}
+
+// Refresh updates the index, if there is one. Call it after an erasure, and now and then: the store remembers only
+// its latest writes.
+func (s *Service) Refresh() {
+	_ = s.cfg.Store.View(func(tx casework.Tx) error { // the next request is told of a store that fails
+		s.cache.mu.Lock()
+		defer s.cache.mu.Unlock()
+		s.catchUp(tx)
+		return nil
+	})
+}

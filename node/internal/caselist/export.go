@@ -1,0 +1,236 @@
+package caselist
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/RoaringBitmap/roaring/v2"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/standing"
+	"serasi/node/report"
+)
+
+// The limits of one workbook, which is made in memory.
+const (
+	maxExportedCases = 10_000
+	maxExportedRows  = 300_000
+)
+
+var errExportTooLarge = casework.Invalid.Because("this is too much for one file: add a filter, or choose a shorter period")
+
+// An exportedCase is what the index knows of a case for the workbook.
+type exportedCase struct {
+	id    casework.CaseID
+	cells []CaseListCell
+}
+
+// A workbook is an export in the making.
+type workbook struct {
+	*Service
+	by      casework.Actor
+	lang    casework.Language
+	matches selection // only its conditions may be used, because the index is no longer locked
+	columns []*attribute
+	lines   []casework.Line
+
+	people, services, answers, notes report.Worksheet
+}
+
+// Export returns a workbook of the matches, their services and their answers. If only names cases, the other matches are
+// left out. Each case needs the permission to export and gets its line in the audit trail. The last sheet lists the refused.
+func (s *Service) Export(
+	ctx context.Context, by casework.Actor, q Query, only []casework.CaseID, lang casework.Language,
+) (report.File, error) {
+	w := &workbook{Service: s, by: by, lang: lang}
+	var cases []exportedCase
+	err := s.ask(ctx, by, q, lang, "list", func(matches selection) (err error) {
+		if len(only) > 0 {
+			matches.cases = roaring.And(matches.cases, matches.bitmapOf(only))
+		}
+		cases, err = w.begin(matches, q)
+		return err
+	})
+	if err != nil {
+		return report.File{}, err
+	}
+	err = s.cfg.Read(ctx, by, casework.ReadReport, "export list", func(r *casework.Reader) error {
+		if err := r.May(casework.Export, &casework.Case{State: casework.Open}); err != nil {
+			return err
+		}
+		for _, c := range cases {
+			if err := cmp.Or(ctx.Err(), w.addCase(r, c)); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err == nil {
+		err = s.cfg.RecordApart(ctx, w.lines...)
+	}
+	if err != nil {
+		return report.File{}, err
+	}
+	var content bytes.Buffer
+	if err := s.cfg.Spread(&content, "xlsx", []report.Worksheet{w.people, w.services, w.answers, w.notes}); err != nil {
+		return report.File{}, fmt.Errorf("write the workbook: %w", err)
+	}
+	return report.File{
+		Name:    fmt.Sprintf("kasus-%s-%s.xlsx", s.cfg.Balai, w.matches.today),
+		Media:   "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+		Content: content.Bytes(),
+	}, nil
+}
+
+// sheet takes a title and the headings, separated by "|".
+func (w *workbook) sheet(indonesian, english string) report.Worksheet {
+	words := strings.Split(label(indonesian, english).In(w.lang), "|")
+	return report.Worksheet{Title: words[0], Columns: words[1:]}
+}
+
+func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err error) {
+	if matches.cases.GetCardinality() > maxExportedCases {
+		return nil, errExportTooLarge
+	}
+	w.matches = matches
+	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born")
+	w.services = w.sheet(
+		"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
+		"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
+	w.answers = w.sheet(
+		"Jawaban|Nomor kasus|Nama|Tanggal|Formulir|Bagian|Pertanyaan|Jawaban",
+		"Answers|Case number|Name|Date|Form|Section|Question|Answer")
+	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
+	for _, filter := range matches.scope().Filters {
+		w.note("", filter.Label)
+	}
+	var names []string
+	for _, a := range attributes {
+		if a.events != services && a.fromTasks == nil && a.name != Served {
+			names = append(names, a.name)
+		}
+	}
+	if w.columns, err = matches.attributes(append(names, q.Columns...)); err != nil {
+		return nil, err
+	}
+	for _, a := range w.columns {
+		w.people.Columns = append(w.people.Columns, a.label.In(w.lang))
+	}
+	order, err := matches.sorted(q.Sort)
+	cells := matches.cells(w.columns)
+	for _, id := range matches.idsOf(order) {
+		cases = append(cases, exportedCase{id, cells[id]})
+	}
+	return cases, err
+}
+
+func textCells(texts ...string) (cells []report.Cell) {
+	for _, text := range texts {
+		cells = append(cells, report.TextCell(text))
+	}
+	return cells
+}
+
+func (w *workbook) note(number, text string) {
+	w.notes.Rows = append(w.notes.Rows, textCells(number, text))
+}
+
+var (
+	noteRefused = label("Tidak disertakan: datanya tidak boleh dibawa keluar.", "Left out: its data may not be taken out.")
+	noteClosed  = label("Tanpa layanan dan jawaban: berkasnya sudah diserahkan.", "Without services and answers: the file was handed over.")
+)
+
+func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
+	c, allowed, err := r.Listed(casework.Export, exported.id)
+	if err != nil || !allowed { // erased or made confidential a moment ago
+		return err
+	}
+	release, err := standing.MayLeave(r, c.ID, standing.CarriedOut(), w.cfg.Now())
+	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.Conflict) {
+		w.note(c.Number, noteRefused.In(w.lang))
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	facts, err := report.FactsOf(casework.AsNode(r), release.Case(), w.cfg.Balai, w.cfg.Zone)
+	if err != nil {
+		return err
+	}
+	line := w.by.Did(casework.Export, "case list")
+	line.Case, line.Person = c.ID, c.Person
+	w.lines = append(w.lines, line)
+	w.addPerson(facts, exported.cells)
+	levels := w.levelsIn(r, w.by, c, false)
+	if !slices.Contains(levels, inFile) {
+		w.note(c.Number, noteClosed.In(w.lang))
+		return nil
+	}
+	w.addServices(facts)
+	sections, err := readAnswers(r, c.ID)
+	for _, section := range sections {
+		if slices.Contains(levels, section.level) {
+			w.addAnswers(facts, section)
+		}
+	}
+	if len(w.services.Rows)+len(w.answers.Rows) > maxExportedRows {
+		return errExportTooLarge
+	}
+	return err
+}
+
+func (w *workbook) addPerson(f *report.CaseFacts, cells []CaseListCell) {
+	line := textCells(f.Case.Number, f.Person.Name(), f.Person.Value(casework.ClaimNIK), f.Person.Value(casework.ClaimBorn))
+	for i, cell := range cells {
+		if n, isNumber := parseNumber(cell.String()); isNumber && w.columns[i].kind == Number {
+			line = append(line, report.NumberCell(n.low))
+		} else {
+			line = append(line, report.TextCell(cell.String()))
+		}
+	}
+	w.people.Rows = append(w.people.Rows, line)
+}
+
+func (w *workbook) addServices(f *report.CaseFacts) {
+	numberIfAny := func(n float64) report.Cell { return report.Cell{Number: n, IsNum: n != 0} }
+	for _, record := range f.Services {
+		s := record.Data
+		if !w.matches.wants(services, summarizeService(s).event()) {
+			continue
+		}
+		component := w.matches.labelOf(fixedAttribute("service"), s.Component)
+		line := textCells(f.Case.Number, f.Person.Name(), string(s.Day), component, s.Activity, s.Item)
+		line = append(line, numberIfAny(float64(s.Amount)), report.TextCell(s.Unit), numberIfAny(float64(s.Value)))
+		w.services.Rows = append(w.services.Rows, line)
+	}
+}
+
+func (w *workbook) addAnswers(f *report.CaseFacts, s answeredSection) {
+	begun := dayOf(s.sheet.At.In(w.cfg.Zone))
+	if !w.matches.inPeriod(begun.value()) {
+		return
+	}
+	start := textCells(f.Case.Number, f.Person.Name(), begun.String(), s.form.Title.In(w.lang), s.section.Title.In(w.lang))
+	add := func(question casework.Label, answer report.Cell) {
+		w.answers.Rows = append(w.answers.Rows, slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
+	}
+	for _, field := range s.section.Fields {
+		given := s.values[field.Key]
+		if values := answerValues(field, given); len(values) == 1 && values[0].code == "" {
+			add(field.Label, report.NumberCell(values[0].low))
+		} else if field.Kind == forms.FieldDate && len(given) == 1 && casework.Day(given[0]).Valid() {
+			add(field.Label, report.TextCell(given[0]))
+		} else if text := s.form.Read(field, s.values, w.lang); text != "" {
+			add(field.Label, report.TextCell(text))
+		}
+	}
+	for _, score := range s.scores() {
+		add(score.Title, report.NumberCell(score.Value))
+	}
+}

@@ -1,0 +1,178 @@
+package caselist
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/report"
+)
+
+// The names of attributes that come from forms begin so.
+const (
+	answerPrefix = "answer."
+	scorePrefix  = "score."
+	ChangePrefix = "change."
+)
+
+func answerName(f forms.Form, s forms.Section, field forms.Field) string {
+	return answerPrefix + f.Code + "." + s.Key + "." + field.Key
+}
+
+// questionKinds are the closed and the numeric questions.
+var questionKinds = map[forms.FieldKind]AttributeKind{
+	forms.FieldChoice: Choice, forms.FieldMulti: Choice, forms.FieldYesNo: Choice, forms.FieldScore: Choice,
+	forms.FieldNumber: Number, forms.FieldScale: Number,
+}
+
+// questionAttributes covers all versions of the forms, so that a retired question or choice can still be counted.
+func questionAttributes(tx casework.Tx) (list []*attribute, err error) {
+	all, err := forms.Available(tx)
+	slices.SortStableFunc(all, func(a, b forms.Form) int { return cmp.Or(cmp.Compare(a.Code, b.Code), cmp.Compare(a.From, b.From)) })
+	byName := map[string]*attribute{}
+	for _, form := range all {
+		for _, a := range attributesOfForm(form) {
+			earlier := byName[a.name]
+			if earlier == nil {
+				byName[a.name] = a
+				list = append(list, a)
+				continue
+			}
+			retired := slices.DeleteFunc(earlier.choices.fixed, func(c choice) bool { return a.choices.position(c.code) >= 0 })
+			a.choices.fixed = append(a.choices.fixed, retired...)
+			*earlier = *a
+		}
+	}
+	return list, err
+}
+
+func attributesOfForm(form forms.Form) (list []*attribute) {
+	for _, section := range form.Sections {
+		add := func(name string, l casework.Label, kind AttributeKind, c choices) {
+			a := &attribute{name: name, label: l, kind: kind, choices: c, form: form.Title, section: section.Title}
+			a.level = levelOf(section, forms.Answer{})
+			list = append(list, a)
+		}
+		for _, field := range section.Fields {
+			if kind, counts := questionKinds[field.Kind]; counts {
+				add(answerName(form, section, field), field.Label, kind, fieldChoices(form, field))
+			}
+		}
+		for _, score := range form.Scores {
+			if score.Section == section.Key {
+				change := label("Perubahan: "+score.Title.ID, "Change: "+score.Title.In(casework.English))
+				add(scorePrefix+form.Code+"."+score.Key, score.Title, Number, choices{})
+				add(ChangePrefix+form.Code+"."+score.Key, change, Number, choices{})
+			}
+		}
+	}
+	return list
+}
+
+func fieldChoices(form forms.Form, field forms.Field) (c choices) {
+	if field.Kind == forms.FieldYesNo {
+		return choices{fixed: []choice{{forms.Yes, label("ya", "yes")}, {forms.No, label("tidak", "no")}}}
+	}
+	for _, o := range slices.Concat(field.Options, form.Lists[field.List]) {
+		c.fixed = append(c.fixed, choice{o.Code, label(o.ID, o.EN)})
+	}
+	return c
+}
+
+// An answeredSection is the latest version of one section of one filled-in form.
+type answeredSection struct {
+	sheet   forms.Sheet
+	form    forms.Form
+	section forms.Section
+	values  forms.Values
+	level   level
+}
+
+// readAnswers returns the sections of the oldest sheet first.
+func readAnswers(tx casework.Tx, id casework.CaseID) (list []answeredSection, err error) {
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+	if err != nil || len(sheets) == 0 {
+		return nil, err
+	}
+	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, id)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(sheets, forms.CompareSheets)
+	for _, sheet := range sheets {
+		form, err := forms.OfCase(tx, id, sheet.Form)
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return nil, err
+		}
+		latest := forms.Latest(answers, sheet.ID)
+		for _, section := range form.Sections {
+			if answer, found := latest[section.Key]; found {
+				list = append(list, answeredSection{sheet, form, section, answer.Values, levelOf(section, answer)})
+			}
+		}
+	}
+	return list, nil
+}
+
+// answerEntries returns the newest answer to each question, the newest scores, and their changes.
+func answerEntries(facts *report.CaseFacts, sections []answeredSection) (entries []entry) {
+	seen := map[string]bool{}
+	add := func(name string, l level, values ...value) {
+		if !seen[name] {
+			entries = appendEntries(entries, name, l, values)
+		}
+		seen[name] = true
+	}
+	for i, s := range slices.Backward(sections) {
+		for _, field := range s.section.Fields {
+			add(answerName(s.form, s.section, field), s.level, answerValues(field, s.values[field.Key])...)
+		}
+		for _, score := range s.scores() {
+			name := s.form.Code + "." + score.Key
+			add(scorePrefix+name, s.level, numberValue(score.Value))
+			if first, found := s.firstComparable(facts, score.Key, sections[:i]); found {
+				add(ChangePrefix+name, s.level, numberValue(oneDecimal(score.Value-first)))
+			}
+		}
+	}
+	return entries
+}
+
+func answerValues(field forms.Field, answers []string) []value {
+	kind := questionKinds[field.Kind]
+	if kind == Choice {
+		return codeValues(answers...)
+	}
+	if kind == Number && len(answers) == 1 {
+		if n, ok := parseNumber(answers[0]); ok {
+			return []value{numberValue(n.low)}
+		}
+	}
+	return nil
+}
+
+func (s answeredSection) scores() []forms.Result {
+	return slices.DeleteFunc(s.form.ScoresOf(s.section.Key, s.values), func(r forms.Result) bool { return !r.Known })
+}
+
+// firstComparable follows the report: both assessments are this balai's, and asked the same questions.
+func (s answeredSection) firstComparable(facts *report.CaseFacts, key string, earlier []answeredSection) (float64, bool) {
+	for _, e := range earlier {
+		alike := e.form.Code == s.form.Code && e.section.Key == s.section.Key && e.level == s.level
+		if !alike || !facts.Counts(e.sheet) || !facts.Counts(s.sheet) {
+			continue
+		}
+		first, found := casework.First(e.scores(), func(r forms.Result) bool { return r.Key == key })
+		if found && (e.sheet.Form == s.sheet.Form || e.form.ScoreBasis(key) == s.form.ScoreBasis(key)) {
+			return first.Value, true
+		}
+	}
+	return 0, false
+}
+
+func oneDecimal(n float64) float64 { return math.Round(n*10) / 10 }

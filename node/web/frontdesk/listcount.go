@@ -1,0 +1,112 @@
+package frontdesk
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"serasi/node/internal/caselist"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// A countView is the page Rekap.
+type countView struct {
+	caselist.CaseCount
+	address        listAddress
+	axes, measures []ui.Option
+}
+
+func (v *listVisit) countPage(a listAddress) error {
+	if len(a.By) == 0 {
+		a.By = []string{"sex"}
+	}
+	all, err := v.lists.Attributes(v.Ctx, v.By, v.Lang)
+	if err != nil {
+		return err
+	}
+	view := countView{address: a, measures: []ui.Option{{Value: caselist.People, Label: v.T("caselist.people")}}}
+	for _, one := range all {
+		inUse := slices.Contains(a.By, one.Name) || a.Measure == one.Name || a.ValuesOf(one.Name) != nil
+		if one.Form != "" && !inUse && !strings.HasPrefix(one.Name, caselist.ChangePrefix) {
+			continue // the hundreds of questions are on the filter page
+		}
+		option := ui.Option{Value: one.Name, Label: one.Label}
+		view.axes = append(view.axes, option)
+		if !caselist.IsSum(one.Name) {
+			option.Label = v.T("caselist.average", "what", one.Label)
+		}
+		if one.Kind == caselist.Number {
+			view.measures = append(view.measures, option)
+		}
+	}
+	view.CaseCount, err = v.lists.Count(v.Ctx, v.By, a.query(), v.Lang)
+	return v.Present(err, ui.PageProps{Title: v.T("caselist.count")}, countBody(v, view))
+}
+
+// layoutForm has the fields that choose rows, columns and measure.
+func (v *listVisit) layoutForm(a listAddress) *ui.Form {
+	f := v.formOf(a)
+	for i, name := range a.By {
+		f.Set(axisFields[i], name)
+	}
+	return f
+}
+
+func optionLabel(options []ui.Option, value string) string {
+	for _, o := range options {
+		if o.Value == value {
+			return o.Label
+		}
+	}
+	return ""
+}
+
+func (v *listVisit) countHeadings(view countView) []string {
+	headings := []string{optionLabel(view.axes, view.address.By[0])}
+	for _, column := range view.Columns {
+		headings = append(headings, column.Group.Label)
+	}
+	return append(headings, v.T("caselist.total"))
+}
+
+func (v *listVisit) countLines(view countView) (lines []ui.CountLine) {
+	a, q := view.address, view.address.query()
+	line := func(row caselist.CountRow, q caselist.Query) ui.CountLine {
+		l := ui.CountLine{Label: row.Group.Label}
+		for i, cell := range row.Cells {
+			l.Figures = append(l.Figures, v.figure(a, q.With(a.By[1], view.Columns[i].Group.Value), cell))
+		}
+		l.Figures = append(l.Figures, v.figure(a, q, row.Total))
+		return l
+	}
+	longest := math.SmallestNonzeroFloat64
+	for _, row := range view.Rows {
+		longest = max(longest, row.Total.Value)
+	}
+	for _, row := range view.Rows {
+		l := line(row, q.With(a.By[0], row.Group.Value))
+		l.Share = row.Total.Value / longest
+		lines = append(lines, l)
+	}
+	total := caselist.CountRow{Group: caselist.AttributeValue{Label: v.T("caselist.total")}, Total: view.Total}
+	for _, column := range view.Columns {
+		total.Cells = append(total.Cells, column.Total)
+	}
+	return append(lines, line(total, q))
+}
+
+// figure leads to the people on whom a number rests, with a column for what each of them adds.
+func (v *listVisit) figure(a listAddress, q caselist.Query, f caselist.CountFigure) ui.NavItem {
+	if f.People == 0 {
+		return ui.NavItem{Label: "–"}
+	}
+	if a.measure() != caselist.People {
+		q.Columns = append(slices.Clip(q.Columns), a.Measure)
+	}
+	decimals := 1
+	if f.Value == math.Trunc(f.Value) {
+		decimals = 0
+	}
+	return ui.NavItem{Href: a.showing(q.Measured()).uncounted().on(listPath), Label: words.Of(v.Ctx).Number(f.Value, decimals)}
+}

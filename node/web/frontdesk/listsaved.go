@@ -1,0 +1,66 @@
+package frontdesk
+
+import (
+	"serasi/node/internal/caselist"
+	"serasi/node/waits"
+	"serasi/node/web/ui"
+)
+
+// savedChips are the built-in lists that have cases, then the saved ones. A filtered list has only a way back to the former.
+func (v *listVisit) savedChips(a listAddress, worklists []waits.FilterCount) ([]ui.NavItem, error) {
+	var chips []ui.NavItem
+	start, current := listAddress{action: a.action, target: a.target}, a.query().String()
+	if worklists == nil {
+		worklists = []waits.FilterCount{{Name: "all"}}
+	}
+	for i, list := range worklists {
+		to := start
+		if i > 0 {
+			to.Query = to.With(caselist.Worklist, list.Name)
+		}
+		chip := ui.NavItem{Href: to.on(listPath), Label: caselist.WorklistName(list.Name, v.Lang), Count: list.Count}
+		chip.Current = to.query().String() == current
+		if i == 0 || chip.Count > 0 || chip.Current {
+			chips = append(chips, chip)
+		}
+	}
+	saved, err := v.lists.Saved(v.Ctx, v.By)
+	for _, list := range saved {
+		chips = append(chips, ui.NavItem{Href: start.ofSaved(list), Label: list.Name, Current: list.Filter == current})
+	}
+	return chips, err
+}
+
+func (a listAddress) ofSaved(list caselist.SavedList) string {
+	q, err := caselist.Parse(list.Filter)
+	if err != nil { // it was checked when it was saved; the page of saved lists can delete it
+		return savedPath
+	}
+	return a.showing(q).onItsPage()
+}
+
+func (v *listVisit) savedPage(a listAddress) error { return v.showSaved(a, v.Form()) }
+
+func (v *listVisit) showSaved(a listAddress, f *ui.Form) error {
+	saved, err := v.lists.Saved(v.Ctx, v.By)
+	f.Action = a.on(savedPath)
+	return v.Present(err, ui.PageProps{Title: v.T("caselist.save"), Form: f}, savedBody(v, a, f, saved))
+}
+
+func (v *listVisit) save(a listAddress) error {
+	f := v.Form()
+	if id := f.Value("hapus"); id != "" {
+		return v.Pressed(v.lists.Delete(v.Ctx, v.By, id), a.on(savedPath), v.T("caselist.deleted"))
+	}
+	list := caselist.SavedList{Name: f.Trim("name"), Filter: a.query().String(), Shared: f.Value("shared") != ""}
+	_, err := v.lists.Save(v.Ctx, v.By, list)
+	show := func(f *ui.Form) error { return v.showSaved(a, f) }
+	return v.Finish(f, err, show, a.onItsPage(), v.T("caselist.saved"))
+}
+
+func (v *listVisit) deleteButton(a listAddress, list caselist.SavedList) ui.Act {
+	if list.Shared && !v.May(caselist.SaveShared) {
+		return ui.Act{}
+	}
+	return ui.PostTo(a.on(savedPath), v.T("caselist.delete"), "hapus", list.ID).About(list.Name)
+}
