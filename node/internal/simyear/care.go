@@ -4,6 +4,11 @@ import "serasi/node/internal/simyear/truth"
 
 type activity struct{ component, name string }
 
+var goods = []struct {
+	item   string
+	rupiah int64
+}{{"kursi roda", 1_850_000}, {"sembako", 300_000}, {"kasur", 650_000}}
+
 var (
 	clothes    = activity{"K1", "sandang"}
 	activities = []activity{
@@ -19,7 +24,12 @@ func (g *generator) service(e *truth.Episode, day truth.Day, a activity) truth.E
 	if !e.Resident {
 		base = pick(g.random, basesAtHome...)
 	}
-	return truth.Event{Kind: truth.Service, Day: day, Component: a.component, Activity: a.name, Base: base}
+	event := truth.Event{Kind: truth.Service, Day: day, Component: a.component, Activity: a.name, Base: base}
+	if a.component == "K6" {
+		given := goods[int(day)%len(goods)]
+		event.Item, event.Rupiah = given.item, given.rupiah
+	}
+	return event
 }
 
 func (g *generator) addServices(e *truth.Episode) {

@@ -24,7 +24,10 @@ func (c *Clerk) eventEntries(f *caseFile, event truth.Event) []entry {
 }
 
 func serviceOf(event truth.Event) client.Service {
-	return client.Service{Day: event.Day.String(), Component: event.Component, Activity: event.Activity, Base: event.Base}
+	return client.Service{
+		Day: event.Day.String(), Component: event.Component, Activity: event.Activity, Base: event.Base,
+		Item: event.Item, Value: event.Rupiah,
+	}
 }
 
 // addRecord enters an event that is one dated record.

@@ -101,7 +101,11 @@ func (g *generator) liveUntilOffer(e *truth.Episode, offered truth.Day) {
 
 func (g *generator) readmit(e *truth.Episode, day truth.Day) {
 	e.Events = slices.DeleteFunc(e.Events, func(visit truth.Event) bool { return visit.Day >= day })
-	g.live(g.newEpisode(e.Person, e.Balai, truth.Readmitted, day))
+	next := g.newEpisode(e.Person, e.Balai, truth.Readmitted, day)
+	if e.Person.Category == truth.ConfidentialCategory { // no other worker could find the earlier case
+		next.Worker = e.Worker
+	}
+	g.live(next)
 }
 
 func (g *generator) leave(e *truth.Episode, day truth.Day, why truth.Exit) {

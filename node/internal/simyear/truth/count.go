@@ -32,6 +32,7 @@ func (h *History) count(b *Balai, p Period, asOf Day) *tally {
 	}
 	for _, person := range h.People {
 		t.countFlow(person)
+		t.countFunctioning(person)
 	}
 	for _, e := range b.Episodes {
 		t.countWork(e)

@@ -127,6 +127,8 @@ type Event struct {
 	Day  Day
 
 	Component, Activity, Base string // of a service
+	Item                      string // of a service that hands something over
+	Rupiah                    int64  // the value of the item
 	ForgottenUntil            Day    // of a service: nobody tells the office of it before this day
 	Score                     int    // of an assessment: social functioning
 	AfterMonths               int    // of an aftercare visit

@@ -1,6 +1,9 @@
 package truth
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 var (
 	componentCodes = map[string]string{
@@ -38,7 +41,6 @@ func (t *tally) countWork(e *Episode) {
 			t.countEvent(e, event)
 		}
 	}
-	t.countFunctioning(e)
 	if d := e.Device; d != nil {
 		t.addIf(t.Has(d.Asked), "devices.asked")
 		t.addIf(t.Has(d.Made), "devices.made")
@@ -69,20 +71,27 @@ func (t *tally) countEvent(e *Episode, event Event) {
 	}
 }
 
-// countFunctioning compares the last assessment of the period with the first of the episode.
-func (t *tally) countFunctioning(e *Episode) {
-	var first, last int
+// countFunctioning counts a person once, by their last reassessment in the period.
+func (t *tally) countFunctioning(p *Person) {
+	for _, e := range slices.Backward(p.Episodes) {
+		if first, last := e.Scores(t.Period); e.Balai == t.balai && last > 0 {
+			t.addToShare("functioning", last > first)
+			return
+		}
+	}
+}
+
+// Scores returns the first assessment of the episode, and its last reassessment in a period. 0 means none.
+func (e *Episode) Scores(p Period) (first, last int) {
 	for _, event := range e.Events {
 		if event.Kind == Assessment {
 			first = event.Score
 		}
-		if event.Kind == Reassessment && t.Has(event.Day) {
+		if event.Kind == Reassessment && p.Has(event.Day) {
 			last = event.Score
 		}
 	}
-	if last > 0 {
-		t.addToShare("functioning", last > first)
-	}
+	return first, last
 }
 
 func (h *History) workingDays(first, last Day) (n int) {
