@@ -200,7 +200,7 @@ func (g *clientGenerator) structType(t reflect.Type) string {
 	if len(fields) != len(schema.Properties) {
 		g.err = errors.Join(g.err, fmt.Errorf("%v and its schema have different fields", t))
 	}
-	if keys := strings.Join(slices.Sorted(maps.Keys(schema.Properties)), " "); keys == "items" || keys == "items next partial" {
+	if keys := strings.Join(slices.Sorted(maps.Keys(schema.Properties)), " "); keys == "items" || keys == "items next partial total" {
 		return "Page[" + g.goType(fields[0].Type.Elem()) + "]"
 	}
 	name := cmp.Or(g.renamed[schemaName], schemaName)

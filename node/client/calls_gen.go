@@ -133,6 +133,30 @@ func (c *Client) ListBooked(ctx context.Context, q ListBookedQuery) (Page[Bookin
 	return call[Page[Booking]](ctx, c, Request{Method: "GET", Path: "/api/v1/calendar/booked", Query: values(q)})
 }
 
+// FilterCases calls GET /api/v1/case-list.
+// The cases that match a filter, as far as you may read what it asks.
+func (c *Client) FilterCases(ctx context.Context, q FilterCasesQuery) (CaseList, error) {
+	return call[CaseList](ctx, c, Request{Method: "GET", Path: "/api/v1/case-list", Query: values(q)})
+}
+
+// ListCaseAttributes calls GET /api/v1/case-list/attributes.
+// What cases can be filtered, sorted and counted by.
+func (c *Client) ListCaseAttributes(ctx context.Context) (Page[CaseAttribute], error) {
+	return call[Page[CaseAttribute]](ctx, c, Request{Method: "GET", Path: "/api/v1/case-list/attributes"})
+}
+
+// CountCases calls GET /api/v1/case-list/count.
+// The matches of a filter, counted by one or two attributes.
+func (c *Client) CountCases(ctx context.Context, q CountCasesQuery) (CaseCount, error) {
+	return call[CaseCount](ctx, c, Request{Method: "GET", Path: "/api/v1/case-list/count", Query: values(q)})
+}
+
+// ExportCases calls POST /api/v1/case-list/file.
+// The matches with their services and form answers as XLSX; each case is recorded as exported.
+func (c *Client) ExportCases(ctx context.Context, in CaseExportInput) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "POST", Path: "/api/v1/case-list/file", Body: in})
+}
+
 // ListCases calls GET /api/v1/cases.
 // Cases, newest change first; q finds by number (names belong in POST /cases/search).
 func (c *Client) ListCases(ctx context.Context, q ListCasesQuery) (Page[Card], error) {
@@ -2699,6 +2723,24 @@ func (c *Client) ListEntrances(ctx context.Context, in BehindLinkInput) (Entranc
 // Two new links for the review, for whoever may read the data folder of the node. Both people begin again.
 func (c *Client) ReviewLinks(ctx context.Context, in ReviewLinksInput) (ReviewLinks, error) {
 	return call[ReviewLinks](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review/links", Body: in})
+}
+
+// ListSavedLists calls GET /api/v1/saved-lists.
+// Your saved lists, then those of the balai.
+func (c *Client) ListSavedLists(ctx context.Context) (Page[SavedList], error) {
+	return call[Page[SavedList]](ctx, c, Request{Method: "GET", Path: "/api/v1/saved-lists"})
+}
+
+// SaveList calls POST /api/v1/saved-lists.
+// Save a filter under a name.
+func (c *Client) SaveList(ctx context.Context, in SavedList) (SavedList, error) {
+	return call[SavedList](ctx, c, Request{Method: "POST", Path: "/api/v1/saved-lists", Body: in})
+}
+
+// DeleteSavedList calls DELETE /api/v1/saved-lists/{id}.
+// Delete a saved list.
+func (c *Client) DeleteSavedList(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/saved-lists/" + segment(id)}, nil)
 }
 
 // StartSecondFactor calls POST /api/v1/second-factor.

@@ -297,6 +297,12 @@ type AppUse struct {
 	LastErrors []AppCall `json:"lastErrors,omitempty"` // Newest first
 }
 
+// AppliedFilter is the schema AppliedFilter of the OpenAPI document.
+type AppliedFilter struct {
+	Attribute string `json:"attribute"`
+	Label     string `json:"label"`
+}
+
 // Applies is the schema Applies of the OpenAPI document.
 type Applies struct {
 	Sex   string `json:"sex,omitempty"`   // L or P
@@ -437,6 +443,12 @@ type Assisted struct {
 // AttachScanInput is the schema AttachScanInBody of the OpenAPI document.
 type AttachScanInput struct {
 	Document string `json:"document"`
+}
+
+// AttributeValue is the schema AttributeValue of the OpenAPI document.
+type AttributeValue struct {
+	Value string `json:"value"`
+	Label string `json:"label"`
 }
 
 // AuditQuery is the query of [Client.Audit].
@@ -825,6 +837,16 @@ type Case struct {
 	Changed     time.Time `json:"changed"`
 }
 
+// CaseAttribute is the schema CaseAttribute of the OpenAPI document.
+type CaseAttribute struct {
+	Name    string           `json:"name"`
+	Label   string           `json:"label"`
+	Kind    string           `json:"kind"`
+	Form    string           `json:"form,omitempty"` // The title of the form that asks it
+	Section string           `json:"section,omitempty"`
+	Values  []AttributeValue `json:"values,omitempty"` // If they are fixed. Otherwise a count by the attribute gives those in use
+}
+
 // CaseChange is the schema CaseChange of the OpenAPI document.
 type CaseChange struct {
 	Kind      string    `json:"kind"` // Its table, as for an entry
@@ -838,6 +860,20 @@ type CaseChange struct {
 type CaseChanges struct {
 	Items []CaseChange `json:"items"`          // Identity details and retractions first, then the newest; at most 50
 	More  int          `json:"more,omitempty"` // How many others there are
+}
+
+// CaseCount is the schema CaseCount of the OpenAPI document.
+type CaseCount struct {
+	Scope   ListScope   `json:"scope"`
+	Total   CountFigure `json:"total"`
+	Rows    []CountRow  `json:"rows"`    // By the first attribute
+	Columns []CountRow  `json:"columns"` // By the second attribute
+}
+
+// CaseExportInput is the schema CaseExportInput of the OpenAPI document.
+type CaseExportInput struct {
+	Cases  []string `json:"cases,omitempty"` // Only these of the matches
+	Filter string   `json:"filter,omitempty"`
 }
 
 // CaseForms is the schema CaseForms of the OpenAPI document.
@@ -877,6 +913,26 @@ type CaseLine struct {
 type CaseLink struct {
 	ID     string `json:"id"`
 	Number string `json:"number"`
+}
+
+// CaseList is the schema CaseList of the OpenAPI document.
+type CaseList struct {
+	Scope   ListScope       `json:"scope"`
+	Columns []CaseAttribute `json:"columns"`
+	Items   []CaseListRow   `json:"items"`
+	Before  int             `json:"before,omitempty"` // How many matches are on earlier pages
+	Next    string          `json:"next,omitempty"`   // Cursor of the next page
+}
+
+// CaseListCell is the schema CaseListCell of the OpenAPI document.
+type CaseListCell struct {
+	Values []AttributeValue `json:"values,omitempty"`
+}
+
+// CaseListRow is the schema CaseListRow of the OpenAPI document.
+type CaseListRow struct {
+	Line  CaseLine       `json:"line"`
+	Cells []CaseListCell `json:"cells"` // One for each column
 }
 
 // CaseReview is the schema CaseReview of the OpenAPI document.
@@ -1363,6 +1419,24 @@ type Council struct {
 	K          int      `json:"k"`
 	Officers   []string `json:"officers"`
 	Sitting    string   `json:"sitting"`
+}
+
+// CountCasesQuery is the query of [Client.CountCases].
+type CountCasesQuery struct {
+	Filter string `url:"filter"` // As in filterCases, with by and measure: served=this-year&by=sex&measure=rupiah
+}
+
+// CountFigure is the schema CountFigure of the OpenAPI document.
+type CountFigure struct {
+	Value  float64 `json:"value"`
+	People int     `json:"people"` // How many it rests on. An average of nobody is not known
+}
+
+// CountRow is the schema CountRow of the OpenAPI document.
+type CountRow struct {
+	Group AttributeValue `json:"group"`
+	Total CountFigure    `json:"total"`
+	Cells []CountFigure  `json:"cells,omitempty"` // One for each column
 }
 
 // Counted is the schema Counted of the OpenAPI document.
@@ -1985,6 +2059,7 @@ type Due struct {
 	Unit    string `json:"unit,omitempty"`
 	Urgency string `json:"urgency"`
 	Backlog bool   `json:"backlog,omitempty"` // It completes an imported file
+	AtRisk  bool   `json:"atRisk,omitempty"`  // In a list of many cases: the person has a risk mark that you may see
 }
 
 // Duty is the schema Duty of the OpenAPI document.
@@ -2258,6 +2333,12 @@ type FileFormat struct {
 	Type      string `json:"type"` // xlsx, ods, html, csv, json or archive
 	Separator string `json:"separator,omitempty"`
 	From1904  bool   `json:"from1904,omitempty"` // The workbook counts days from 1904
+}
+
+// FilterCasesQuery is the query of [Client.FilterCases].
+type FilterCasesQuery struct {
+	Filter string `url:"filter"` // A URL query of attributes, such as sex=P&age=..17&sort=-age&column=village
+	Cursor string `url:"cursor"` // next of the page before
 }
 
 // FilterCount is the schema FilterCount of the OpenAPI document.
@@ -3703,6 +3784,14 @@ type ListReportsQuery struct {
 	Last string `url:"last"` // Without it: the month that is running
 }
 
+// ListScope is the schema ListScope of the OpenAPI document.
+type ListScope struct {
+	Filters  []AppliedFilter `json:"filters"`
+	Total    int             `json:"total"`              // How many cases match
+	Unjudged int             `json:"unjudged,omitempty"` // Cases that might count, but in which you may not read what was asked
+	Partial  bool            `json:"partial,omitempty"`  // A part of what is stored could not be read
+}
+
 // ListSentQuery is the query of [Client.ListSent].
 type ListSentQuery struct {
 	Door   string `url:"door"`   // Without it: all that you may look at
@@ -4691,6 +4780,7 @@ type PageHouseView struct {
 	Items    []HouseView `json:"items"`
 	Next     string      `json:"next,omitempty"`
 	Partial  bool        `json:"partial,omitempty"`
+	Total    int         `json:"total,omitempty"`    // How many rows all pages have together; absent if the list is not counted
 	Unhoused []Unhoused  `json:"unhoused,omitempty"` // People who may need a bed, of the cases you may read
 }
 
@@ -4833,7 +4923,8 @@ type PeopleList struct {
 	Items   []PersonMet    `json:"items"`
 	Next    string         `json:"next,omitempty"`
 	Partial bool           `json:"partial,omitempty"`
-	Counts  map[string]int `json:"counts"` // For each view, and for all
+	Total   int            `json:"total,omitempty"` // How many rows all pages have together; absent if the list is not counted
+	Counts  map[string]int `json:"counts"`          // For each view, and for all
 }
 
 // Person is the schema Person of the OpenAPI document.
@@ -5929,6 +6020,14 @@ type SaveSectionInput struct {
 	Values map[string][]string `json:"values"` // By the key of the field, a list even of one; of rows by field, row from 0 and question: bawaan.0.barang
 }
 
+// SavedList is the schema SavedList of the OpenAPI document.
+type SavedList struct {
+	ID     string `json:"id,omitempty"`
+	Name   string `json:"name"` // Saving under a name that exists replaces that list. It must name no person
+	Filter string `json:"filter"`
+	Shared bool   `json:"shared,omitempty"` // For the whole balai; needs a supervisor or the head
+}
+
 // Score is the schema Score of the OpenAPI document.
 type Score struct {
 	Key     string       `json:"key"`
@@ -6811,7 +6910,8 @@ type TripList struct {
 	Items   []Trip         `json:"items"`
 	Next    string         `json:"next,omitempty"`
 	Partial bool           `json:"partial,omitempty"`
-	Counts  map[string]int `json:"counts"` // For each view, and for all
+	Total   int            `json:"total,omitempty"` // How many rows all pages have together; absent if the list is not counted
+	Counts  map[string]int `json:"counts"`          // For each view, and for all
 }
 
 // TripPlan is the schema TripPlan of the OpenAPI document.
