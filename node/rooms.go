@@ -226,6 +226,7 @@ func secondFactorRoles(c Config) []casework.Role {
 func (n *Node) openHandoffs() (err error) {
 	f := n.folder
 	n.handoffs, err = handoff.Open(handoff.Config{
+		Jobs:       n.folder.Jobs,
 		Base:       f.Base(),
 		Federation: f.ID.Federation,
 		Ledger:     n.member.Ledger(),

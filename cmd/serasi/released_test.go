@@ -60,7 +60,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 					t.Errorf("%s: %s", question, lost)
 				}
 			}
-			backups, err := filepath.Glob(filepath.Join(dir, "*", "backups", "*.age"))
+			backups, err := filepath.Glob(filepath.Join(dir, "*", "backups", "*[0-9]Z.age"))
 			if err != nil || len(backups) == 0 {
 				t.Fatalf("no backup: %v", err)
 			}

@@ -20,7 +20,7 @@ const (
 	scratchPrefix = ".test-"           // of the folder in which Try restores
 )
 
-// A File is one file in the folder of backups.
+// A File is one backup. The size of a daily backup leaves out the documents, which it shares with the others.
 type File struct {
 	File  string    `json:"file"`
 	Made  time.Time `json:"made"`
@@ -45,6 +45,9 @@ func List(dir string) ([]File, error) {
 			continue // not ours
 		}
 		info, err := e.Info()
+		if errors.Is(err, os.ErrNotExist) { // pruned meanwhile
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -56,6 +59,7 @@ func List(dir string) ([]File, error) {
 
 // Try restores a backup into a scratch folder beside it, opens every row
 // and file of it, and throws it away. The keys of the copy are only in memory.
+// A daily backup needs the other files of its folder beside it.
 // The error is Invalid if the file does not restore with that recovery key.
 func Try(ctx context.Context, cfg folder.Config, path, recovery string) (_ File, err error) {
 	f, err := os.Open(path)

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"math"
 	"os"
@@ -22,6 +21,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/internal/schedule"
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/replication/ledger"
@@ -30,7 +30,7 @@ import (
 const (
 	backupEvery = 24 * time.Hour
 	proveEvery  = 7 * 24 * time.Hour
-	backupLook  = 10 * time.Minute // how often the node looks whether one is due
+	backupRetry = 30 * time.Minute
 
 	recipientID = "backup recipient" // row of Settings: the public half of the recovery key
 	backedUpID  = "backed up"        // row of Settings: the time of the newest backup
@@ -47,7 +47,8 @@ type Keeper struct {
 	accounts *access.Accounts
 	handoffs *handoff.Service
 	escrow   escrowState
-	turn     chan struct{}         // holds a token while a backup is made
+	turn     chan struct{}         // holds a token while the folder of backups changes
+	pruned   bool                  // the last pruning succeeded; turn guards it
 	bell     chan struct{}         // rings when the recovery key becomes known
 	failure  atomic.Pointer[error] // of the last try in the node's folder
 }
@@ -66,23 +67,19 @@ func (k *Keeper) Run(ctx context.Context) {
 			_ = os.RemoveAll(path)
 		}
 	}
-	look := time.NewTicker(backupLook)
-	defer look.Stop()
-	for looks := 0; ; looks++ {
+	looks := 0
+	k.folder.Jobs.Run(ctx, schedule.Job{Name: "backup", Retry: backupRetry, Wake: k.bell, Run: func(ctx context.Context) error {
 		if to, _ := k.Recipient(); looks == 1 && to != "" { // a start drops the record, and the keepers need one too
 			k.recordHistory(ctx)
 		}
+		looks++
 		if err := k.askAboutKey(ctx); err != nil && ctx.Err() == nil {
 			k.folder.Log.Error("the head could not be asked about the recovery key", "err", err)
 		}
-		k.noteOutcome(ctx, errors.Join(k.escrowRootKey(), k.backUpIfDue(ctx)))
-		select {
-		case <-ctx.Done():
-			return
-		case <-look.C:
-		case <-k.bell:
-		}
-	}
+		err := errors.Join(k.escrowRootKey(), k.backUpIfDue(ctx))
+		k.noteOutcome(ctx, err)
+		return errors.Join(err, k.inTurn(ctx, func() error { return k.pruneIfDue(ctx) }))
+	}})
 }
 
 // Backups lists what the node keeps, and when it last made and tested a backup.
@@ -125,8 +122,11 @@ func (k *Keeper) BackUp(ctx context.Context, by casework.Actor) error {
 	if err != nil {
 		return err
 	}
-	err = k.backUp(ctx, to, by.Did("backup", ""))
+	err = k.inTurn(ctx, func() error { return k.backUp(ctx, to, by.Did("backup", "")) })
 	k.noteOutcome(ctx, err)
+	if err == nil {
+		k.wake() // a job that was failing is tried again
+	}
 	return err
 }
 
@@ -145,6 +145,7 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 	b := &health.Backup{Age: -1, Proven: -1, Lived: casework.Since(now, k.folder.ID.Created)}
 	if err := k.failure.Load(); err != nil {
 		b.Failed, b.NoRoom = true, store.Full(*err)
+		b.Expired = k.expiredAge(now)
 	}
 	_ = k.folder.Setting(damagedID, &b.Damaged) // an unreadable store has a check of its own
 	made, proven := lastBackups(k.folder)
@@ -155,6 +156,18 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 		b.Proven = casework.Since(now, proven)
 	}
 	return b
+}
+
+// expiredAge returns the age of the oldest backup if it is past the retention period, and otherwise 0.
+func (k *Keeper) expiredAge(now time.Time) time.Duration {
+	kept, _ := List(k.folder.Config.Dir) // an unreadable folder is reported as a failed backup
+	if len(kept) == 0 {
+		return 0
+	}
+	if age := casework.Since(now, kept[len(kept)-1].Made); age > access.BackupsKept {
+		return age
+	}
+	return 0
 }
 
 // Backup writes an encrypted copy of the node for an age recipient, and
@@ -220,10 +233,10 @@ func lastBackups(f *folder.Folder) (made, proven time.Time) {
 
 func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	kept, err := List(k.folder.Config.Dir)
-	now, rotated := k.folder.Clock(), k.folder.ID.TLSSince.Truncate(time.Second)
+	now, rotated := k.folder.LocalTime(), k.folder.ID.TLSSince.Truncate(time.Second)
 	fresh := func(file File) bool {
 		hasFormerKey := file.Made.Before(rotated) && !rotated.After(now) // restoring it would need the officers
-		return !hasFormerKey && casework.Elapsed(now, file.Made) < backupEvery
+		return !hasFormerKey && casework.Elapsed(now, file.Made) < backupEvery && schedule.DaysBetween(file.Made, now) == 0
 	}
 	var newKey bool
 	err = cmp.Or(err, k.folder.Setting(newKeyID, &newKey))
@@ -234,80 +247,55 @@ func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	if err != nil || to == "" {
 		return err
 	}
-	if err := k.backUp(ctx, to, casework.Line{
-		Name:    "SERASI",
-		Via:     "node",
-		Act:     "backup",
-		Outcome: casework.Done,
-	}); err != nil {
-		return err
-	}
-	kept, err = List(k.folder.Config.Dir)
-	if err != nil {
-		return err
-	}
-	made := make([]time.Time, len(kept))
-	for i, file := range kept {
-		made[i] = file.Made
-	}
-	for _, i := range store.Surplus(k.folder.Clock(), made) {
-		err = errors.Join(err, os.Remove(kept[i].File))
-	}
-	return err
+	line := casework.Line{Name: "SERASI", Via: "node", Act: "backup", Outcome: casework.Done}
+	return k.inTurn(ctx, func() error { return k.backUp(ctx, to, line) })
 }
 
-// backUp makes one backup, and tests it if a test is due. One is made at a time.
-func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
+// inTurn runs f while nothing else changes the folder of backups.
+func (k *Keeper) inTurn(ctx context.Context, f func() error) error {
 	select {
 	case k.turn <- struct{}{}:
 		defer func() { <-k.turn }()
+		return f()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// pruneIfDue prunes after a start, after a failure to prune, and when a backup has expired. The caller has the turn.
+func (k *Keeper) pruneIfDue(ctx context.Context) error {
+	daily, clockConfirmed := repository{k.folder}, k.member.LedgerBearsClockOut()
+	old, err := daily.surplus(clockConfirmed)
+	if err != nil || k.pruned && len(old) == 0 {
+		return err
+	}
+	err = daily.prune(ctx, clockConfirmed)
+	k.pruned = err == nil
+	return err
+}
+
+// backUp makes one backup, and tests it if a test is due. The caller has the turn.
+func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
+	daily := repository{k.folder}
+	// Pruning comes first, to make room. Its failure prevents no backup: pruneIfDue repeats and reports it.
+	k.pruned = daily.prune(ctx, k.member.LedgerBearsClockOut()) == nil
 	if err := k.member.RememberMembers(ctx); err != nil {
 		return err
 	}
+	k.recordHistory(ctx)
 	_, proven := lastBackups(k.folder)
-	recipients, key := recipient, ""
-	if casework.Elapsed(k.folder.Clock(), proven) >= proveEvery {
-		extra, identity, err := store.TrialKey(recipient)
-		if err != nil {
-			return err
-		}
-		recipients, key = recipient+"\n"+extra, identity
-	}
-	dir := filepath.Join(k.folder.Config.Dir, "backups")
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
-	}
-	path := filepath.Join(dir, string(k.folder.ID.Code)+"-"+k.folder.Clock().UTC().Format(backupName)+".age")
-	if err := k.writeBackup(ctx, path, recipients); err != nil {
-		return errors.Join(err, os.RemoveAll(path+".part"))
-	}
-	if key != "" {
-		if _, err := Try(ctx, k.folder.Config, path, key); err != nil {
-			return fmt.Errorf("the new backup does not restore: %w", errors.Join(err, os.Remove(path)))
-		}
-	}
-	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(k.noteBackup(tx, recipient, key != ""), k.folder.Trail().Record(tx, line))
-	})
-}
-
-// writeBackup leaves a whole file under path, or none.
-func (k *Keeper) writeBackup(ctx context.Context, path, recipients string) error {
-	f, err := os.OpenFile(path+".part", os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
+	test := schedule.IsDue(proven, k.folder.LocalTime(), int(proveEvery/day))
+	damaged, err := daily.add(ctx, recipient, test)
 	if err != nil {
 		return err
 	}
-	err = k.save(ctx, f, recipients)
-	if err == nil {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(path+".part", path)
+	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		return errors.Join(
+			tx.Put(table.Settings, casework.NodeOwner, damagedID, damaged),
+			k.noteBackup(tx, recipient, test),
+			k.folder.Trail().Record(tx, line),
+		)
+	})
 }
 
 // recordHistory puts the history of the ledger beside the cases, because the federation

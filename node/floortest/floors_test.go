@@ -189,6 +189,9 @@ var floors = withPages(map[string][]string{
 	"node/casework/stored":       {"node/casework/table"},
 	"node/casework/table":        {},
 	"node/room":                  {"node/casework"},
+	"node/internal/durable":      {},
+	"node/internal/docarchive":   {"node/internal/durable"},
+	"node/internal/schedule":     {"node/loop"},
 	"node/loop":                  {},
 	"node/peer":                  {"node/casework"},
 
@@ -205,7 +208,7 @@ var floors = withPages(map[string][]string{
 	"node/port": {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request",
 		"node/trust", "federation/link"},
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership",
-		"node/store", "replication/ledger"},
+		"node/store", "replication/ledger", "node/internal/docarchive", "node/internal/durable"},
 	"node/internal/caselist": {"node/access", "node/caseload", "node/casework", "node/derived", "node/report", "node/waits"},
 	"node/housekeeping": {"node/internal/caselist", "node/derived", "node/report", "node/store", "node/access", "node/caseload", "node/casework", "node/folder",
 		"node/member", "node/search", "node/waits"},
@@ -215,6 +218,7 @@ var floors = withPages(map[string][]string{
 		"node/port", "node/search", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
 	"node/folder": {
+		"node/internal/docarchive", "node/internal/durable",
 		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
 		"node/alert", "node/store", "node/trace", "node/trust", "node/vault", "federation/link", "replication", "replication/ledger",
 	},
@@ -439,7 +443,7 @@ func faults(room string, file *ast.File) (all []string) {
 
 func importFaults(room, imp string, may []string) (all []string) {
 	if slices.Contains(may, "node/casework") {
-		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop", "node/peer"})
+		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop", "node/internal/schedule", "node/peer"})
 	}
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
 		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))
@@ -486,7 +490,7 @@ func habits(room string, file *ast.File) (all []string) {
 			if ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal")) && !strings.HasPrefix(room, "cmd/") {
 				all = append(all, room+" must not end the process: return the error")
 			}
-			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore") && room != "node/folder" && room != "node/nodetest" {
+			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") && room != "node/folder" && room != "node/nodetest" {
 				all = append(all, room+" must not open the database: take a *folder.Folder")
 			}
 		case *ast.FuncDecl:

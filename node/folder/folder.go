@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/directory"
 	"serasi/node/handoff"
+	"serasi/node/internal/schedule"
 	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -39,6 +40,8 @@ type Folder struct {
 	// Create leaves ID and Zone empty.
 	ID   Identity
 	Zone *time.Location
+
+	Jobs *schedule.Scheduler // of all periodic work; Create leaves it nil
 
 	ReviewCodes []string // of the two links, if Restore opened this folder
 
@@ -139,6 +142,7 @@ func (f *Folder) upgradeRows() error {
 func (f *Folder) identify() (err error) {
 	if f.ID, err = f.Identity(); err == nil {
 		f.Zone, err = Zone(f.ID.Zone)
+		f.Jobs = f.newScheduler()
 	}
 	return err
 }

@@ -28,13 +28,13 @@ const (
 )
 
 // Restore fills an empty folder from a backup, which the recovery key opens, and
-// returns the folder open, with all access suspended.
+// returns the folder open, with all access suspended. A daily backup must be an *os.File beside its documents.
 func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (*Folder, error) {
 	f, err := unlock(cfg, "make new keys")
 	if err != nil {
 		return nil, err
 	}
-	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery)
+	info, err := store.RestoreWith(ctx, f.storeConfig(nil), backup, recovery, documentsBeside(backup))
 	if err != nil {
 		return nil, err
 	}
@@ -125,6 +125,7 @@ func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery stri
 	if err != nil {
 		return made, fmt.Errorf("make keys for the test: %w", err)
 	}
-	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery)
+	documents := store.SnapshotDocuments{Find: documentsBeside(backup).Find, VerifyOnly: true}
+	info, err := store.RestoreWith(ctx, f.storeConfig(nil), backup, recovery, documents)
 	return info.Made, err
 }

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 	"serasi/node/vault"
 )
 
@@ -27,7 +28,7 @@ func BeginRestore(dir string) error {
 	if err := os.MkdirAll(progress, 0o700); err != nil {
 		return err
 	}
-	return errors.Join(os.WriteFile(filepath.Join(progress, unfinishedMarker), nil, 0o600), syncFolder(progress), syncFolder(dir))
+	return errors.Join(os.WriteFile(filepath.Join(progress, unfinishedMarker), nil, 0o600), durable.SyncDir(progress), durable.SyncDir(dir))
 }
 
 // RestoreUnfinished reports whether a restore into the data folder dir has begun and must be repeated.
@@ -42,7 +43,7 @@ func EndRestore(dir string) error {
 	if err := os.Rename(filepath.Join(dir, RestoreFolder), finished); err != nil {
 		return err
 	}
-	if err := syncFolder(dir); err != nil {
+	if err := durable.SyncDir(dir); err != nil {
 		return err
 	}
 	return os.RemoveAll(finished)
@@ -55,14 +56,6 @@ func checkRestoreEnded(dir string) error {
 	}
 	_ = os.RemoveAll(filepath.Join(dir, finishedFolder)) // it is sealed, and the next start tries again
 	return nil
-}
-
-func syncFolder(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
 }
 
 // A Sealer encrypts small secrets under the root key.

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/internal/schedule"
 	"serasi/node/room"
 	"serasi/replication/ledger"
 )
@@ -174,6 +175,8 @@ type Partners interface {
 
 // Config is what a Service needs. What has no default in its comment is required.
 type Config struct {
+	Jobs *schedule.Scheduler // runs KeepHouse; nil: one that stores nothing
+
 	room.Base
 	Federation ledger.Hash
 	Ledger     Ledger

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/courier"
+	"serasi/node/internal/schedule"
 	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
@@ -144,14 +145,11 @@ func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung cha
 
 // housekeepingLoop does what needs no hurry.
 func (svc *Service) housekeepingLoop(ctx context.Context) {
-	for {
-		if err := svc.KeepHouse(ctx); err != nil && ctx.Err() == nil {
-			svc.cfg.Log.Warn("housekeeping of handoffs", "err", err)
-		}
-		if !loop.Pause(ctx, svc.cfg.KeepHouse, svc.housekeeping) {
-			return
-		}
+	jobs := svc.cfg.Jobs
+	if jobs == nil {
+		jobs = schedule.New(schedule.Config{Now: svc.now, Log: svc.cfg.Log})
 	}
+	jobs.Run(ctx, schedule.Job{Name: "handoff-upkeep", Run: svc.KeepHouse, Poll: svc.cfg.KeepHouse, Wake: svc.housekeeping})
 }
 
 // KeepHouse rotates the sealing key, anchors the audit trail, drops what has expired and

@@ -142,6 +142,8 @@ var faulty = map[string]func(*health.Facts){
 	},
 	"revocation.failed": func(f *health.Facts) { f.Store.FailedRevocations = 1 },
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
+	"backup.expired":    func(f *health.Facts) { f.Backup.Expired = 36 * 24 * time.Hour },
+	"job.failing":       func(f *health.Facts) { f.FailingJobs = []string{"retention"} },
 	"backup.unproven":   func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
 }
 

@@ -32,6 +32,8 @@ type Facts struct {
 	Release  *Release  // nil: this node has no signed release
 	Stranded *Stranded // what a node that does not run was found to need
 
+	FailingJobs []string // names of the periodic jobs that keep failing
+
 	Setup     SetupFacts
 	Replaced  bool // the balai was restored on another machine
 	Rehearsal bool // the node is for practice, on one machine
@@ -191,6 +193,8 @@ type Backup struct {
 	Age    time.Duration // of the newest; negative: there is none
 	Proven time.Duration // since one was last restored for a test; negative: never
 	Lived  time.Duration // how long this node has been there
+
+	Expired time.Duration // age of a backup that is kept past its time because new ones fail; 0: none
 
 	Failed, NoRoom bool // the last try failed; for lack of room
 	Damaged        int  // documents that the last backup left out

@@ -3,8 +3,8 @@
 package housekeeping
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -15,7 +15,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/folder"
-	"serasi/node/loop"
+	"serasi/node/internal/schedule"
 	"serasi/node/member"
 	"serasi/node/room"
 )
@@ -55,16 +55,18 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 	})
 	all.Go(func() { h.mend(ctx, started) })
 	all.Go(func() { <-started; h.watchDocuments(ctx) })
-	h.destroyOld(ctx)
+	<-started // a request stays while its case goes on, and the index tells
+	all.Go(func() { h.runByAge(ctx, "tls-key", h.Member.RotateIfOld) })
+	h.runByAge(ctx, "retention", func(ctx context.Context) error { return errors.Join(h.sweep(), h.Keepers.Sweep(ctx)) })
 }
 
 // orphanAge is how old a file without a row must be before the node removes it. At
 // most one transaction lies between a file and its row, so a day is plenty.
 const orphanAge = 24 * time.Hour
 
-// scrubEvery is how often the node reads and decrypts all it has. The database has no
+// scrubDays is how often the node reads and decrypts all it has. The database has no
 // checksums, and damage should show before somebody needs the row.
-const scrubEvery = 7 * 24 * time.Hour
+const scrubDays = 7
 
 // readAhead speeds up the first pass over all cases, where the database fits into memory.
 func (h *Housekeeper) readAhead(ctx context.Context) {
@@ -79,7 +81,7 @@ func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
 	stats, err := load(ctx)
 	if err != nil && ctx.Err() == nil {
 		h.Folder.Log.Error("not every case can be found", "err", err) // work on all others goes on
-		h.scrub(ctx)
+		h.report(ctx, "the database check failed", h.scrub(ctx))
 	}
 	if ctx.Err() == nil {
 		h.Started.Store(true)
@@ -90,7 +92,6 @@ func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
 // mend finishes what an earlier start or release left. Once a week, and after a crash, it reads the
 // whole database; at a start, once the indexes are loaded.
 func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
-	scrubbed := time.Now()
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
 	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
@@ -99,36 +100,17 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	if <-started; ctx.Err() != nil {
 		return
 	}
-	if h.Folder.DB.Stats().Unclean {
-		h.scrub(ctx)
-	} else {
+	crashed := h.Folder.DB.Stats().Unclean
+	if !crashed {
 		h.checkAltered()
 	}
-	for range loop.Every(ctx, orphanAge, nil) {
-		if time.Since(scrubbed) > scrubEvery {
-			h.scrub(ctx)
-			scrubbed = time.Now()
-		}
-	}
+	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: h.scrub, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})
 }
 
-// destroyOld removes once a day what has been kept long enough, an old TLS key too. It waits while the
+// runByAge runs a daily job that destroys or replaces things for their age. It waits while the
 // clock may be wrong, or a start in the wrong year would destroy what was written yesterday.
-func (h *Housekeeper) destroyOld(ctx context.Context) {
-	for {
-		rest := cmp.Or(h.Folder.Config.Tuning.RetryAtMost, 10*time.Second)
-		if !h.Started.Load() { // a request stays while its case goes on, and the index tells
-			rest = 100 * time.Millisecond
-		} else if h.Member.LedgerBearsClockOut() {
-			rest = orphanAge
-			h.report(ctx, "orphaned files could not be swept", h.sweep())
-			h.report(ctx, "not all that was kept long enough could be destroyed", h.Keepers.Sweep(ctx))
-			h.report(ctx, "an old key could not be replaced", h.Member.RotateIfOld(ctx))
-		}
-		if !loop.Pause(ctx, rest, nil) {
-			return
-		}
-	}
+func (h *Housekeeper) runByAge(ctx context.Context, name string, run func(context.Context) error) {
+	h.Folder.Jobs.Run(ctx, schedule.Job{Name: name, Run: run, Days: 1, AtStart: true, Ready: h.Member.LedgerBearsClockOut, Retry: time.Hour})
 }
 
 func (h *Housekeeper) report(ctx context.Context, what string, err error) {
@@ -137,18 +119,18 @@ func (h *Housekeeper) report(ctx context.Context, what string, err error) {
 	}
 }
 
-// scrub reads everything once and remembers what does not open.
-func (h *Housekeeper) scrub(ctx context.Context) {
+// scrub reads everything once and remembers what does not open. Damage is an
+// error, so that the next start checks again and does not forget it.
+func (h *Housekeeper) scrub(ctx context.Context) error {
 	r, err := h.Folder.DB.Check(ctx)
-	switch {
-	case err != nil && ctx.Err() == nil:
-		h.Folder.Log.Error("the database could not be read through", "err", err)
-	case err == nil && !r.Sound():
-		h.Folder.Log.Error("the database is damaged", "faults", r.Faults)
-		h.Damage.Store(int64(len(r.Faults)))
-	case err == nil:
-		h.Damage.Store(0)
+	if err != nil {
+		return fmt.Errorf("the database could not be read through: %w", err)
 	}
+	h.Damage.Store(int64(len(r.Faults)))
+	if !r.Sound() {
+		return fmt.Errorf("the database is damaged: %s", strings.Join(r.Faults, "; "))
+	}
+	return nil
 }
 
 // checkAltered looks whether somebody changed the database while the node was off.

@@ -3,10 +3,13 @@ package housekeeping
 import (
 	"cmp"
 	"context"
+	"errors"
+	"sync"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/internal/schedule"
 	"serasi/node/loop"
 )
 
@@ -20,13 +23,25 @@ type Handoffs interface {
 
 // watchDocuments looks at each start and once a day for documents without content.
 func (h *Housekeeper) watchDocuments(ctx context.Context) {
-	for range loop.Every(ctx, orphanAge, nil) {
+	stopFollowing := func() {}
+	search := func(ctx context.Context) error {
+		stopFollowing()
 		lost, err := h.Cases.MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
-		h.report(ctx, "not every document could be looked for", err)
-		h.report(ctx, "awaited documents could not be asked for", h.Cases.AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments))
-		today, cancel := context.WithTimeout(ctx, orphanAge)
-		h.followLostDocuments(today, lost)
+		err = errors.Join(err, h.Cases.AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments))
+		stopFollowing = h.startFollowing(ctx, lost)
+		return err
+	}
+	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "lost-documents", Run: search, Days: 1, AtStart: true, Retry: time.Hour})
+	stopFollowing()
+}
+
+func (h *Housekeeper) startFollowing(ctx context.Context, lost []caseload.LostDocument) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	var following sync.WaitGroup
+	following.Go(func() { h.followLostDocuments(ctx, lost) })
+	return func() {
 		cancel()
+		following.Wait()
 	}
 }
 

@@ -54,6 +54,7 @@ func (m *Monitor) gather() health.Facts {
 	f.Backup.Keyed = recipient != ""
 	m.Kept(f.Backup, f.Now)
 	f.Backup.LostDocuments = int(m.Lost())
+	f.FailingJobs = m.Folder.Jobs.Failing()
 	f.Rehearsal = m.Folder.Config.IsRehearsal()
 	f.Setup = m.setupFacts(f)
 	return f

@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"bytes"
+	"io"
 	"os"
 
 	"serasi/node"
@@ -54,6 +55,14 @@ type Saved struct {
 	file     []byte
 	identity string
 	papers   int // how much had been acknowledged by then
+
+	daily string // path of a daily backup that Restore takes in place of file
+}
+
+// Daily returns a daily backup that was made after s with the same key.
+func (s Saved) Daily(path string) Saved {
+	s.daily = path
+	return s
 }
 
 // Backup makes a backup while the node runs, as the admin does.
@@ -90,7 +99,14 @@ func (b *Balai) RestoreSuspended(s Saved) [2]string {
 		b.c.T.Fatal(err)
 	}
 	b.config.Key = "file:" + root
-	made, err := node.Restore(b.c.T.Context(), b.config, bytes.NewReader(s.file), s.identity, "")
+	var backup io.Reader = bytes.NewReader(s.file)
+	if s.daily != "" {
+		file, err := os.Open(s.daily)
+		b.require("open a daily backup", err)
+		defer func() { _ = file.Close() }()
+		backup = file
+	}
+	made, err := node.Restore(b.c.T.Context(), b.config, backup, s.identity, "")
 	if err != nil {
 		b.c.T.Fatalf("restore %s: %v", b.Code, err)
 	}

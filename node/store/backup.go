@@ -175,7 +175,7 @@ func (b *backup) run(ctx context.Context, w io.Writer, to []age.Recipient) error
 	if err != nil {
 		return fmt.Errorf("store: encrypt backup: %w", err)
 	}
-	if b.out, err = newFrameWriter(sealed); err != nil {
+	if b.out, err = newFrameWriter(sealed, backupMagic); err != nil {
 		return err
 	}
 	files, err := b.rows(ctx)

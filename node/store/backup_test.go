@@ -300,6 +300,7 @@ func FuzzRestore(f *testing.F) {
 	}
 	keys := openVault(f, f.TempDir(), rootFile(f)) // one for all: making it costs more than the rest
 	f.Add(plain)
+	f.Add(plainSnapshot(f, db))
 	f.Add(plain[:len(plain)/2])
 	f.Add([]byte("SERASI backup 1\n\x04\x00\x00\x00\x02{}"))
 	f.Fuzz(func(t *testing.T, data []byte) {

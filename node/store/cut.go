@@ -42,7 +42,7 @@ func (db *DB) CutBase(ctx context.Context, part func(text []byte) error) (Cut, e
 		return Cut{}, err
 	}
 	defer func() { _ = tx.Rollback() }()
-	c := &cutting{v: db.newView(tx, newMemory()), text: newPieceText()}
+	c := &cutting{v: db.newView(tx, newMemory()), text: newPieceText(), omits: db.notKept}
 	if c.cut.At.Commit, err = readSeq(tx); err != nil {
 		return Cut{}, err
 	}
@@ -96,13 +96,15 @@ type cutting struct {
 	cut   Cut
 	text  pieceText
 	owner *string // whose key was written last
+
+	omits func(key string) bool // the rows that wholeOwner leaves out
 }
 
 func (c *cutting) wholeOwner(owner string, documents []string, part func([]byte) error) error {
 	prefix, rows := ownerKey(owner)[:1+len(owner)], 0
 	cur := c.v.rows.Cursor()
 	for key, value := cur.Seek(prefix); bytes.HasPrefix(key, prefix); key, value = cur.Next() {
-		if c.v.db.notKept(string(key)) {
+		if c.omits(string(key)) {
 			continue
 		}
 		if err := c.row(owner, key, value); err != nil {

@@ -25,13 +25,15 @@ const (
 	frameFile   frameKind = 4 // JSON of fileFrame
 	frameData   frameKind = 5 // the next bytes of that file
 	frameEnd    frameKind = 6 // JSON of trailer; last
+	framePiece  frameKind = 7 // the text of a piece, compressed; only in a snapshot
 )
 
 const (
-	backupMagic = "SERASI backup 2\n" // the frames of 1, with rows of store format 3
-	olderMagic  = "SERASI backup 1\n"
-	maxFrame    = maxRow + maxRow/8 + 4<<10 // a row that did not pack, and its key
-	dataFrame   = 256 << 10                 // bytes of a file in one frame
+	backupMagic   = "SERASI backup 2\n" // the frames of 1, with rows of store format 3
+	snapshotMagic = "SERASI backup 3\n" // header, pieces and end
+	olderMagic    = "SERASI backup 1\n"
+	maxFrame      = maxRow + maxRow/8 + 4<<10 // a row that did not pack, and its key
+	dataFrame     = 256 << 10                 // bytes of a file in one frame
 )
 
 var errBackup = errors.New("this backup is damaged")
@@ -42,9 +44,9 @@ type frameWriter struct {
 	n    int64 // bytes so far
 }
 
-func newFrameWriter(w io.Writer) (*frameWriter, error) {
+func newFrameWriter(w io.Writer, magic string) (*frameWriter, error) {
 	fw := &frameWriter{w: bufio.NewWriterSize(w, 64<<10), hash: sha256.New()}
-	return fw, fw.put([]byte(backupMagic))
+	return fw, fw.put([]byte(magic))
 }
 
 func (w *frameWriter) put(parts ...[]byte) error {
@@ -87,6 +89,8 @@ type frameReader struct {
 	hash hash.Hash
 	n    int64
 	buf  []byte
+
+	isSnapshot bool
 }
 
 func newFrameReader(r io.Reader) (*frameReader, error) {
@@ -95,7 +99,8 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	if err := fr.read(magic[:]); err != nil {
 		return nil, err
 	}
-	if string(magic[:]) != backupMagic && string(magic[:]) != olderMagic {
+	fr.isSnapshot = string(magic[:]) == snapshotMagic
+	if !fr.isSnapshot && string(magic[:]) != backupMagic && string(magic[:]) != olderMagic {
 		return nil, casework.Invalid.Because("this is no backup of this program, or one of a newer version")
 	}
 	return fr, nil

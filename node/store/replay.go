@@ -60,6 +60,8 @@ type replaying struct {
 	documents map[string]uint64 // name -> number of its key
 	lacking   int
 	scratch   []byte
+
+	verifyOnly bool // documents are not stored
 }
 
 func (r *replaying) pieces(ctx context.Context, g Generation, identity string) (digest string, err error) {
@@ -162,6 +164,9 @@ func (r *replaying) takeDocuments(ctx context.Context, g Generation) error {
 }
 
 func (r *replaying) document(ctx context.Context, name string, no uint64, content io.Reader) (good bool, err error) {
+	if r.verifyOnly {
+		return r.verifyDocument(ctx, name, no, content)
+	}
 	path := filepath.Join(r.path(blobFolder), name)
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {

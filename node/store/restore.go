@@ -41,6 +41,11 @@ type Restored struct {
 // Invalid, with the reason, and leaves nothing behind. The context ends it
 // early.
 func Restore(ctx context.Context, c Config, r io.Reader, identity string) (BackupInfo, error) {
+	return RestoreWith(ctx, c, r, identity, SnapshotDocuments{})
+}
+
+// RestoreWith is Restore for a backup that may be a snapshot.
+func RestoreWith(ctx context.Context, c Config, r io.Reader, identity string, documents SnapshotDocuments) (BackupInfo, error) {
 	if err := c.Check(); err != nil {
 		return BackupInfo{}, err
 	}
@@ -49,7 +54,7 @@ func Restore(ctx context.Context, c Config, r io.Reader, identity string) (Backu
 		return BackupInfo{}, err
 	}
 	s := &restoring{c: c.withDefaults()}
-	return s.run(ctx, opened)
+	return s.run(ctx, opened, documents)
 }
 
 // restoring is a store being built.
@@ -70,11 +75,14 @@ type restoring struct {
 	left int64
 }
 
-func (s *restoring) run(ctx context.Context, r io.Reader) (BackupInfo, error) {
+func (s *restoring) run(ctx context.Context, r io.Reader, documents SnapshotDocuments) (BackupInfo, error) {
 	var frames *frameReader
 	info, err := s.build(func() (digest string, err error) {
 		if frames, err = newFrameReader(r); err != nil {
 			return "", err
+		}
+		if frames.isSnapshot {
+			return s.readSnapshot(ctx, frames, documents)
 		}
 		return s.read(ctx, frames)
 	})

@@ -14,6 +14,8 @@ const keptFor = 35 * 24 * time.Hour
 // first. It keeps all from the week before the newest, one per week before that, and none
 // older than 35 days. A backup dated after now means that a clock was or is wrong. Its age
 // is unknown, so it stays and does not count as the newest.
+//
+// Deprecated: called every day, it keeps only a week. Package backup has the rule that nodes use.
 func Surplus(now time.Time, made []time.Time) (gone []int) {
 	var newest, kept time.Time
 	for i, t := range made {

@@ -547,6 +547,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "group.stalled")                                                // in clock_test.go of package replication
 
 	covered = append(covered, "peer.ill", "peer.unreached", "group.unanswered", "carry.spent") // in well_test.go
+	covered = append(covered, "backup.expired", "job.failing")                                 // in periodic_test.go
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")
 		covered = append(covered, code)

@@ -24,6 +24,7 @@ var _ = settings(
 	Setting{ID: "operator settings", Row: "map[string]string"},
 	Setting{ID: "disk", Row: "string"},
 	Setting{ID: "starts", Row: "[]time.Time"},
+	Setting{ID: "not kept: jobs", Row: "map[string]schedule.Record"},
 	Setting{ID: "pulse", Row: "time.Time"},
 	Setting{ID: "acme", Row: "port.acmeState"},
 	Setting{ID: "authority", Row: "port.authorities"},

@@ -95,7 +95,8 @@ func (a Commands) backupList() *cobra.Command {
 				return err
 			}
 			if len(kept) > 0 {
-				a.Tell("%s", a.T("Salin ke disk lain: cadangan di disk yang sama hilang bersamanya.", "Copy them to another disk: a backup on the same disk is lost with it."))
+				a.Tell("%s", a.T("Salin seluruh foldernya ke disk lain: dokumen ada di berkas tersendiri di sana.",
+					"Copy their whole folder to another disk: the documents are in separate files there."))
 				a.SuggestNext("backup", "test", kept[0].File, "--recovery", "FILE")
 			} else {
 				a.SuggestNext("backup", "start", "--recipient-file", "recovery.key.pub")

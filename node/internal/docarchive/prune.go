@@ -1,0 +1,153 @@
+package docarchive
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"slices"
+	"time"
+
+	"serasi/node/internal/durable"
+)
+
+// retiredFile holds a retired. No restore needs it, and its loss only delays removals.
+const retiredFile = ".retired-1.json"
+
+// retired maps each document that has left the store to the backups that existed when this was noticed. The node
+// cannot read its backups, but only those can name the document. An unreadable pack is listed in the same way.
+type retired map[string][]string
+
+// Prune removes from the archive in dir the documents that are not in use and that none of the backups can name.
+// backups are the file names of all backups in dir. No backup may be under way.
+func Prune(ctx context.Context, dir string, backups []string, inUse func(document string) bool) error {
+	a, err := Open(dir)
+	if err != nil {
+		return err
+	}
+	stored, _ := os.ReadFile(a.path(retiredFile))
+	var before retired
+	if json.Unmarshal(stored, &before) != nil {
+		before = nil
+	}
+	now, packs := retired{}, map[string]bool{}
+	for name, copies := range a.copies {
+		if inUse(name) {
+			continue
+		}
+		now[name] = before.neededBy(name, backups)
+		for _, at := range copies {
+			packs[at.pack] = packs[at.pack] || now.isUnneeded(name)
+		}
+	}
+	var errs []error
+	for _, pack := range a.unreadable {
+		now[pack] = before.neededBy(pack, backups)
+		if now.isUnneeded(pack) {
+			errs = append(errs, os.Remove(a.path(pack)))
+		}
+	}
+	for pack, hasUnneeded := range packs {
+		if hasUnneeded {
+			errs = append(errs, a.rewrite(ctx, pack, now.isUnneeded))
+		}
+	}
+	return errors.Join(append(errs, now.save(a.path(retiredFile), stored))...)
+}
+
+func (r retired) neededBy(name string, backups []string) []string {
+	then, known := r[name]
+	if !known {
+		return backups
+	}
+	return slices.DeleteFunc(then, func(backup string) bool { return !slices.Contains(backups, backup) })
+}
+
+func (r retired) isUnneeded(name string) bool {
+	backups, known := r[name]
+	return known && len(backups) == 0
+}
+
+func (r retired) save(path string, stored []byte) error {
+	if len(r) == 0 {
+		return os.RemoveAll(path)
+	}
+	text, err := json.Marshal(r)
+	if err != nil || bytes.Equal(text, stored) {
+		return err
+	}
+	return durable.Write(path, func(w io.Writer) error {
+		_, err := w.Write(text)
+		return err
+	})
+}
+
+// Scrub reads every pack in dir and removes damaged copies, which the next backup then adds again. It also
+// renews each pack's modification time, because scripts delete copied files that are 35 days old.
+func Scrub(ctx context.Context, dir string) error {
+	a, err := Open(dir)
+	if err != nil {
+		return err
+	}
+	for _, pack := range a.packs {
+		_ = os.Chtimes(a.path(pack), time.Time{}, time.Now()) // some network drives refuse it
+		if err := a.rewrite(ctx, pack, func(string) bool { return false }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// rewrite replaces a pack in one step with its sound and needed documents, if it has others.
+func (a *Archive) rewrite(ctx context.Context, pack string, isUnneeded func(name string) bool) error {
+	r, err := zip.OpenReader(a.path(pack))
+	if err != nil {
+		return err
+	}
+	defer r.Close() //nolint:errcheck // it was only read
+	var keep []*zip.File
+	for _, f := range r.File {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if isUnneeded(f.Name) {
+			continue
+		}
+		err := verifyChecksum(f)
+		if err == nil {
+			keep = append(keep, f)
+		} else if !isDamage(err) {
+			return err
+		}
+	}
+	switch len(keep) {
+	case 0:
+		return os.Remove(a.path(pack))
+	case len(r.File):
+		return nil
+	}
+	return durable.Write(a.path(pack), func(w io.Writer) error {
+		out := zip.NewWriter(w)
+		for _, f := range keep {
+			if err := out.Copy(f); err != nil {
+				return err
+			}
+		}
+		return out.Close()
+	})
+}
+
+func verifyChecksum(f *zip.File) error {
+	if f.Method != zip.Store {
+		return zip.ErrAlgorithm
+	}
+	content, err := f.Open()
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(io.Discard, content) //nolint:gosec // it is not compressed
+	return errors.Join(err, content.Close())
+}
