@@ -289,12 +289,12 @@ func TestAfterACrash(t *testing.T) {
 	o.upload("a", 1000)
 	first, held := o.backUp(false), maps.Clone(o.documents)
 	o.erase("a")
-	for _, name := range []string{".unfinished-1", ".untested", "KPG-20261101T000000Z.age.part", ".retired-1.json", "own.age.part"} {
+	for _, name := range []string{".new-1", ".untested", "KPG-20261101T000000Z.age.part", ".retired-1.json", "own.age.part"} {
 		must(t, os.WriteFile(filepath.Join(o.dir(), name), []byte("{"), 0o600))
 	}
 	o.pass(1)
 	o.backUp(false)
-	if left := append(o.glob("backups/.un*"), o.glob("backups/*.part")...); len(left) != 1 || filepath.Base(left[0]) != "own.age.part" {
+	if left := append(o.glob("backups/.[nu]*"), o.glob("backups/*.part")...); len(left) != 1 || filepath.Base(left[0]) != "own.age.part" {
 		t.Errorf("only the admin's own file should stay: %v", left)
 	}
 	must(t, o.restore(first, held))

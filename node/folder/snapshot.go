@@ -12,8 +12,8 @@ import (
 	"serasi/node/store"
 )
 
-// incompleteSuffix names the file by which an admin accepts a daily backup that lacks documents.
-const incompleteSuffix = ".incomplete"
+// incompleteMarker names the file by which an admin accepts a daily backup that lacks documents.
+func incompleteMarker(backup string) string { return backup + ".incomplete" }
 
 // documentsBeside finds the documents of a daily backup in its folder, if the backup is an open file. A backup
 // that lacks documents is refused: most likely it was copied alone, and they can still be fetched.
@@ -38,7 +38,7 @@ func documentsBeside(backup io.Reader) store.SnapshotDocuments {
 			return archive.Find(name, take)
 		},
 		Missing: func(count int) error {
-			marker := file.Name() + incompleteSuffix
+			marker := incompleteMarker(file.Name())
 			if _, err := os.Stat(marker); err == nil {
 				return nil
 			}

@@ -45,19 +45,21 @@ func dailyBackups(t *testing.T, b *nodetest.Balai) []node.KeptBackup {
 func TestAServerThatIsOffAtNightAndOnWeekends(t *testing.T) { virtual.Test(t, testOfficeHours) }
 
 func testOfficeHours(t *testing.T) {
-	c := nodetest.Start(t, nil, "TMG")
+	c := nodetest.Start(t, nil, "KPG", "PLU", "TMG")
 	tmg := c.Of("TMG")
 	tmg.Document(tmg.Open("Paimin", nil).ID, "letter", "Surat", "Yth. Kepala Balai")
 	key := tmg.Backup()
 	tmg.Stop()
 	periods := map[string]int{"backup": 1, "retention": 1, "tls-key": 1, "lost-documents": 1, "handoff-upkeep": 1, "database-check": 7}
 	for n := 1; n <= 43; n++ {
-		tmg.SetClock(time.Duration(n) * 24 * time.Hour)
+		for _, b := range c.Balai {
+			b.SetClock(time.Duration(n) * 24 * time.Hour)
+		}
 		if today := tmg.Now().UTC().Weekday(); today == time.Saturday || today == time.Sunday {
 			continue
 		}
 		tmg.Start()
-		virtual.Sleep(time.Minute)
+		virtual.Sleep(30 * time.Second)
 		if tmg.Checkup().Has("backup.unproven") {
 			t.Errorf("day %d: no backup was tested lately", n)
 		}
@@ -115,13 +117,15 @@ func testLastGoodBackup(t *testing.T) {
 			}
 			return 60e9, 100e9, nil
 		}
-	}, "PLU")
+	}, "KPG", "TMG", "PLU")
 	plu := c.Of("PLU")
 	plu.Backup()
 	c.WaitFor("a daily backup", func() bool { return len(dailyBackups(t, plu)) == 1 })
 	plu.Stop()
 	full.Store(true)
-	plu.SetClock(36 * 24 * time.Hour)
+	for _, b := range c.Balai {
+		b.SetClock(36 * 24 * time.Hour)
+	}
 	plu.Start()
 	c.WaitFor("the finding", func() bool { return plu.Checkup().Has("backup.expired") })
 	virtual.Sleep(time.Minute)

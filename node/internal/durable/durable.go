@@ -10,7 +10,7 @@ import (
 )
 
 // tempPrefix hides an unfinished file from a script that copies "*".
-const tempPrefix = ".unfinished-"
+const tempPrefix = ".new-"
 
 // A File gets its name when it is committed. Only its owner may read it.
 type File struct {
