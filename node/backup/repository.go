@@ -52,7 +52,9 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 		}
 	}
 	path := filepath.Join(r.dir(), string(r.ID.Code)+"-"+info.Made.Format(backupName)+".age")
-	_ = os.Chtimes(untested, time.Time{}, time.Now()) // "ls -t" must list it before its documents
+	if stat, err := os.Stat(untested); err == nil { // "ls -t" must list it before a pack of the same clock tick
+		_ = os.Chtimes(untested, time.Time{}, stat.ModTime().Add(time.Microsecond))
+	}
 	if err := os.Rename(untested, path); err != nil {
 		return 0, err
 	}

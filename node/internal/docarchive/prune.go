@@ -9,7 +9,8 @@ import (
 	"io"
 	"os"
 	"slices"
-	"time"
+
+	"golang.org/x/sys/unix"
 
 	"serasi/node/internal/durable"
 )
@@ -93,7 +94,7 @@ func Scrub(ctx context.Context, dir string) error {
 		return err
 	}
 	for _, pack := range a.packs {
-		_ = os.Chtimes(a.path(pack), time.Time{}, time.Now()) // some network drives refuse it
+		_ = unix.Utimes(a.path(pack), nil) // some network drives refuse it
 		if err := a.rewrite(ctx, pack, func(string) bool { return false }); err != nil {
 			return err
 		}
