@@ -23,6 +23,9 @@ func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 	b.Open("Dewi", nil)
 	worker("case settle Dewi --given informasi --destination rumah", "closed")
 	worker("case ending Dewi --reason lainnya", "closed")
+	worker("case filter status=closed column=stage sort=name", "Dewi")
+	head("case count status=closed by=stage by=status", "CLOSED")
+	worker("case attributes", "this-quarter")
 	worker("case reopen Dewi", "open")
 	head("case unregister Dewi --why ganda", "closed")
 	var year struct{ Hash string }

@@ -332,7 +332,7 @@ func allowed(role casework.Role, act casework.Action, onCase bool) bool {
 	by := casework.Actor{User: "u", Roles: []casework.Role{role}, StepUp: true}
 	near := map[casework.Role]access.Relation{casework.Worker: access.Assigned, casework.Supervisor: access.SameUnit}[role]
 	switch {
-	case !onCase && act != access.Assist: // its list is of the cases that one is near
+	case !onCase && act != access.Assist && act != casework.Export: // their lists are of the cases that one is near
 		near = access.NoRelation
 	case near == "":
 		near = access.SameBalai
