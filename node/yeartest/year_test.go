@@ -58,6 +58,10 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 			r.checkPeriod(fmt.Sprintf("%d-Q%d", calendarYear, i+1), quarter)
 		}
 		r.checkPeriod(strconv.Itoa(calendarYear), wholeYear)
+		r.must(r.clerk.CatchUp(r.Context()))
+		for _, b := range r.year.Balai {
+			r.checkQuestions(b)
+		}
 		r.cluster.Check()
 		t.Logf("%d people, %d transfers, %d mistakes", len(r.year.People), len(r.year.Transfers), len(r.year.Mistakes))
 	})
@@ -105,6 +109,7 @@ func (r *run) signMonth(month truth.Period) {
 		signed, err := r.clerk.Sign(r.Context(), b, month)
 		r.must(err)
 		r.compare(signed, r.year.Report(b, month, r.today))
+		r.count(b, "") // so that the last questions meet an index that was updated all year
 	}
 	r.checkNational(month)
 }

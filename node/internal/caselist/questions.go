@@ -104,6 +104,7 @@ func readAnswers(tx casework.Tx, id casework.CaseID) (list []answeredSection, er
 		return nil, err
 	}
 	slices.SortStableFunc(sheets, forms.CompareSheets)
+	slices.Reverse(sheets)
 	for _, sheet := range sheets {
 		form, err := forms.OfCase(tx, id, sheet.Form)
 		if err != nil && !errors.Is(err, casework.NotFound) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -118,6 +119,20 @@ func (c *Clerk) WorkUntil(ctx context.Context, last truth.Day) error {
 	return nil
 }
 
+// CatchUp enters today all that has happened and would have been entered late. Nothing can be entered afterwards.
+func (c *Clerk) CatchUp(ctx context.Context) error {
+	defer clear(c.agenda)
+	for _, day := range slices.Sorted(maps.Keys(c.agenda)) {
+		for _, list := range c.agenda[day] {
+			late := slices.DeleteFunc(list, func(e entry) bool { return e.due < c.next || e.happened >= c.next })
+			if err := enter(ctx, late); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 func (c *Clerk) work(ctx context.Context, day truth.Day) error {
 	if err := c.env.SetClock(ctx, day.At(entryHour)); err != nil {
 		return err
@@ -167,3 +182,6 @@ func (c *Clerk) Sign(ctx context.Context, b *truth.Balai, month truth.Period) (c
 
 // errOf drops the answer of a call.
 func errOf[T any](_ T, err error) error { return err }
+
+// WorkerOf returns the account that leads an episode.
+func (c *Clerk) WorkerOf(e *truth.Episode) Account { return c.files[e].account() }

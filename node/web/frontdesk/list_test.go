@@ -182,11 +182,12 @@ func firstChoices(form forms.Form, section forms.Section) forms.Values {
 	return values
 }
 
-// everyAnswer counts, filters and sorts by each attribute.
+// everyAnswer counts, filters and sorts by each attribute. Of a form section, whose questions are closed together, it takes one.
 func (w villagers) everyAnswer(by casework.Actor) (answers []string) {
 	ctx := w.T.Context()
 	all, err := w.Lists.Attributes(ctx, by, casework.English)
 	w.OK(err)
+	all = slices.CompactFunc(all, func(a, b caselist.CaseAttribute) bool { return a.Section != "" && a.Section == b.Section })
 	for _, a := range all {
 		count, err1 := w.Lists.Count(ctx, by, caselist.Query{By: []string{a.Name}}, casework.English)
 		ids, err2 := w.Lists.Matches(ctx, by, url.Values{"sort": {a.Name}, a.Name: {caselist.Any, caselist.Hidden}}.Encode())
@@ -250,7 +251,7 @@ func TestTheExportHasNumbersDatesAndText(t *testing.T) {
 	const november22 = "<v>46348</v>"
 	for text, want := range map[string]bool{
 		"=Lasmi": true, "<v>1500000</v>": true, november22: true, "Karangmangu": true, "Keberfungsian": true,
-		"<f>": false, "Sembako": false, "Jumadi": false, "ARV": false,
+		"<f>": false, "<v>200000</v>": false, "Jumadi": false, "ARV": false,
 	} {
 		if bytes.Contains(all, []byte(text)) != want {
 			t.Errorf("%q in the workbook: want %v", text, want)
