@@ -23,6 +23,7 @@ import (
 	"serasi/node/exchange"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/internal/batch"
 	"serasi/node/internal/caselist"
 	"serasi/node/letter"
 	"serasi/node/national"
@@ -73,6 +74,7 @@ type rooms struct {
 	wishes    *wishes.Service
 	privacy   *access.Privacy
 	tracing   *tracing.Service
+	batches   *batch.Service
 	once      *once.Book
 	releases  *upgrade.Service
 	custody   *custody.Service
@@ -86,7 +88,7 @@ type rooms struct {
 func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
-		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.once, r.wishes,
+		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
 	}
 }
 
@@ -119,6 +121,7 @@ func (n *Node) openRooms() error {
 		n.openCounter,
 		n.openCustody,
 		n.openCirculars,
+		n.openBatches,
 		n.openApps,
 		n.openHSDS,
 		n.openGate,

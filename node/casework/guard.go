@@ -72,7 +72,7 @@ func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f
 func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
 	return g.refuse(ctx, r, g.Store.Update(ctx, func(tx Tx) error {
-		if err := r.run(tx, f); err != nil {
+		if err := r.runWrite(ctx, tx, f); err != nil {
 			return err
 		}
 		return g.recordAll(tx, r)

@@ -1,7 +1,6 @@
 package batch
 
 import (
-	"serasi/node/access"
 	"serasi/node/casework"
 )
 
@@ -30,6 +29,12 @@ var Actions = []Action{
 	{ScheduleVisit, casework.AddToCase},
 	{Refer, casework.PrepareOffer},
 	{Propose, casework.PrepareOffer},
-	{Enrol, access.RunCourses},
+	{Enrol, casework.AddToCase},
 	{Close, casework.WriteCase},
+}
+
+// PermissionOf is empty for an unknown action.
+func PermissionOf(action string) casework.Action {
+	found, _ := casework.First(Actions, func(a Action) bool { return a.Name == action })
+	return found.Permission
 }

@@ -32,11 +32,7 @@ func closureRoutes(r router) {
 	mistakeRoutes(r)
 }
 
-// needsApproval reports whether the lead must not close the case alone: a risk stands, or the supervisor has been involved.
-func needsApproval(f web.CaseFile) bool {
-	isReviewed := f.Review.Closure != nil || f.Review.IsSentBack(caseload.ReviewClosure)
-	return f.Case.State == casework.Open && f.Case.Died == "" && (f.Danger.Stands() || isReviewed)
-}
+func needsApproval(f web.CaseFile) bool { return f.NeedsClosureApproval() }
 
 // requestClosure also approves the request, if it is the supervisor's own.
 func (v *visit) requestClosure(f *ui.Form, frame web.CaseFile) error {

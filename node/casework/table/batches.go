@@ -1,0 +1,7 @@
+package table
+
+// One action on many cases.
+var (
+	Batches    = ofSomebody("batches", "batch.header", Node, 30, revokesNothing)                 // user/batch
+	BatchItems = ofNobody("batch items", "batch.item", holds(Unnamed), searched, revokesNothing) // batch/position; they go with their batch
+)

@@ -1,0 +1,140 @@
+package batch
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A ListedBatch is a batch without its people.
+type ListedBatch struct {
+	ID       string    `json:"id"`
+	Action   string    `json:"action"`
+	State    State     `json:"state" enum:"preview,running,finished,undoing,undone"`
+	Created  time.Time `json:"created"`
+	Selected int       `json:"selected"`
+}
+
+func (h header) listed() ListedBatch {
+	return ListedBatch{ID: h.ID, Action: h.Action, State: h.State, Created: h.Created, Selected: h.Selected}
+}
+
+// A Batch is the preview, progress or result of an action.
+type Batch struct {
+	ListedBatch
+	Input   *BatchInput             `json:"input,omitempty" doc:"Until the batch has run"`
+	Counts  map[Outcome]int         `json:"counts" doc:"Cases by outcome"`
+	Missing int                     `json:"missing" doc:"Selected cases that do not exist, or that you may not find"`
+	Shares  map[casework.UserID]int `json:"shares,omitempty" doc:"For assign: how many cases each worker gets"`
+	Groups  [][]casework.CaseID     `json:"groups,omitempty" doc:"For refer: the cases of each letter, for offerGroup or prepare"`
+	Items   []SelectedCase          `json:"items" doc:"One page. Cases with reasons come first"`
+	Next    string                  `json:"next,omitempty"`
+}
+
+// A SelectedCase is one case of a batch.
+type SelectedCase struct {
+	Card    casework.Card   `json:"card"`
+	Outcome Outcome         `json:"outcome" enum:"ready,left-out,done,taken-back,kept"`
+	Reasons []string        `json:"reasons,omitempty" doc:"Why it is left out, or could not be taken back"`
+	Worker  casework.UserID `json:"worker,omitempty" doc:"For assign: who gets it"`
+}
+
+// read gives f a batch with those of its cases that the user may find now.
+func (s *Service) read(ctx context.Context, by casework.Actor, what, id string, f func(*casework.Reader, header, []item) error) error {
+	return s.cfg.Read(ctx, by, casework.Find, what, func(r *casework.Reader) error {
+		h, err := loadHeader(r, by.User, id)
+		if err != nil {
+			return err
+		}
+		all, err := h.items(r)
+		if err != nil {
+			return err
+		}
+		var visible []item
+		for _, it := range all {
+			c, found, err := r.Listed(casework.Find, it.Case)
+			if err != nil {
+				return err
+			}
+			if found {
+				visible = append(visible, it)
+			}
+			// The typed text may be about a person whose case has been closed to the user since.
+			if !found || it.Outcome != LeftOut && r.May(casework.ReadCase, &c) != nil {
+				h.Input = nil
+			}
+		}
+		return f(r, h, visible)
+	})
+}
+
+// Get returns a batch with one page of its cases.
+func (s *Service) Get(ctx context.Context, by casework.Actor, id, cursor string, limit int) (b Batch, err error) {
+	err = s.read(ctx, by, ofBatch, id, func(r *casework.Reader, h header, items []item) error {
+		b = summarize(h, items)
+		page, err := listing.Cut(items, item.order, cursor, limit)
+		if err != nil {
+			return err
+		}
+		shown, err := listing.Map(page, func(it item) (SelectedCase, error) {
+			card, err := s.cfg.Cases.FindCard(r, by, it.Case)
+			return SelectedCase{Card: card, Outcome: it.Outcome, Reasons: it.Reasons, Worker: it.newWorker()}, err
+		})
+		b.Items, b.Next = shown.Items, shown.Next
+		return err
+	})
+	return stored.UnlessFailed(b, err)
+}
+
+func (it item) order() listing.Key {
+	return listing.By.First(it.Outcome == Kept).First(it.Outcome == LeftOut).Least(int64(it.Position))
+}
+
+func (it item) newWorker() casework.UserID {
+	if it.Outcome != Ready && it.Outcome != Done {
+		return ""
+	}
+	return it.After.Lead
+}
+
+func summarize(h header, items []item) Batch {
+	b := Batch{
+		ListedBatch: h.listed(), Input: h.Input, Missing: h.Selected - len(items),
+		Counts: map[Outcome]int{}, Shares: map[casework.UserID]int{},
+	}
+	var referred []casework.CaseID
+	for _, it := range items {
+		b.Counts[it.Outcome]++
+		if worker := it.newWorker(); worker != "" {
+			b.Shares[worker]++
+		}
+		if h.Action == Refer && it.Outcome == Ready {
+			referred = append(referred, it.Case)
+		}
+	}
+	b.Groups = slices.Collect(slices.Chunk(referred, referral.MaxGroup))
+	return b
+}
+
+// List returns the user's batches, newest first.
+func (s *Service) List(ctx context.Context, by casework.Actor, cursor string, limit int) (page casework.Page[ListedBatch], err error) {
+	err = s.cfg.Read(ctx, by, casework.Find, ofBatch, func(r *casework.Reader) error {
+		var all []ListedBatch
+		err := stored.Each(r, table.Batches, casework.NodeOwner, headerKey(by.User, ""), func(_ string, h header) error {
+			all = append(all, h.listed())
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		page, err = listing.Cut(all, func(b ListedBatch) listing.Key { return listing.By.Newest(b.Created).Text(b.ID) }, cursor, limit)
+		return err
+	})
+	return stored.UnlessFailed(page, err)
+}
