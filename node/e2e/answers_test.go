@@ -110,8 +110,10 @@ func (d *day) tenAtOnce() {
 	from.visit("/direktori/keluar")
 	from.click("Rujukan kolektif")
 	for _, id := range ids {
-		from.pick("cases", string(id))
+		from.pick("kasus", string(id))
 	}
+	from.act("refer")
+	from.click("Tulis surat rujukan")
 	from.fill("to", d.there.Code)
 	from.pick("residential", "0")
 	from.fill("reason", "asrama kebanjiran")

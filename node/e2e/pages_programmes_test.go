@@ -8,7 +8,7 @@ import (
 
 var programmePages = []pageRow{
 	{name: "proposals", as: "worker", path: "/usulan", says: "Usulan program"},
-	{name: "proposal for many", as: "head", path: "/usulan/baru", says: "Yang diusulkan"},
+	{name: "proposal for many", as: "head", path: "/usulan/baru", says: "Usulkan ke program"},
 	{name: "proposal, wrong", as: "worker", path: "/usulan/baru?kasus={case}", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "own lists", as: "head", path: "/daftar-balai", says: "Program tambahan"},
 }

@@ -158,6 +158,8 @@ var floors = withPages(map[string][]string{
 		"node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter",
 		"node/report", "node/request"},
 
+	"node/internal/batch": {"node/casework", "node/caseload", "node/partner", "node/programme", "node/workshop"},
+
 	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
 	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
 	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
@@ -230,7 +232,7 @@ var forDoors = []string{
 	"node/internal/caselist",
 	"node/trust",
 	"node/casework", "node/membership", "node/once", "node/workshop", "node/outreach", "node/programme",
-	"node/counter",
+	"node/counter", "node/internal/batch",
 	"node/national",
 	"node/tracing",
 	"node/wishes",

@@ -8,6 +8,7 @@ var pageAreas = map[string][]string{
 	"accounts":    {"node/caseload"},
 	"apps":        {"node/partnerapp"},
 	"assessments": {"node/caseload", "node/report"},
+	"batches":     {"node/caseload", "node/internal/batch", "node/partner", "node/programme", "node/report", "node/workshop"},
 	"casecare": {
 		"node/caseload", "node/directory", "node/letter", "node/programme", "node/waits",
 	},

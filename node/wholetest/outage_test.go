@@ -49,7 +49,8 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 		}}, &prepared)
 		const cause = "Server Sentra Cendana mati atau tidak tersambung sejak hari ini 09.0"
 		page := r.pagesOf(tmg, "head")
-		for _, form := range []string{"/kasus/" + string(urgent.ID) + "/rujuk", "/rujukan/disiapkan/" + prepared.ID, "/rujukan/kolektif"} {
+		collective := "/rujukan/kolektif?kasus=" + string(urgent.ID)
+		for _, form := range []string{"/kasus/" + string(urgent.ID) + "/rujuk", "/rujukan/disiapkan/" + prepared.ID, collective} {
 			page(form, nil, cause, "telepon dahulu", phone)
 		}
 

@@ -30,6 +30,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func listBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,6 +157,7 @@ func listBody(v *listVisit, view listView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -189,6 +191,7 @@ func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func searchBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -239,6 +242,7 @@ func searchBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func caseTable(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -299,6 +303,7 @@ func caseTable(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -387,6 +392,7 @@ func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseListRow, worker string, selectable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -565,6 +571,7 @@ func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseLi
 }
 
 //go:noinline
+//go:noinline
 func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -657,6 +664,7 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 
 // foundRequests stand in the search for cases when it has found none.
 //
+//go:noinline
 //go:noinline
 func foundRequests(v *listVisit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

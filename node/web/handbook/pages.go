@@ -87,6 +87,8 @@ var tasksOfPages = map[string]string{
 	"/direktori":              "merujuk",
 	"/rujukan":                "merujuk",
 	"/rujukan/{id}":           "menjawab-rujukan",
+	"/bersama":                "banyak-kasus",
+	"/kasus/bersama":          "banyak-kasus",
 	"/rujukan/kelompok":       "kelompok",
 	"/pertanyaan":             "menjawab-rujukan",
 	"/rujukan/{id}/{langkah}": "serah-terima",

@@ -29,14 +29,15 @@ var Readers = []Reader{
 		Name:  "kepala",
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
-			"daftar-kasus kelompok usulan nasional hak-data diteruskan bukti-tanggung-jawab mulai gangguan"),
+			"daftar-kasus banyak-kasus kelompok usulan nasional hak-data diteruskan bukti-tanggung-jawab mulai gangguan"),
 		roles: []casework.Role{casework.Head, casework.Supervisor},
 	},
 	{
 		Name:  "peksos",
 		First: strings.Fields("mulai tanpa-ktp kasus asesmen rencana layanan bahaya merujuk mengakhiri"),
 		Later: strings.Fields("kotak-masuk kiriman-mitra persetujuan keluarga telusur asrama mencari-tempat menjawab-rujukan serah-terima merujuk-ke-mitra " +
-			"daftar-kasus kelompok menandatangani ganda salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
+			"daftar-kasus banyak-kasus kelompok menandatangani ganda " +
+			"salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
 		roles: []casework.Role{casework.Worker},
 	},
 	{

@@ -104,14 +104,16 @@ func (v *visit) allProgrammeOptions(blank string) []ui.Option {
 	return web.WithBlank(blank, append(web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title), careparts.OwnProgrammeOptions(v.Visit, v.proposals)...))
 }
 
-// proposalChoices are what the form for a new proposal offers: one case, or a page of them.
+// proposalChoices are what the form for a new proposal offers.
 type proposalChoices struct {
-	offices, people []ui.Option
-	next            string
-	one             care.File
+	offices []ui.Option
+	one     care.File
 }
 
 func (v *visit) proposalForm(f *ui.Form) error {
+	if v.Query("kasus") == "" && !f.Bad() {
+		return v.Redirect(paths.SelectFor("propose", ""))
+	}
 	partners, err := v.partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
@@ -132,25 +134,8 @@ func (v *visit) proposalForm(f *ui.Form) error {
 	if id := v.Query("kasus"); id != "" {
 		c.one, err = v.care.File(v.Ctx, v.By, casework.CaseID(id), care.PartWelfare)
 		page.Head = v.T("proposal.new.for", "name", c.one.Person.Name())
-	} else {
-		c.people, c.next, err = v.proposalCandidates()
 	}
 	return v.Present(err, page, proposalFormBody(v, f, c))
-}
-
-func (v *visit) proposalCandidates() (people []ui.Option, next string, err error) {
-	q := casework.Query{State: casework.Open, Cursor: v.Query("dari"), Limit: 2 * web.PerPage}
-	if !v.May(casework.Assign) {
-		q.Lead = v.By.User
-	}
-	page, err := v.cases.List(v.Ctx, v.By, q)
-	for _, card := range page.Items {
-		if !card.Shut {
-			people = append(people, ui.Option{Value: string(card.ID), Label: words.Dotted(card.Name, card.Number)})
-		}
-	}
-	slices.SortFunc(people, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
-	return people, page.Next, err
 }
 
 // knownProgrammes is the newest record of each programme, beginning with what intake heard.

@@ -13,29 +13,48 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// collectivePage offers several people at once: one letter, an answer for each.
+// collectivePage offers the people who were selected in the case list: one letter, an answer for each.
 func (v *visit) collectivePage() error {
 	f := v.DraftForm("kolektif", "")
+	if selected := v.Request.URL.Query()["kasus"]; len(selected) > 0 {
+		isOther := func(id string) bool { return !slices.Contains(selected, id) }
+		if slices.ContainsFunc(ui.Chosen[string](f, "cases"), isOther) { // the draft's text is about other people
+			clear(f.Values)
+			f.Found = false
+		}
+		f.Values["cases"] = selected
+	}
+	if len(ui.Chosen[string](f, "cases")) == 0 {
+		return v.Redirect(paths.SelectFor("refer", ""))
+	}
+	f.Set("to", v.Query("untuk"))
 	f.Set("kind", string(referral.Transfer))
 	return v.showCollective(f)
 }
 
 func (v *visit) showCollective(f *ui.Form) error {
-	page, err := v.cases.List(v.Ctx, v.By, casework.Query{State: casework.Open, Limit: referral.MaxGroup})
+	ids := sliceutil.Filter(ui.Chosen[casework.CaseID](f, "cases"), func(id casework.CaseID) bool { return casework.IsID(string(id)) })
+	if len(ids) > referral.MaxGroup {
+		return casework.Invalid.Because("select at most %d cases; narrow the list with a filter", referral.MaxGroup)
+	}
+	cards, err := v.cases.Cards(v.Ctx, v.By, ids)
 	if err != nil {
 		return err
 	}
-	options := sliceutil.Map(page.Items, func(c casework.Card) ui.Option { return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number} })
-	risks, err := v.RisksOf(sliceutil.Map(page.Items, func(c casework.Card) casework.CaseID { return c.ID })...)
+	options := sliceutil.Map(cards, func(c casework.Card) ui.Option {
+		return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number}
+	})
+	risks, err := v.RisksOf(ids...)
 	if err != nil {
 		return err
 	}
-	for i, c := range page.Items {
+	for i, c := range cards {
 		if slices.ContainsFunc(risks, func(r caseload.Risk) bool { return r.ID == c.ID }) {
 			options[i].Hint += " · " + v.T("danger.tag")
 		}

@@ -84,7 +84,7 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	d.Consented = casework.CaseID(consented)
 	w.SignIn()
 	const at = "/rujukan/kolektif"
-	if a := w.Get(at); a.Has("dasar.") || !a.Has("SRK-2026-00002") {
+	if a := w.Get(at + "?kasus=" + gone); a.Has("dasar.") || a.Has("SRK-2026-00001") || !a.Has("SRK-2026-00002") {
 		t.Fatal("before anybody is chosen, the page asks for a basis")
 	}
 	letter := []string{"to", "MGL", "kind", string(referral.Transfer), "reason", "penuh", "wanted", "tempat", "residential", "1", "answerIn", "7", "cases", consented}

@@ -286,6 +286,7 @@ func paperExamples() []example {
 				ui.LetterNumber([]ui.Fact{{Label: "Nomor", Value: "318/SRK/2026"}}, "23 Desember 2026"),
 				with(ui.LetterPart("Keterangan"), ui.LetterFacts([]ui.Fact{{Label: "Inisial", Value: "R. R."}})),
 				with(ui.Signature("Kepala Sentra,", "Hendra Wijaya", "NIP 0000"), ui.QR("CONTOH", "Kode QR")),
+				ui.SignatureList("1 orang", [3]string{"Penerima", "Yang diterima", "Tanda tangan"}, []ui.Signer{{Name: "Darmi", What: "Beras"}}),
 				ui.SignatureBoxes([]string{"Yang menyerahkan", "Yang menerima"}, "(nama)"),
 				ui.LetterCopies("Tembusan:", []string{"Dinas Sosial"}),
 				with(ui.LetterAnnex("Lampiran"), ui.Text("Hasil asesmen."))),

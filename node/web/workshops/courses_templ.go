@@ -15,12 +15,14 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 	"serasi/node/workshop"
 )
 
+//go:noinline
 //go:noinline
 func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -79,6 +81,7 @@ func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.C
 	})
 }
 
+//go:noinline
 //go:noinline
 func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -153,6 +156,12 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 					templ_7745c5c3_Err = formForCase(v, f, people, v.T("course.enrol")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
+					}
+					if c.Phase != workshop.Over && v.May(casework.AddToCase) {
+						templ_7745c5c3_Err = ui.More(paths.SelectFor("enrol", string(c.ID)), v.T("batch.enrol.many")).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
 					}
 					return nil
 				})
@@ -268,7 +277,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 					var templ_7745c5c3_Var12 string
 					templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("course.places.hint"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/courses.templ`, Line: 52, Col: 34}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/courses.templ`, Line: 56, Col: 34}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var12))
 					if templ_7745c5c3_Err != nil {
@@ -300,6 +309,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 	})
 }
 
+//go:noinline
 //go:noinline
 func classList(v *visit, c workshop.CourseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -364,7 +374,7 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 								var templ_7745c5c3_Var17 string
 								templ_7745c5c3_Var17, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("course.left"))
 								if templ_7745c5c3_Err != nil {
-									return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/courses.templ`, Line: 70, Col: 30}
+									return templ.Error{Err: templ_7745c5c3_Err, FileName: `workshops/courses.templ`, Line: 74, Col: 30}
 								}
 								_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var17))
 								if templ_7745c5c3_Err != nil {
@@ -423,6 +433,7 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func courseFormBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

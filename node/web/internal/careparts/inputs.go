@@ -117,8 +117,8 @@ func ReadPeople(f *ui.Form) []care.Participant {
 	return sliceutil.Filter(ui.Read[care.Conference](f, "people").People, func(p care.Participant) bool { return p.Name+p.Agency != "" })
 }
 
-// cell is how a field of a record is written in a list.
-func cell(v *web.Visit, in Input, fields map[string]string) string {
+// Cell is how a field of a record is written in a list.
+func Cell(v *web.Visit, in Input, fields map[string]string) string {
 	s := fields[in.Name]
 	switch in.Kind {
 	case InDay:
@@ -146,7 +146,7 @@ func RecordLine(v *web.Visit, k Sheet, file care.File, r Row) (title string, lin
 	fields := web.FlatFields(r.Data)
 	var details []string
 	for _, in := range k.Inputs {
-		switch text := cell(v, in, fields); {
+		switch text := Cell(v, in, fields); {
 		case !in.Shown && !in.Names || fields[in.Name] == "" || text == "":
 		case in.Names:
 			title = text
