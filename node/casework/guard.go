@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/casework/auditbatch"
+	"serasi/node/internal/writehook"
 )
 
 // A Guard runs use cases: the gate before them, their line in the trail with
@@ -127,6 +128,15 @@ func (r *Reader) run(tx Tx, f func(*Reader) error) error {
 		return err
 	}
 	return errors.New("a use case never asked the gate")
+}
+
+func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) error {
+	hook := writehook.From[*Reader](ctx)
+	if hook == nil {
+		return r.run(tx, f)
+	}
+	// The hook has its own Reader, so that its access checks do not stand in for those of the use case.
+	return hook(&Reader{tx: tx, gate: r.gate, by: r.by}, func() error { return r.run(tx, f) })
 }
 
 func (g Guard) recordAll(tx Tx, r *Reader) error {

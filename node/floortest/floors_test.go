@@ -246,6 +246,7 @@ var forDoors = []string{
 var caseworkParts = []string{
 	"node/internal/copies",
 	"node/internal/namematch",
+	"node/internal/writehook",
 	"node/casework/auditbatch",
 	"node/casework/listing",
 	"node/casework/danger",

@@ -116,7 +116,7 @@ func TestProposedPeopleShareOneDraft(t *testing.T) {
 func TestClosingLeavesOutAPersonAtRisk(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		ids := b.openMany(3)
-		b.Must("worker", http.MethodPost, "/cases/"+string(ids[0])+"/incident-reports", object{RISK}, nil)
+		b.Must("worker", http.MethodPost, "/cases/"+string(ids[0])+"/incident-reports", object{"event": "kekerasan", "account": "Dipukul"}, nil)
 		closure := &care.Discharge{Reason: casework.EndedHere, Outcome: care.Outcomes[0], Destination: "Rumah", After: "Dipantau desa"}
 		preview := b.preview("worker", forCases(batch.Close, ids, batch.BatchInput{Closure: closure}), counts{batch.Ready: 2, batch.LeftOut: 1})
 		b.wantReason(preview, ids[0], "needs approval")

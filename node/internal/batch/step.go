@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
 )
 
 // These roll a transaction back, and never reach a caller.
@@ -23,7 +24,7 @@ func (s step) dryRun(ctx context.Context, action string) error {
 		_, err := s.apply(r, action, write)
 		return cmp.Or(err, errDryRun)
 	}
-	err := operations[action].do(s, casework.WithWriteHook(ctx, hook))
+	err := operations[action].do(s, writehook.With(ctx, hook))
 	if errors.Is(err, errDryRun) {
 		return nil
 	}
@@ -49,7 +50,7 @@ func (s step) commit(ctx context.Context, h header) error {
 		}
 		return next.save(r)
 	}
-	return useCase(s, casework.WithWriteHook(ctx, hook))
+	return useCase(s, writehook.With(ctx, hook))
 }
 
 // checkStillDue fails if another request, an undo or an erasure came first.
