@@ -103,6 +103,42 @@ func (c *Client) VerifyAudit(ctx context.Context) (Chain, error) {
 	return call[Chain](ctx, c, Request{Method: "POST", Path: "/api/v1/audit/verify"})
 }
 
+// ListBatches calls GET /api/v1/batches.
+// Your actions on many cases in the last 30 days.
+func (c *Client) ListBatches(ctx context.Context, q ListBatchesQuery) (Page[ListedBatch], error) {
+	return call[Page[ListedBatch]](ctx, c, Request{Method: "GET", Path: "/api/v1/batches", Query: values(q)})
+}
+
+// PreviewBatch calls POST /api/v1/batches.
+// Freeze a selection of cases, and see who an action would leave out.
+func (c *Client) PreviewBatch(ctx context.Context, in NewBatch) (Batch, error) {
+	return call[Batch](ctx, c, Request{Method: "POST", Path: "/api/v1/batches", Body: in})
+}
+
+// GetBatch calls GET /api/v1/batches/{id}.
+// The preview, progress or result of a batch.
+func (c *Client) GetBatch(ctx context.Context, id string, q GetBatchQuery) (Batch, error) {
+	return call[Batch](ctx, c, Request{Method: "GET", Path: "/api/v1/batches/" + segment(id), Query: values(q)})
+}
+
+// GetBatchReceipts calls GET /api/v1/batches/{id}/receipts.
+// The receipt list of a batch of services.
+func (c *Client) GetBatchReceipts(ctx context.Context, id string, q GetBatchReceiptsQuery) (ReceiptList, error) {
+	return call[ReceiptList](ctx, c, Request{Method: "GET", Path: "/api/v1/batches/" + segment(id) + "/receipts", Query: values(q)})
+}
+
+// StartBatch calls POST /api/v1/batches/{id}/start.
+// Carry out a preview once; poll getBatch while it runs.
+func (c *Client) StartBatch(ctx context.Context, id string) (Batch, error) {
+	return call[Batch](ctx, c, Request{Method: "POST", Path: "/api/v1/batches/" + segment(id) + "/start"})
+}
+
+// UndoBatch calls POST /api/v1/batches/{id}/undo.
+// Stop a batch, and take back what it did.
+func (c *Client) UndoBatch(ctx context.Context, id string) (Batch, error) {
+	return call[Batch](ctx, c, Request{Method: "POST", Path: "/api/v1/batches/" + segment(id) + "/undo"})
+}
+
 // GetBookingHours calls GET /api/v1/booking-hours.
 // The appointments that people can book online.
 func (c *Client) GetBookingHours(ctx context.Context) (BookingHours, error) {

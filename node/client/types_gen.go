@@ -521,6 +521,32 @@ type BasisDecision struct {
 	Why   string `json:"why"` // At least 10 characters; it goes into the history of the case
 }
 
+// Batch is the schema Batch of the OpenAPI document.
+type Batch struct {
+	ID       string         `json:"id"`
+	Action   string         `json:"action"`
+	State    string         `json:"state"`
+	Created  time.Time      `json:"created"`
+	Selected int            `json:"selected"`
+	Input    *BatchInput    `json:"input,omitempty"`  // Until the batch has run
+	Counts   map[string]int `json:"counts"`           // Cases by outcome
+	Missing  int            `json:"missing"`          // Selected cases that do not exist, or that you may not find
+	Shares   map[string]int `json:"shares,omitempty"` // For assign: how many cases each worker gets
+	Groups   [][]string     `json:"groups,omitempty"` // For refer: the cases of each letter, for offerGroup or prepare
+	Items    []SelectedCase `json:"items"`            // One page. Cases with reasons come first
+	Next     string         `json:"next,omitempty"`
+}
+
+// BatchInput is the schema BatchInput of the OpenAPI document.
+type BatchInput struct {
+	Workers  []string       `json:"workers,omitempty"`  // For assign. Several workers get equal shares
+	Service  *Service       `json:"service,omitempty"`  // For service. Amount and value are those of one person
+	Visit    *PlannedVisit  `json:"visit,omitempty"`    // For visit
+	Proposal *ProposalTerms `json:"proposal,omitempty"` // For propose
+	Course   string         `json:"course,omitempty"`   // For enrol
+	Closure  *Discharge     `json:"closure,omitempty"`  // For close
+}
+
 // Bed is the schema Bed of the OpenAPI document.
 type Bed struct {
 	ID     string `json:"id,omitempty"`
@@ -2501,6 +2527,17 @@ type FreePlaces struct {
 	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
 }
 
+// GetBatchQuery is the query of [Client.GetBatch].
+type GetBatchQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// GetBatchReceiptsQuery is the query of [Client.GetBatchReceipts].
+type GetBatchReceiptsQuery struct {
+	Case string `url:"case"` // Only this case, also if it is confidential
+}
+
 // GetBlankBalaiTableQuery is the query of [Client.GetBlankBalaiTable].
 type GetBlankBalaiTableQuery struct {
 	Format string `url:"format"`
@@ -3547,6 +3584,12 @@ type LinkedAccount struct {
 	Expires time.Time    `json:"expires"`
 }
 
+// ListBatchesQuery is the query of [Client.ListBatches].
+type ListBatchesQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListBehindFigureQuery is the query of [Client.ListBehindFigure].
 type ListBehindFigureQuery struct {
 	Figure string `url:"figure"`
@@ -3879,6 +3922,15 @@ type ListedBalai struct {
 	Outage    Outage       `json:"outage,omitzero"`  // Why an offer would not be delivered now
 }
 
+// ListedBatch is the schema ListedBatch of the OpenAPI document.
+type ListedBatch struct {
+	ID       string    `json:"id"`
+	Action   string    `json:"action"`
+	State    string    `json:"state"`
+	Created  time.Time `json:"created"`
+	Selected int       `json:"selected"`
+}
+
 // LogOut is the schema LogOut of the OpenAPI document.
 type LogOut struct {
 	Lines []string `json:"lines"`
@@ -4143,6 +4195,20 @@ type Need struct {
 type NewAppToken struct {
 	Days    int    `json:"days,omitempty"`    // How long it lasts: 1 to 730; without it 365
 	Through string `json:"through,omitempty"` // Instead of a secret: admit the central counter that has this code at another balai, as SRK/M00004
+}
+
+// NewBatch is the schema NewBatch of the OpenAPI document.
+type NewBatch struct {
+	Action   string         `json:"action"`
+	Cases    []string       `json:"cases,omitempty"`
+	Closure  *Discharge     `json:"closure,omitempty"`  // For close
+	Course   string         `json:"course,omitempty"`   // For enrol
+	Filter   *string        `json:"filter,omitempty"`   // In place of cases: all matches of this query string of the case list
+	From     string         `json:"from,omitempty"`     // In place of cases: those of an earlier batch. A preview is replaced
+	Proposal *ProposalTerms `json:"proposal,omitempty"` // For propose
+	Service  *Service       `json:"service,omitempty"`  // For service. Amount and value are those of one person
+	Visit    *PlannedVisit  `json:"visit,omitempty"`    // For visit
+	Workers  []string       `json:"workers,omitempty"`  // For assign. Several workers get equal shares
 }
 
 // NewBreach is the schema NewBreach of the OpenAPI document.
@@ -5025,6 +5091,15 @@ type PlanView struct {
 	Old     []RecordPlan `json:"old,omitempty"`
 }
 
+// PlannedVisit is the schema PlannedVisit of the OpenAPI document.
+type PlannedVisit struct {
+	What  string `json:"what"`
+	Due   string `json:"due"`
+	At    string `json:"at,omitempty"` // Time of day, such as 09:30
+	Place string `json:"place,omitempty"`
+	For   string `json:"for,omitempty"` // Left out: the lead of each case
+}
+
 // PortSwitchBody is the schema PortSwitchBody of the OpenAPI document.
 type PortSwitchBody struct {
 	On bool `json:"on"`
@@ -5207,6 +5282,14 @@ type ProposalList struct {
 // ProposalSigning is the schema ProposalSigning of the OpenAPI document.
 type ProposalSigning struct {
 	Due string `json:"due,omitempty"` // When the answer is due; left out: in 30 days
+}
+
+// ProposalTerms is the schema ProposalTerms of the OpenAPI document.
+type ProposalTerms struct {
+	Programme string `json:"programme"`
+	Partner   string `json:"partner"`         // The code of the office, such as M00001
+	Basis     string `json:"basis,omitempty"` // Left out: consent
+	BasisWhy  string `json:"basisWhy,omitempty"`
 }
 
 // ProposedGoal is the schema ProposedGoal of the OpenAPI document.
@@ -5424,6 +5507,25 @@ type Realm struct {
 // RecallOutsideInput is the schema RecallInBody of the OpenAPI document.
 type RecallOutsideInput struct {
 	Text string `json:"text"` // Why
+}
+
+// ReceiptLine is the schema ReceiptLine of the OpenAPI document.
+type ReceiptLine struct {
+	Name    string `json:"name"`
+	Number  string `json:"number"`
+	Village string `json:"village,omitempty"`
+	Day     string `json:"day"`
+	What    string `json:"what"` // The item, or else the activity
+	Amount  int    `json:"amount,omitempty"`
+	Unit    string `json:"unit,omitempty"`
+	Value   int64  `json:"value,omitempty"`
+}
+
+// ReceiptList is the schema ReceiptList of the OpenAPI document.
+type ReceiptList struct {
+	Lines    []ReceiptLine `json:"lines"`
+	Total    int64         `json:"total"`              // In rupiah
+	Separate []string      `json:"separate,omitempty"` // Confidential or restricted cases. Ask for the sheet of each with case
 }
 
 // RecordAllergies is the schema RecordAllergies of the OpenAPI document.
@@ -6139,6 +6241,14 @@ type SectionView struct {
 	Answer  *FormAnswer `json:"answer,omitempty"`
 	Missing []string    `json:"missing,omitempty"`
 	Scores  []Result    `json:"scores,omitempty"`
+}
+
+// SelectedCase is the schema SelectedCase of the OpenAPI document.
+type SelectedCase struct {
+	Card    Card     `json:"card"`
+	Outcome string   `json:"outcome"`
+	Reasons []string `json:"reasons,omitempty"` // Why it is left out, or could not be taken back
+	Worker  string   `json:"worker,omitempty"`  // For assign: who gets it
 }
 
 // SentBack is the schema SentBack of the OpenAPI document.
