@@ -13,6 +13,7 @@ func (n *Node) openBatches() error {
 		Cases:             n.cases,
 		Proposals:         n.proposals,
 		Courses:           n.workshop,
+		Matches:           n.lists.Matches,
 		ReferralObstacles: n.handoffs.CaseObstacles,
 		Actor:             n.accounts.Actor,
 		CrashPoint:        n.folder.Config.Point,

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/client"
 	"serasi/node/internal/batch"
 )
 
@@ -27,6 +28,13 @@ func TestAConfidentialCaseIsNeitherNamedNorOnTheSharedList(t *testing.T) {
 		if list := b.receipts(done, "?case="+string(secret)); len(list.Lines) != 1 || list.Lines[0].Name != "Lasmi" {
 			t.Errorf("the separate sheet is %+v", list)
 		}
+
+		// The final check of the cluster lists the cases as the head.
+		var users client.Page[client.User]
+		b.Must("admin", http.MethodGet, "/users", nil, &users)
+		head, _ := casework.First(users.Items, func(u client.User) bool { return u.Login == "head" })
+		grant := object{"user": head.ID, "group": "HIV", "until": time.Now().AddDate(0, 1, 0), "why": "memeriksa semua kasus"}
+		b.Must("head", http.MethodPost, "/grants", grant, nil)
 	})
 }
 
