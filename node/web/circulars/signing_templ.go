@@ -17,7 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func newBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -162,7 +161,6 @@ func newBody(v *web.Visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func signStep(v *web.Visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -216,7 +214,6 @@ func signStep(v *web.Visit) templ.Component {
 
 // signingSteps tell how one more signature comes to a circular.
 //
-//go:noinline
 //go:noinline
 func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -366,7 +363,6 @@ func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -505,7 +501,6 @@ func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func handInBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

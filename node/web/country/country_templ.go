@@ -17,7 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -351,7 +350,6 @@ func meanings(p sheet) (facts []ui.Fact) {
 }
 
 //go:noinline
-//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -449,7 +447,6 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -518,7 +515,6 @@ func charts(v *visit, p sheet) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,7 +542,6 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -577,7 +572,6 @@ func amounts(v *visit, f national.Figures) templ.Component {
 
 // balaiTable gives a province a row of its own where it has several balai.
 //
-//go:noinline
 //go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -765,7 +759,6 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -874,7 +867,6 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1006,7 +998,6 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1214,7 +1205,6 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1262,7 +1252,6 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
-//go:noinline
 //go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

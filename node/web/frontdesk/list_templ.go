@@ -30,7 +30,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func listBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,12 +150,17 @@ func listBody(v *listVisit, view listView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			if len(v.actions(a)) > 0 {
+				templ_7745c5c3_Err = ui.More("/bersama", v.T("batch.list")).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
 		}
 		return nil
 	})
 }
 
-//go:noinline
 //go:noinline
 func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -191,7 +195,6 @@ func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func searchBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -242,7 +245,6 @@ func searchBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func caseTable(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -303,7 +305,6 @@ func caseTable(v *listVisit, view listView) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -392,7 +393,6 @@ func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseListRow, worker string, selectable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -516,7 +516,7 @@ func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseLi
 				var templ_7745c5c3_Var16 string
 				templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(worker)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 131, Col: 11}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 134, Col: 11}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 				if templ_7745c5c3_Err != nil {
@@ -571,7 +571,6 @@ func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseLi
 }
 
 //go:noinline
-//go:noinline
 func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -603,7 +602,7 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 			var templ_7745c5c3_Var19 string
 			templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(v.Code("errand", line.Next.Kind))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 147, Col: 41}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 150, Col: 41}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 			if templ_7745c5c3_Err != nil {
@@ -621,7 +620,7 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 			var templ_7745c5c3_Var20 string
 			templ_7745c5c3_Var20, templ_7745c5c3_Err = templ.JoinStringErrs(format.FirstWords(taskparts.ErrandWhat(v.Visit, *line.Next)))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 149, Col: 69}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `frontdesk/list.templ`, Line: 152, Col: 69}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var20))
 			if templ_7745c5c3_Err != nil {
@@ -664,7 +663,6 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 
 // foundRequests stand in the search for cases when it has found none.
 //
-//go:noinline
 //go:noinline
 func foundRequests(v *listVisit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,7 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,7 +198,6 @@ func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -388,7 +386,6 @@ func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func obstacle(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -433,7 +430,6 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -556,7 +552,6 @@ func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func caseNotices(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -734,7 +729,6 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -882,7 +876,6 @@ func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) temp
 }
 
 //go:noinline
-//go:noinline
 func detailFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -934,7 +927,6 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1054,7 +1046,6 @@ func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) tem
 	})
 }
 
-//go:noinline
 //go:noinline
 func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1256,7 +1247,6 @@ func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1367,7 +1357,6 @@ func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func budgetsBody(v *visit, list []tracing.Budget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

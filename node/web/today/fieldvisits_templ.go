@@ -19,7 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,7 +139,6 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 }
 
 //go:noinline
-//go:noinline
 func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -202,7 +200,6 @@ func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -270,7 +267,6 @@ func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func unfiledVisits(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -316,7 +312,6 @@ func unfiledVisits(v *visit, state fieldState) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func offlineRule(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

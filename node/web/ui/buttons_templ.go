@@ -16,7 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func buttons(acts []Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,7 +58,6 @@ func buttons(acts []Act) templ.Component {
 
 // Button draws an Act.
 //
-//go:noinline
 //go:noinline
 func Button(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -190,7 +188,6 @@ func Button(a Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func actButton(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -293,7 +290,6 @@ func actButton(a Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func actLabel(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,7 +352,6 @@ func actLabel(a Act) templ.Component {
 // PrintButton prints the page. It needs script, and is hidden without it.
 //
 //go:noinline
-//go:noinline
 func PrintButton(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -398,7 +393,6 @@ func PrintButton(label string) templ.Component {
 // Submit is the main button of a form.
 //
 //go:noinline
-//go:noinline
 func Submit(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -439,7 +433,6 @@ func Submit(label string) templ.Component {
 
 // SubmitAs is a button that says what is meant: name=value goes along.
 //
-//go:noinline
 //go:noinline
 func SubmitAs(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -508,7 +501,6 @@ func SubmitAs(name, value, label string) templ.Component {
 // Danger is a button for what cannot be taken back.
 //
 //go:noinline
-//go:noinline
 func Danger(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -576,7 +568,6 @@ func Danger(name, value, label string) templ.Component {
 // LinkButton leads to the page of the main action.
 //
 //go:noinline
-//go:noinline
 func LinkButton(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -633,7 +624,6 @@ func LinkButton(href, label string) templ.Component {
 // Link is a link.
 //
 //go:noinline
-//go:noinline
 func Link(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -689,7 +679,6 @@ func Link(href, label string) templ.Component {
 
 // Name is the name of what a link leads to. It stays where the link is of no use.
 //
-//go:noinline
 //go:noinline
 func Name(href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -748,7 +737,6 @@ func Name(href string) templ.Component {
 // NamedLink is a Name of plain text.
 //
 //go:noinline
-//go:noinline
 func NamedLink(href, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -799,7 +787,6 @@ func NamedLink(href, name string) templ.Component {
 
 // Back leads to where the reader came from.
 //
-//go:noinline
 //go:noinline
 func Back(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -857,7 +844,6 @@ func Back(href, label string) templ.Component {
 // More is the link below a list that shows only its beginning. Without href it is absent.
 //
 //go:noinline
-//go:noinline
 func More(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -913,7 +899,6 @@ func More(href, label string) templ.Component {
 
 // Links is a short list of other pages, and absent without any.
 //
-//go:noinline
 //go:noinline
 func Links(links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -982,7 +967,6 @@ func Links(links []NavItem) templ.Component {
 
 // LinkSection is a Section of nothing but Links.
 //
-//go:noinline
 //go:noinline
 func LinkSection(title string, links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
