@@ -39,6 +39,9 @@ contents:
   - src: ./deploy/debian/serasi.yaml
     dst: /usr/share/serasi/serasi.yaml
     file_info: {mode: 0644}
+  - src: ./deploy/debian/rebind-root-key
+    dst: /usr/share/serasi/rebind-root-key
+    file_info: {mode: 0755}
   - src: ./bin/debian/guide
     dst: /usr/share/doc/serasi
     type: tree # with the modes that the script guide gives it

@@ -75,7 +75,7 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	now, wrong := nodeconfig.Load(a.App, cmd)
 	var f *exit.Error
-	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(systemd.EnsureCredential(a.App, name, false), &f) {
+	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(systemd.CheckCredential(a.App, name), &f) {
 		f.Code = exit.Unhealthy
 		return f
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -209,7 +208,7 @@ func (s *setup) startNode(ctx context.Context) error {
 
 func (s *setup) startService(ctx context.Context, now nodeconfig.Settings) error {
 	name, kept := strings.CutPrefix(now.Key, "systemd:")
-	if kept && exec.Command("systemd-creds", "decrypt", "--name="+name, filepath.Join(systemd.CredentialDir, name), "-").Run() != nil {
+	if kept && !systemd.CredentialOpens(name) {
 		s.Tell("%s", s.T("Komputer ini tidak punya kunci induk folder data ini.", "This machine does not have the root key of this data folder."))
 		return s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...)
 	}

@@ -4,7 +4,6 @@ package systemd
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"io/fs"
 	"os"
@@ -139,23 +138,8 @@ func EnsureCredential(a *cli.App, name string, fresh bool) error {
 		Message: path + ": " + a.T("kunci induk server ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
 		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("recovery", "unlock") + "\n" +
 			a.T("Bila di brankas ada kunci induk, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
-			"systemd-creds encrypt --name=" + name + " - " + path,
+			"systemd-creds encrypt --name=" + name + " - " + path + " " + bindings[0],
 	}
-}
-
-// NewCredential has systemd encrypt a random root key for this machine.
-func NewCredential(a *cli.App, name, path string) error {
-	cmd := exec.Command("systemd-creds", "encrypt", "--name="+name, "-", path)
-	cmd.Stdin = strings.NewReader(rand.Text() + rand.Text() + "\n") // as somebody would type it from paper
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return &exit.Error{
-			Code:    exit.Failed,
-			Message: a.T("systemd tidak dapat menyimpan kunci induk: ", "systemd cannot keep the root key: ") + strings.TrimSpace(string(out)),
-			Hint:    a.SudoLine(),
-			Cause:   err,
-		}
-	}
-	return nil
 }
 
 // RunAsUnit runs this command again, in place of this process, as the node's
