@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -41,7 +42,7 @@ func notAllowed(name string, err error) error { return inputError{err, name, exi
 
 func main() {
 	cobra.MousetrapHelpText = "Buka PowerShell di folder ini, lalu ketik:\nOpen PowerShell in this folder, and type:\n\n" +
-		"  .\\serasi-officer sign FILE\n"
+		`  & ".\` + filepath.Base(os.Args[0]) + "\" sign FILE\n" // a second download has a space in its name
 	cobra.MousetrapDisplayDuration = 0 // after a double click under Windows, wait for Enter
 	os.Exit(run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }

@@ -182,7 +182,11 @@ func TestClientCredentialsGiveATokenForAnHour(t *testing.T) {
 		w.askToken(401, "?client_secret="+secret, grant)
 		w.askToken(400, "", "grant_type=password&client_secret="+secret).has("error", "unsupported_grant_type")
 		basic := "Basic " + base64.StdEncoding.EncodeToString([]byte("rs:"+secret))
-		w.token = w.askToken(200, "", grant, "Authorization", basic).has("token_type", "Bearer", "expires_in", "3600").at("access_token")
+		issued := w.askToken(200, "", grant, "Authorization", basic).has("token_type", "Bearer", "expires_in", "3600")
+		if at := issued.at("issued_at"); len(at) < 12 || strings.Trim(at, "0123456789") != "" {
+			t.Errorf("issued_at is %q, want milliseconds since 1970", at)
+		}
+		w.token = issued.at("access_token")
 		w.get("/Task")
 		w.askToken(401, "", grant+"&client_secret="+w.token)
 		w.now = w.now.Add(time.Hour)

@@ -6,7 +6,9 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/doorway"
@@ -61,6 +63,7 @@ func issueToken(apps *partnerapp.Service, c *doorway.Call) (doorway.Answer, erro
 		"access_token": token,
 		"token_type":   "Bearer",
 		"expires_in":   int(life.Seconds()),
+		"issued_at":    strconv.FormatInt(time.Now().UnixMilli(), 10), // as at SATUSEHAT, whose clients compute the expiry from it
 		"scope":        strings.Join(casework.StringsOf(c.Caller.Scopes...), " "),
 	}}, err
 }
