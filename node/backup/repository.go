@@ -55,10 +55,7 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 	if stat, err := os.Stat(untested); err == nil { // "ls -t" must list it before a pack of the same clock tick
 		_ = os.Chtimes(untested, time.Time{}, stat.ModTime().Add(time.Microsecond))
 	}
-	if err := os.Rename(untested, path); err != nil {
-		return 0, err
-	}
-	return info.Damaged, durable.SyncDir(r.dir())
+	return info.Damaged, durable.Rename(untested, path)
 }
 
 // write makes the documents durable before the snapshot that names them.

@@ -51,7 +51,7 @@ var floors = withPages(map[string][]string{
 		"cmd/internal/officercmd", cliDir+"backupcmd", cliDir+"nodeconfig", "node/circular", "node/council",
 		"node/officer", "node/upgrade",
 	),
-	cliDir + "files":      {},
+	cliDir + "files":      {"node/vault"},
 	cliDir + "format":     {},
 	cliDir + "handoffcmd": commandsWith("node/custody"),
 	cliDir + "healthcmd":  commandsWith(cliDir+"nodeconfig", cliDir+"systemd", "node/settings"),
@@ -113,7 +113,7 @@ var floors = withPages(map[string][]string{
 	"node/settings":           {"node/casework"},
 	"node/search":             {"node/casework"},
 	"node/store":              {"node/casework"},
-	"node/vault":              {},
+	"node/vault":              {"node/internal/durable"},
 	"node/recoverysheet":      {},
 	"node/trace":              {},
 	"node/trust":              {},
@@ -128,7 +128,7 @@ var floors = withPages(map[string][]string{
 
 	// What runs on an officer's laptop.
 	"cmd/serasi-officer":      {"cmd/internal/officercmd", "node/casework"},
-	"cmd/internal/officercmd": {"node/officer"},
+	"cmd/internal/officercmd": {"node/officer", "node/vault"},
 	"node/officer":            {"node/casework", "node/council", "node/membership", "node/vault", "replication/ledger"},
 
 	// The use cases, each after those whose words it uses.

@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 	"serasi/node/room"
 )
 
@@ -82,8 +83,5 @@ func (f *Folder) IsToken(bearer string) bool {
 
 // ReplaceFile writes a file that only its owner can read. No reader sees half of it.
 func ReplaceFile(path, text string) error {
-	if err := os.WriteFile(path+".tmp", []byte(text), 0o600); err != nil {
-		return err
-	}
-	return os.Rename(path+".tmp", path)
+	return durable.WriteFile(path, []byte(text), 0o600)
 }

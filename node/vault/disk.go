@@ -6,27 +6,24 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"serasi/node/internal/durable"
 )
 
-// writeDurably puts data at path so that after a power cut the file is whole or
-// absent, never half.
-func writeDurably(path string, data []byte) error {
-	f, err := os.CreateTemp(filepath.Dir(path), tmpPrefix)
-	if err != nil {
-		return fmt.Errorf("write key file: %w", err)
-	}
-	_, err = f.Write(data)
-	err = errors.Join(err, f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(fmt.Errorf("write key file: %w", err), os.Remove(f.Name()))
-	}
-	return syncDir(filepath.Dir(path))
+// WriteFile is durable.WriteFile for the commands, which write key files too and cannot import that package.
+func WriteFile(path string, data []byte, mode os.FileMode) error {
+	return durable.WriteFile(path, data, mode)
 }
 
-const tmpPrefix = ".new-" // os.CreateTemp makes it 0600
+// Rename is durable.Rename for the commands.
+func Rename(from, to string) error { return durable.Rename(from, to) }
+
+func writeDurably(path string, data []byte) error {
+	if err := durable.WriteFile(path, data, 0o600); err != nil {
+		return fmt.Errorf("write key file: %w", err)
+	}
+	return nil
+}
 
 // destroy overwrites a file and unlinks it. On flash the overwriting may land
 // in other cells, which is why the disk below is encrypted as well.
@@ -41,17 +38,5 @@ func destroy(path string) error {
 	if err = errors.Join(err, f.Sync(), f.Close(), os.Remove(path)); err != nil {
 		return fmt.Errorf("destroy key file: %w", err)
 	}
-	return syncDir(filepath.Dir(path))
-}
-
-// syncDir makes renames and removals in dir last.
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("sync %s: %w", dir, err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
-		return fmt.Errorf("sync %s: %w", dir, err)
-	}
-	return nil
+	return durable.SyncDir(filepath.Dir(path))
 }

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"serasi/node/internal/durable"
 )
 
 // ErrRoot means that the root secret does not fit the epoch files: a wrong
@@ -95,7 +97,7 @@ func (v *Vault) epochs() ([]uint64, error) {
 	}
 	var found []uint64
 	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), tmpPrefix) {
+		if durable.IsUnfinished(e.Name()) {
 			if err := destroy(filepath.Join(v.dir, e.Name())); err != nil {
 				return nil, err
 			}

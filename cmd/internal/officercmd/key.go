@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node/officer"
+	"serasi/node/vault"
 )
 
 func (t Terminal) newCommand() *cobra.Command {
@@ -96,10 +97,7 @@ func publicFile(key officer.Key, name string) ([]byte, error) {
 
 // writeWhole never leaves half a file, which a waiting server could pick up.
 func writeWhole(path string, content []byte, mode os.FileMode) error {
-	if err := os.WriteFile(path+".tmp", content, mode); err != nil {
-		return err
-	}
-	return os.Rename(path+".tmp", path)
+	return vault.WriteFile(path, content, mode)
 }
 
 // OpenKey reads a key file and asks for its passphrase.

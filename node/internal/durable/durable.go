@@ -2,27 +2,32 @@
 package durable
 
 import (
+	"crypto/rand"
 	"errors"
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
+	"syscall"
 )
 
 // tempPrefix hides an unfinished file from a script that copies "*".
 const tempPrefix = ".new-"
 
-// A File gets its name when it is committed. Only its owner may read it.
+// A File gets its name when it is committed.
 type File struct {
 	temp *os.File
 	path string
 }
 
-// Create begins a file that will replace path. End it with Commit or Discard.
-func Create(path string) (*File, error) {
-	temp, err := os.CreateTemp(filepath.Dir(path), tempPrefix)
+// Create begins a file that only its owner may read, to replace path. End it with Commit or Discard.
+func Create(path string) (*File, error) { return create(path, 0o600) }
+
+func create(path string, mode os.FileMode) (*File, error) {
+	temp, err := os.OpenFile(filepath.Join(filepath.Dir(path), tempPrefix+rand.Text()), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
-		return nil, err
+		return nil, &os.PathError{Op: "open", Path: path, Err: errors.Unwrap(err)} // the temporary name would confuse
 	}
 	return &File{temp: temp, path: path}, nil
 }
@@ -35,10 +40,7 @@ func (f *File) Commit() error {
 	if err := errors.Join(f.temp.Sync(), f.temp.Close()); err != nil {
 		return err
 	}
-	if err := os.Rename(f.temp.Name(), f.path); err != nil {
-		return err
-	}
-	return SyncDir(filepath.Dir(f.path))
+	return Rename(f.temp.Name(), f.path)
 }
 
 // Discard removes the file unless it was committed.
@@ -60,13 +62,41 @@ func Write(path string, write func(io.Writer) error) error {
 	return f.Commit()
 }
 
-// SyncDir makes the creations, renames and removals in a folder durable.
+// WriteFile is a durable os.WriteFile.
+func WriteFile(path string, content []byte, mode os.FileMode) error {
+	f, err := create(path, mode)
+	if err != nil {
+		return err
+	}
+	defer f.Discard()
+	if _, err := f.Write(content); err != nil {
+		return err
+	}
+	return f.Commit()
+}
+
+// Rename is a durable os.Rename within one folder, for a file that is flushed already.
+func Rename(from, to string) error {
+	if err := os.Rename(from, to); err != nil {
+		return err
+	}
+	return SyncDir(filepath.Dir(to))
+}
+
+// SyncDir makes the creations, renames and removals in a folder durable. Windows and some network drives cannot.
 func SyncDir(dir string) error {
+	if runtime.GOOS == "windows" {
+		return nil
+	}
 	f, err := os.Open(dir)
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.Sync(), f.Close())
+	err = f.Sync()
+	if errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported) {
+		err = nil
+	}
+	return errors.Join(err, f.Close())
 }
 
 // IsUnfinished reports whether name is that of a file that is being written, or that a crash left.

@@ -10,6 +10,7 @@ import (
 
 	"serasi/cmd/serasi/internal/buildinfo"
 	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/systemd"
 	"serasi/node"
@@ -75,7 +76,7 @@ func withPendingKey(path string, create func(path string) error, use func() erro
 	if err := use(); err != nil {
 		return errors.Join(err, os.Remove(pending))
 	}
-	return os.Rename(pending, path)
+	return files.Rename(pending, path)
 }
 
 func (a Commands) replaceRootKey(cmd *cobra.Command, s nodeconfig.Settings, recovery string) error {

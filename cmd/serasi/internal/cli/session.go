@@ -114,7 +114,7 @@ func (a *App) StoreToken(token string) (path string, err error) {
 		return "", err
 	}
 	for _, path = range a.tokenPaths() {
-		err = files.Write(path, []byte(token+"\n"), 0o600)
+		err = files.WriteUnflushed(path, []byte(token+"\n"), 0o600)
 		if !errors.Is(err, syscall.ENOSPC) && !errors.Is(err, syscall.EDQUOT) {
 			break
 		}

@@ -136,7 +136,7 @@ func (d *Cluster) confirmTime(ctx context.Context, n *Node) error {
 
 // moveClock makes a node with such a file read the time of another day.
 func moveClock(file string, by time.Duration) error {
-	return files.Write(file, []byte(by.Round(time.Second).String()), 0o600)
+	return files.WriteUnflushed(file, []byte(by.Round(time.Second).String()), 0o600)
 }
 
 // moveClocks moves the clocks of nodes that are to believe it is another day.

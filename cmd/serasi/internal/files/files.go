@@ -10,10 +10,18 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"serasi/node/vault"
 )
 
-// Write writes a file whole or not at all.
-func Write(path string, b []byte, mode os.FileMode) error {
+// Write writes a file durably, whole or not at all.
+func Write(path string, b []byte, mode os.FileMode) error { return vault.WriteFile(path, b, mode) }
+
+// Rename durably renames a flushed file within its folder.
+func Rename(from, to string) error { return vault.Rename(from, to) }
+
+// WriteUnflushed writes a file whole or not at all, but a power cut may lose it.
+func WriteUnflushed(path string, b []byte, mode os.FileMode) error {
 	tmp := path + ".tmp"
 	if err := os.WriteFile(tmp, b, mode); err != nil {
 		return err
@@ -35,7 +43,7 @@ func Replace(path string, content []byte, mode fs.FileMode, ownedLike fs.FileInf
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
-	return os.Rename(f.Name(), path)
+	return Rename(f.Name(), path)
 }
 
 // OpenRegular opens a file that another account may have replaced by a link or a pipe.

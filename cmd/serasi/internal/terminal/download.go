@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
 )
 
 // Download writes a stream to a file that is whole or not there.
@@ -29,7 +30,7 @@ func (t *Terminal) Download(r io.Reader, path string) (n int64, err error) {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return n, errors.Join(err, os.Remove(tmp))
 	}
-	return n, os.Rename(tmp, path)
+	return n, files.Rename(tmp, path)
 }
 
 // A progressLine shows on a terminal how much was written to it.
