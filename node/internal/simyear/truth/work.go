@@ -33,8 +33,7 @@ func (t *tally) countWork(e *Episode) {
 	}
 	t.addIf(e.Exit == Settled && t.Has(e.Left), "settled")
 	if e.Exit.HasAftercare() {
-		t.addIf(t.Has(e.Left.Month(3).First), "aftercare.due")
-		t.addIf(t.Has(e.Left.Month(6).First), "aftercare.due")
+		t.countAftercareDue(e)
 	}
 	for _, event := range e.Events {
 		if t.Has(event.Day) && event.ForgottenUntil <= t.asOf {
@@ -52,6 +51,17 @@ func (t *tally) countWork(e *Episode) {
 		t.addOnceIf(t.Has(course.Passed), e.Person, "vocational.done")
 		t.addOnceIf(t.Has(course.Employed) && !course.OwnBusiness, e.Person, "vocational.work")
 		t.addOnceIf(t.Has(course.Employed) && course.OwnBusiness, e.Person, "vocational.business")
+	}
+}
+
+// countAftercareDue expects no visit to somebody who has died in a later episode.
+func (t *tally) countAftercareDue(e *Episode) {
+	last := e.Person.Episodes[len(e.Person.Episodes)-1]
+	for _, months := range []int{3, 6} {
+		month := e.Left.Month(months)
+		due := min(month.First+e.Left-e.Left.Month(0).First, month.Last)
+		died := last.Exit == Died && last.Balai == e.Balai && last.Left <= due
+		t.addIf(t.Has(due) && !died, "aftercare.due")
 	}
 }
 
