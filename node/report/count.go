@@ -152,6 +152,7 @@ func (p period) countPeople(people [][]*digest) (tallies, []beneficiary) {
 	for _, cases := range people {
 		times = p.presences(times[:0], cases)
 		p.countExits(t, times)
+		p.countWithoutNIK(t, times)
 		if p.first != p.last {
 			times = asOnePresence(times)
 		}
@@ -181,6 +182,16 @@ func (p period) countExits(t tallies, times []presence) {
 	}
 }
 
+// countWithoutNIK looks at each admission, so that a quarter or a year has everybody whom one of its months has.
+func (p period) countWithoutNIK(t tallies, times []presence) {
+	for _, one := range times {
+		lacked := one.served.lacksNIK || one.served.nikNoted.After(one.in.Add(settling))
+		if lacked && p.has(one.in) && one.served.householdIn(p.last).unit == care.ForPerson {
+			t.person("nik.none", one.digest)
+		}
+	}
+}
+
 func (t tallies) flow(m beneficiary, one presence, h household) {
 	if m.Opening {
 		t.add("open", m.Case)
@@ -188,9 +199,6 @@ func (t tallies) flow(m beneficiary, one presence, h household) {
 	if m.In {
 		t.add("in", m.Case)
 		t.add(one.how, m.Case)
-		if h.unit == care.ForPerson && (one.served.lacksNIK || one.served.nikNoted.After(one.in.Add(settling))) {
-			t.person("nik.none", one.digest)
-		}
 	}
 	if m.Out {
 		t.add("out", m.Case)
