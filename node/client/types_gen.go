@@ -5525,6 +5525,7 @@ type ReceiptLine struct {
 type ReceiptList struct {
 	Lines    []ReceiptLine `json:"lines"`
 	Total    int64         `json:"total"`              // In rupiah
+	Omitted  int           `json:"omitted,omitempty"`  // Recipients whose case you may no longer read
 	Separate []string      `json:"separate,omitempty"` // Confidential or restricted cases. Ask for the sheet of each with case
 }
 

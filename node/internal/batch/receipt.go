@@ -16,6 +16,7 @@ import (
 type ReceiptList struct {
 	Lines    []ReceiptLine     `json:"lines"`
 	Total    int64             `json:"total" doc:"In rupiah"`
+	Omitted  int               `json:"omitted,omitempty" doc:"Recipients whose case you may no longer read"`
 	Separate []casework.CaseID `json:"separate,omitempty" doc:"Confidential or restricted cases. Ask for the sheet of each with case"`
 }
 
@@ -58,6 +59,7 @@ func (s *Service) Receipts(ctx context.Context, by casework.Actor, id string, on
 func (list *ReceiptList) add(r *casework.Reader, it item, alone bool) error {
 	c, readable, err := r.Listed(casework.ReadCase, it.Case)
 	if !readable {
+		list.Omitted++
 		return err
 	}
 	record, err := stored.Row[care.Record[care.Service]](r, table.Services, c.ID, it.Entry)

@@ -89,7 +89,7 @@ func TestLongWorkShowsProgressAndCanBeStopped(t *testing.T) {
 }
 
 func TestEachCaseIsCheckedAtThePreviewAndAgainAtItsTurn(t *testing.T) {
-	atBalai(t, func(_ *testing.T, b balai) {
+	atBalai(t, func(t *testing.T, b balai) {
 		ids, colleague := b.openMany(3), b.Hire("ayu", casework.Worker)
 		giveAway := func(some ...casework.CaseID) {
 			b.press("head", "start", b.preview("head", assignment(some, colleague), counts{batch.Ready: 1}), counts{batch.Done: 1})
@@ -100,5 +100,11 @@ func TestEachCaseIsCheckedAtThePreviewAndAgainAtItsTurn(t *testing.T) {
 		giveAway(ids[1])
 		b.wantReason(b.press("worker", "start", preview, counts{batch.Done: 1, batch.LeftOut: 2}), ids[1], "not assigned to you")
 		b.wantServices(0, ids[:2]...)
+		giveAway(ids[2])
+		if list := b.receipts(preview, ""); len(list.Lines) != 0 || list.Omitted != 1 {
+			t.Errorf("the former worker gets the receipt list %+v", list)
+		}
+		b.wantReason(b.press("worker", "undo", preview, counts{batch.Kept: 1, batch.LeftOut: 2}), ids[2], "not assigned to you")
+		b.wantServices(1, ids[2])
 	})
 }

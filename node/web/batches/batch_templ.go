@@ -346,6 +346,12 @@ func receiptBody(v *visit, list batch.ReceiptList) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
+		if list.Omitted > 0 {
+			templ_7745c5c3_Err = ui.Hint(v.N("batch.missing", list.Omitted)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if len(list.Lines) == 0 {
 			templ_7745c5c3_Err = ui.Empty(v.T("batch.receipt.empty")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {

@@ -21,6 +21,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func looksBody(v *visit, page casework.Page[casework.Line]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -145,6 +146,7 @@ func looksBody(v *visit, page casework.Page[casework.Line]) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func looksPaperBody(v *visit, looks []access.Look) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -302,6 +304,7 @@ func looksPaperBody(v *visit, looks []access.Look) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func glassBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,6 +360,7 @@ func glassBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func grantsBody(v *visit, f *ui.Form, page []access.Grant, next string, names map[casework.UserID]string, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -481,6 +485,7 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, next string, names ma
 // loosenBody asks why a case leaves its secrecy groups, or need not be in those of its
 // categories.
 //
+//go:noinline
 //go:noinline
 func loosenBody(v *visit, form *ui.Form, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

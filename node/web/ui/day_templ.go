@@ -14,6 +14,7 @@ import "serasi/node/web/words"
 // Counts holds Count items.
 //
 //go:noinline
+//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -63,6 +64,7 @@ func Counts(label string) templ.Component {
 
 // Count is a large number and what it counts. href may be empty.
 //
+//go:noinline
 //go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -176,6 +178,7 @@ func Count(kind string, n int, label, href string) templ.Component {
 // Agenda holds AgendaItem lines and at most one AgendaNow.
 //
 //go:noinline
+//go:noinline
 func Agenda() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -212,6 +215,7 @@ func Agenda() templ.Component {
 
 // AgendaItem is what happens at a time of the day. href may be empty.
 //
+//go:noinline
 //go:noinline
 func AgendaItem(clock, what, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -266,6 +270,7 @@ func AgendaItem(clock, what, href string) templ.Component {
 
 // AgendaNow is the line between what was and what comes.
 //
+//go:noinline
 //go:noinline
 func AgendaNow(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

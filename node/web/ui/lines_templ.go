@@ -16,6 +16,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func lines() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -67,6 +68,7 @@ type LineProps struct {
 
 // Line says who, what and by when, and offers one act. Children stand below What.
 //
+//go:noinline
 //go:noinline
 func Line(title string, p LineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -246,6 +248,7 @@ func Line(title string, p LineProps) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func news() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -289,6 +292,7 @@ type NewsProps struct {
 
 // NewsItem is one short line. Children stand at the right.
 //
+//go:noinline
 //go:noinline
 func NewsItem(title string, p NewsProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -343,6 +347,7 @@ func NewsItem(title string, p NewsProps) templ.Component {
 // Filters is a row of chips: the views of a list, or the pages of one area.
 // A count of zero is left out.
 //
+//go:noinline
 //go:noinline
 func Filters(label string, chips []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -457,6 +462,7 @@ func Filters(label string, chips []NavItem) templ.Component {
 
 // Pager leads through a long list; an empty address is left out.
 //
+//go:noinline
 //go:noinline
 func Pager(first, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

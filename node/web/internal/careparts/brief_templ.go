@@ -22,6 +22,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -67,6 +68,7 @@ func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -143,6 +145,7 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 // BriefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
 //
 //go:noinline
+//go:noinline
 func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,6 +179,7 @@ func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
