@@ -97,7 +97,7 @@ func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
 	p := open(t, kpg).withoutScript()
 	p.signIn("supervisor")
 	p.visit("/kasus?worker=" + string(kpg.Worker()))
-	p.clicks = 0
+	p.clicks = 1 // the link in the supervisor's table of workers
 	p.pick("semua", "1")
 	p.act("assign")
 	for _, id := range colleagues {

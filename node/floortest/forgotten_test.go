@@ -56,7 +56,7 @@ func TestEveryRoomAnswersTheFacts(t *testing.T) {
 		}
 		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
 			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
-			told[name] = true
+			told[strings.TrimPrefix(name, "internal/")] = true
 		}
 	})
 	for room := range rooms {

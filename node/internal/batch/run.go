@@ -83,7 +83,14 @@ func (s *Service) finishInRequest(ctx context.Context, by casework.Actor, h head
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeInRequest)
 	defer cancel()
-	return s.work(ctx, h, due, func() (casework.Actor, error) { return by, nil }) == nil
+	run := runner{
+		Service: s,
+		actor:   func() (casework.Actor, error) { return by, nil },
+		saveProgress: func(f func(casework.Tx) error) error {
+			return s.cfg.Write(ctx, by, casework.Find, ofBatch, func(r *casework.Reader) error { return f(r) })
+		},
+	}
+	return run.work(ctx, h, due) == nil
 }
 
 // loadDue returns a batch and the cases that still have to be done, or undone.
@@ -124,20 +131,33 @@ func (s *Service) resume(ctx context.Context, h header) error {
 	if err != nil || !h.State.Busy() {
 		return err
 	}
-	// The account is read for each case, so that a revoked role or grant counts at once.
-	return s.work(ctx, h, due, func() (casework.Actor, error) {
-		by, err := s.cfg.Actor(h.User, h.Via)
-		by.Token = h.Token
-		return by, err
-	})
+	run := runner{
+		Service: s,
+		// The account is read for each case, so that a revoked role or grant counts at once.
+		actor: func() (casework.Actor, error) {
+			by, err := s.cfg.Actor(h.User, h.Via)
+			by.Token = h.Token
+			return by, err
+		},
+		// The batch must end even if its user has lost all access.
+		saveProgress: func(f func(casework.Tx) error) error { return s.cfg.Store.Update(ctx, f) },
+	}
+	return run.work(ctx, h, due)
+}
+
+// A runner works through the cases of a batch, in a request or in the background.
+type runner struct {
+	*Service
+	actor        func() (casework.Actor, error)
+	saveProgress func(func(casework.Tx) error) error
 }
 
 // work may run twice at the same time for one batch.
-func (s *Service) work(ctx context.Context, h header, due []item, actor func() (casework.Actor, error)) error {
+func (s runner) work(ctx context.Context, h header, due []item) error {
 	for _, it := range due {
-		by, err := actor()
+		by, err := s.actor()
 		if err == nil {
-			err = step{s, it, by, h.Input}.commit(ctx, h)
+			err = step{s.Service, it, by, h.Input}.commit(ctx, h)
 		}
 		if err != nil {
 			err = s.recordFailure(ctx, h, it, err)
@@ -149,7 +169,7 @@ func (s *Service) work(ctx context.Context, h header, due []item, actor func() (
 			s.cfg.CrashPoint("batch.case")
 		}
 	}
-	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return s.saveProgress(func(tx casework.Tx) error {
 		current, err := loadHeader(tx, h.User, h.ID)
 		switch {
 		case err != nil || current.State != h.State:
@@ -162,7 +182,7 @@ func (s *Service) work(ctx context.Context, h header, due []item, actor func() (
 }
 
 // recordFailure gives up on one case, so that it does not hold up the others. It returns an error that may pass.
-func (s *Service) recordFailure(ctx context.Context, h header, it item, failure error) error {
+func (s runner) recordFailure(ctx context.Context, h header, it item, failure error) error {
 	if ctx.Err() != nil || errors.Is(failure, errSuperseded) || errors.Is(failure, casework.Unavailable) {
 		return failure
 	}
@@ -170,7 +190,7 @@ func (s *Service) recordFailure(ctx context.Context, h header, it item, failure 
 		s.cfg.Log.Error("a case of a batch failed", "batch", h.ID, "case", it.Case, "err", failure)
 		failure = casework.Conflict.Because("the server could not save this; try it in the case itself")
 	}
-	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return s.saveProgress(func(tx casework.Tx) error {
 		if err := checkStillDue(tx, h, it); err != nil {
 			return err
 		}
