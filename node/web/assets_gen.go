@@ -31,7 +31,7 @@ var PartFiles = map[string]string{
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"selection.css":     "/aset/app-selection.146ef39bbf4f.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
-	"signaturelist.css": "/aset/app-signaturelist.0c049e19424d.css",
+	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.48809ddf1723.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",

@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -215,6 +216,7 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func policyBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -281,6 +283,7 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func userFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -335,6 +338,7 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func unitField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -360,6 +364,7 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func roleHelp(v *visit) templ.Component {
@@ -410,6 +415,7 @@ func roleHelp(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func newUserBody(v *visit, f *ui.Form) templ.Component {
@@ -543,6 +549,7 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
@@ -759,6 +766,7 @@ func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSessio
 
 //go:noinline
 //go:noinline
+//go:noinline
 func signInHelp(v *visit, u casework.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -846,6 +854,7 @@ func factorState(v *visit, u casework.User) string {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -915,6 +924,7 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func givenLinkBody(u casework.User, address string, l access.AccountLink) templ.Component {

@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -113,6 +114,7 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
@@ -223,6 +225,7 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {

@@ -20,6 +20,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -171,6 +172,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -252,6 +254,7 @@ func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -310,6 +313,7 @@ func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, next string) templ.Component {
@@ -398,6 +402,7 @@ func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, next 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func registerRow(v *visit, e letter.RegisterEntry) templ.Component {

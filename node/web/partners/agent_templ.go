@@ -28,6 +28,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -155,6 +156,7 @@ func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -273,6 +275,7 @@ func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -366,6 +369,7 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
@@ -539,6 +543,7 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) te
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
@@ -724,6 +729,7 @@ func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func agentStepButtons(v *agentVisit, from district.State, single string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -785,6 +791,7 @@ func agentStepButtons(v *agentVisit, from district.State, single string) templ.C
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
@@ -912,6 +919,7 @@ func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ
 
 //go:noinline
 //go:noinline
+//go:noinline
 func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1032,6 +1040,7 @@ func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func agentAftercareBody(v *visit, f *ui.Form) templ.Component {

@@ -30,6 +30,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -374,6 +375,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 
 //go:noinline
 //go:noinline
+//go:noinline
 func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -409,6 +411,7 @@ func moreErrandsBody(v *visit, s waits.DaySection, partial bool) templ.Component
 
 //go:noinline
 //go:noinline
+//go:noinline
 func partialDay(partial bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,6 +439,7 @@ func partialDay(partial bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func errandGroup(v *visit, title, kind string, sections []waits.DaySection, workers []waits.Carer) templ.Component {
@@ -485,6 +489,7 @@ func errandGroup(v *visit, title, kind string, sections []waits.DaySection, work
 
 // errandLines is one list of several sections, and the ways to the rest of each. Children are further lines.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) templ.Component {
@@ -589,6 +594,7 @@ func errandLines(v *visit, sections []waits.DaySection, workers []waits.Carer) t
 
 //go:noinline
 //go:noinline
+//go:noinline
 func daySchedule(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -663,6 +669,7 @@ func daySchedule(v *visit, list []waits.Errand) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -710,6 +717,7 @@ func scheduleItems(v *visit, list []waits.Errand) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -749,6 +757,7 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 
 // graveAilments are what whoever runs the node must see on the first page.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func graveAilments(v *visit) templ.Component {

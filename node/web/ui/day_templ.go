@@ -15,6 +15,7 @@ import "serasi/node/web/words"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -64,6 +65,7 @@ func Counts(label string) templ.Component {
 
 // Count is a large number and what it counts. href may be empty.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
@@ -179,6 +181,7 @@ func Count(kind string, n int, label, href string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Agenda() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -215,6 +218,7 @@ func Agenda() templ.Component {
 
 // AgendaItem is what happens at a time of the day. href may be empty.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func AgendaItem(clock, what, href string) templ.Component {
@@ -270,6 +274,7 @@ func AgendaItem(clock, what, href string) templ.Component {
 
 // AgendaNow is the line between what was and what comes.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func AgendaNow(label string) templ.Component {

@@ -21,6 +21,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func labelOf(label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,6 +75,7 @@ func labelOf(label string, p FieldProps) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func hintOf(f *Form, name string, p FieldProps) templ.Component {
@@ -178,6 +180,7 @@ func hintOf(f *Form, name string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func field(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -277,6 +280,7 @@ func field(f *Form, name, label string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -369,6 +373,7 @@ func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes)
 
 // Field is a line of text.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Field(f *Form, name, label string, p FieldProps) templ.Component {
@@ -576,6 +581,7 @@ func Field(f *Form, name, label string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -720,6 +726,7 @@ func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -851,6 +858,7 @@ func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 
 // Select is a choice from a longer list. An empty Value is "not chosen".
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Select(f *Form, name, label string, options []Option, p FieldProps) templ.Component {
@@ -1012,6 +1020,7 @@ func Select(f *Form, name, label string, options []Option, p FieldProps) templ.C
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1039,6 +1048,7 @@ func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.
 
 // Checks is a choice of any from a few.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
@@ -1074,6 +1084,7 @@ func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func boxMarker(f *Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1101,6 +1112,7 @@ func boxMarker(f *Form, name string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func choices(f *Form, name, legend, kind string, options []Option, p FieldProps) templ.Component {
@@ -1192,6 +1204,7 @@ func choices(f *Form, name, legend, kind string, options []Option, p FieldProps)
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func choice(f *Form, name, kind, id string, o Option) templ.Component {
@@ -1388,6 +1401,7 @@ func choice(f *Form, name, kind, id string, o Option) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Check(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1469,6 +1483,7 @@ func Check(f *Form, name, label string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Confirm(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1499,6 +1514,7 @@ func Confirm(f *Form, name, label string) templ.Component {
 // DateField is a day in three fields: name.d, name.m and name.y. Read it with
 // Form.Date; parts may stay empty if the use case takes them so.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
@@ -1564,6 +1580,7 @@ func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1610,6 +1627,7 @@ func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 
 // Row is one record of Rows.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Row(name, legend string) templ.Component {
@@ -1677,6 +1695,7 @@ func Row(name, legend string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func DefaultButton(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1728,6 +1747,7 @@ func DefaultButton(name, value string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func datePart(f *Form, name, part, id, label string) templ.Component {
@@ -1864,6 +1884,7 @@ func datePart(f *Form, name, part, id, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Hidden(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1917,6 +1938,7 @@ func Hidden(name, value string) templ.Component {
 
 // NotKnownYet is the box below a required question for whoever cannot answer it yet.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func NotKnownYet(f *Form, name, label, question string) templ.Component {

@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -68,6 +69,7 @@ func OwnTasks(v *web.Visit, tasks []OwnTask, withNames bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
@@ -146,6 +148,7 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -179,6 +182,7 @@ func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {
