@@ -56,6 +56,16 @@ func FactsOf(tx casework.Tx, c casework.Case, balai casework.BalaiCode, zone *ti
 	return f, nil
 }
 
+// OwnServices returns CaseFacts.Services. Unlike FactsOf, it reads no other case of the person.
+func OwnServices(tx casework.Tx, c casework.Case, balai casework.BalaiCode) ([]care.Record[care.Service], error) {
+	if came, err := cameHere(tx, c, balai); err != nil || !came {
+		return nil, err
+	}
+	steps, stepsErr := readSteps(tx, c.ID)
+	services, err := care.RecordsOf[care.Service](tx, table.Services, c.ID)
+	return ownRecords(ownWorkOf(balai, c, steps), services), cmp.Or(stepsErr, err)
+}
+
 // Group returns the row of the case in a breakdown other than ByAge. Nobody here reads a case that was handed over,
 // so its confidential category is not named.
 func (f *CaseFacts) Group(breakdown string) string {

@@ -12,6 +12,7 @@ import (
 	"github.com/RoaringBitmap/roaring/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/standing"
 	"serasi/node/report"
@@ -159,24 +160,28 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 	if err != nil {
 		return err
 	}
-	facts, err := report.FactsOf(casework.AsNode(r), release.Case(), w.cfg.Balai, w.cfg.Zone)
+	person, err := casework.PersonOf(r, release.Case())
 	if err != nil {
 		return err
 	}
 	line := w.by.Did(casework.Export, "case list")
 	line.Case, line.Person = c.ID, c.Person
 	w.lines = append(w.lines, line)
-	w.addPerson(facts, exported.cells)
+	w.addPerson(c, person, exported.cells)
 	levels := w.levelsIn(r, w.by, c, false)
 	if !slices.Contains(levels, inFile) {
 		w.note(c.Number, noteClosed.In(w.lang))
 		return nil
 	}
-	w.addServices(facts)
+	given, err := report.OwnServices(r, c, w.cfg.Balai)
+	if err != nil {
+		return err
+	}
+	w.addServices(c, person, given)
 	sections, err := readAnswers(r, c.ID)
 	for _, section := range sections {
 		if slices.Contains(levels, section.level) {
-			w.addAnswers(facts, section)
+			w.addAnswers(c, person, section)
 		}
 	}
 	if len(w.services.Rows)+len(w.answers.Rows) > maxExportedRows {
@@ -185,8 +190,8 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 	return err
 }
 
-func (w *workbook) addPerson(f *report.CaseFacts, cells []CaseListCell) {
-	line := textCells(f.Case.Number, f.Person.Name(), f.Person.Value(casework.ClaimNIK), f.Person.Value(casework.ClaimBorn))
+func (w *workbook) addPerson(c casework.Case, p casework.Person, cells []CaseListCell) {
+	line := textCells(c.Number, p.Name(), p.Value(casework.ClaimNIK), p.Value(casework.ClaimBorn))
 	for i, cell := range cells {
 		if n, isNumber := parseNumber(cell.String()); isNumber && w.columns[i].kind == Number {
 			line = append(line, report.NumberCell(n.low))
@@ -197,26 +202,26 @@ func (w *workbook) addPerson(f *report.CaseFacts, cells []CaseListCell) {
 	w.people.Rows = append(w.people.Rows, line)
 }
 
-func (w *workbook) addServices(f *report.CaseFacts) {
+func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.Record[care.Service]) {
 	numberIfAny := func(n float64) report.Cell { return report.Cell{Number: n, IsNum: n != 0} }
-	for _, record := range f.Services {
+	for _, record := range given {
 		s := record.Data
 		if !w.matches.wants(services, summarizeService(s).event()) {
 			continue
 		}
 		component := w.matches.labelOf(fixedAttribute("service"), s.Component)
-		line := textCells(f.Case.Number, f.Person.Name(), string(s.Day), component, s.Activity, s.Item)
+		line := textCells(c.Number, p.Name(), string(s.Day), component, s.Activity, s.Item)
 		line = append(line, numberIfAny(float64(s.Amount)), report.TextCell(s.Unit), numberIfAny(float64(s.Value)))
 		w.services.Rows = append(w.services.Rows, line)
 	}
 }
 
-func (w *workbook) addAnswers(f *report.CaseFacts, s answeredSection) {
+func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSection) {
 	begun := dayOf(s.sheet.At.In(w.cfg.Zone))
 	if !w.matches.inPeriod(begun.value()) {
 		return
 	}
-	start := textCells(f.Case.Number, f.Person.Name(), begun.String(), s.form.Title.In(w.lang), s.section.Title.In(w.lang))
+	start := textCells(c.Number, p.Name(), begun.String(), s.form.Title.In(w.lang), s.section.Title.In(w.lang))
 	add := func(question casework.Label, answer report.Cell) {
 		w.answers.Rows = append(w.answers.Rows, slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
 	}
