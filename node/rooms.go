@@ -89,6 +89,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
+		r.lists,
 	}
 }
 

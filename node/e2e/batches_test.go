@@ -96,8 +96,9 @@ func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
 	colleagues := []casework.UserID{kpg.Hire("ayu", casework.Worker), kpg.Hire("bayu", casework.Worker)}
 	p := open(t, kpg).withoutScript()
 	p.signIn("supervisor")
-	p.visit("/kasus?worker=" + string(kpg.Worker()))
-	p.clicks = 1 // the link in the supervisor's table of workers
+	p.visit("/")
+	p.clicks = 0
+	p.followLink(`main a[href="/kasus?worker=` + string(kpg.Worker()) + `"]`)
 	p.pick("semua", "1")
 	p.act("assign")
 	for _, id := range colleagues {

@@ -32,6 +32,11 @@ type Service struct {
 // New returns the use cases.
 func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
+// Answers returns the handlers of domain events.
+func (*Service) Answers() room.Answers {
+	return room.NothingFollows("a case is read again when one of its rows changes, and a saved list holds no case")
+}
+
 // ask runs f on the cases that match q, while the index is locked. what goes to the audit trail.
 func (s *Service) ask(ctx context.Context, by casework.Actor, q Query, lang casework.Language, what string, f func(selection) error) error {
 	if err := s.cfg.Ask(ctx, by, casework.Find, what, nil); err != nil {
