@@ -11,7 +11,8 @@ import (
 func (a careCalls) taskRoutes() {
 	r, records := a.chapter("tasks"), a.care
 	taskETag := recordETag[care.Task]()
-	r.get("/tasks", "listTasks", casework.Find).does("What is due in the cases you may read, late first", withParams(a.listTasks))
+	r.get("/tasks", "listTasks", casework.Find).does("What is due in the cases you may read: people at risk, then late first",
+		withParams(a.listTasks))
 	r.get("/cases/{id}/tasks", "getTasks", casework.ReadCase, etag(caseVersion)).does("What is due in a case, and its tasks",
 		a.carePart(care.PartTasks))
 	r.post("/cases/{id}/tasks", "addTask", casework.AddToCase, created, taskETag).does("Write down something to be done",
@@ -27,7 +28,7 @@ func (a careCalls) taskRoutes() {
 			return records.FinishTask(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
 		}))
 	r.get("/errands", "listErrands", noRight).does(
-		"All that waits for you, what is urgent first and then by deadline: "+
+		"All that waits for you, risk and urgency first and then by deadline: "+
 			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
 		withParams(func(c call, q errandsQuery) (waits.Errands, error) {
 			return a.waits.Errands(c, c.by, into[waits.ErrandQuery](q))
@@ -72,6 +73,7 @@ type bookedQuery struct {
 
 func (a careCalls) listTasks(c call, q tasksQuery) (page casework.Page[care.Due], err error) {
 	query := care.TaskQuery{Whose: q.Whose, Late: q.Late != "", Kind: q.Kind, Cursor: q.Cursor, Limit: q.Limit}
+	query.For = casework.UserID(q.For)
 	if query.Within, err = daysOf(q.Within); err != nil {
 		return page, err
 	}
@@ -83,6 +85,7 @@ type tasksQuery struct {
 	Late   string `query:"late" enum:"true" doc:"Only what is overdue"`
 	Within string `query:"within" pattern:"^[1-9][0-9]{0,2}$" patternDescription:"a number of days" doc:"Only what is due within so many days"`
 	Kind   string `query:"kind" enum:"task,stage,consent,review,goal,feedback,double,aftercare,assessment,plan"`
+	For    string `query:"for" pattern:"^([0-9a-f]{32})?$" patternDescription:"an id of 32 hex digits" doc:"Only the tasks of this user"`
 	Paging
 }
 
@@ -103,6 +106,8 @@ type errandsQuery struct {
 	Case    string `query:"case" pattern:"^([0-9a-f]{32})?$" patternDescription:"an id of 32 hex digits" doc:"Only what waits in this case, whoever is waited for"`
 	Kind    string `query:"kind" maxLength:"100" doc:"Only tasks of this kind; secrecy: each case of a secret category that is in no confidentiality group"`
 	Section string `query:"section" maxLength:"100" doc:"Only tasks of this section of GET /day"`
+	Group   string `query:"group" maxLength:"100" doc:"Only the tasks of this folded row of GET /day; news: all notifications"`
+	From    string `query:"from" maxLength:"32" doc:"Begin at the task with this key, if it still waits"`
 	Cursor  string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 	Limit   int    `query:"limit" minimum:"1" maximum:"200" default:"200"`
 }

@@ -178,8 +178,8 @@ func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool,
 	return known > 0, err
 }
 
-// Tasks returns a page of what is due in the cases that by may read, what is
-// late and what is urgent first. It is one line in the trail.
+// Tasks returns a page of what is due in the cases that by may read: for people at risk first, then what is
+// late and what is urgent. It is one line in the trail.
 func (k *Care) Tasks(ctx context.Context, by casework.Actor, q care.TaskQuery) (casework.Page[care.Due], error) {
 	page, _, err := k.TasksAndCounts(ctx, by, q)
 	return page, err
@@ -197,7 +197,7 @@ func (k *Care) TasksAndCounts(
 	if q.Whose == care.TasksAll || q.Whose == care.TasksUnit {
 		of = ""
 	}
-	list, err := k.cs.waits.Dues(ctx, of)
+	list, err := k.cs.waits.Dues(ctx, cmp.Or(q.For, of))
 	if err != nil {
 		return page, counts, err
 	}
@@ -207,6 +207,7 @@ func (k *Care) TasksAndCounts(
 			return err
 		}
 		list, counts = narrowTasks(list, q)
+		k.markRisks(r, by, list)
 		page, err = listing.Cut(list, care.Due.SortKey, q.Cursor, limit)
 		return cmp.Or(err, nameDues(r, page.Items))
 	})
@@ -236,9 +237,18 @@ func (k *Care) NextTasks(ctx context.Context, by casework.Actor, after casework.
 			}
 			next, list = append(next, readable...), list[take:]
 		}
+		k.markRisks(r, by, next)
+		care.SortDues(next)
 		return nameDues(r, next)
 	})
 	return stored.UnlessFailed(next, err)
+}
+
+func (k *Care) markRisks(tx casework.Tx, by casework.Actor, list []care.Due) {
+	atRisk := k.cs.waits.AtRisk(tx, by)
+	for i := range list {
+		list[i].AtRisk = atRisk[list[i].Case]
+	}
 }
 
 // readableDues returns those of list that by may read.
@@ -263,10 +273,13 @@ func (k *Care) readableDues(r *casework.Reader, by casework.Actor, list []care.D
 	return out, nil
 }
 
-// inScope applies the filters Whose and Within of q.
+// inScope applies the filters For, Whose and Within of q.
 func inScope(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day) bool {
 	if q.Within > 0 && d.Due > today.Plus(q.Within) {
 		return false
+	}
+	if q.For != "" {
+		return d.For == q.For
 	}
 	switch q.Whose {
 	case care.TasksAll:

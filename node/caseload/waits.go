@@ -13,6 +13,8 @@ import (
 type Waits interface {
 	// AwaitingBasis returns the cases that have an UndecidedWithdrawal.
 	AwaitingBasis(ctx context.Context) ([]casework.CaseID, error)
+	// AtRisk returns the cases in which by may see a risk mark.
+	AtRisk(tx casework.Tx, by casework.Actor) map[casework.CaseID]bool
 	Changed(id casework.CaseID) // one case must be read again
 	Stale()                     // all cases must be read again
 	Refresh(ctx context.Context) error
@@ -53,3 +55,5 @@ func (noWaits) Told(context.Context, casework.Actor, casework.CaseID) ([]casewor
 }
 
 func (noWaits) AwaitingBasis(context.Context) ([]casework.CaseID, error) { return nil, errNoWaits }
+
+func (noWaits) AtRisk(casework.Tx, casework.Actor) map[casework.CaseID]bool { return nil }

@@ -69,6 +69,8 @@ func (w *world) doTask(u *user, kind string, answers []string) error {
 	origin := u.at.RequestURI()
 	if waits.KindOf(kind).LeadsOn && !task.Acknowledge {
 		origin = ""
+	} else if strings.Contains(dom.Attr(button, "href"), "kelompok%3D") {
+		origin = afterTask + task.Key
 	}
 	if err := w.finish(u, button, origin, answers); err != nil {
 		return err
@@ -103,8 +105,9 @@ func (w *world) findButton(u *user, task waits.Errand) (*html.Node, error) {
 			return button, nil
 		}
 		for _, a := range dom.Elements(u.page, "a") {
-			if strings.Contains(dom.Attr(a, "href"), "&dari=") {
-				pages = append(pages, dom.Attr(a, "href"))
+			href := dom.Attr(a, "href")
+			if dom.Attr(a, "rel") == "next" || pages[0] == "/" && strings.HasPrefix(href, "/?kelompok=") {
+				pages = append(pages, href)
 			}
 		}
 	}
@@ -116,7 +119,7 @@ func (u *user) buttonOf(task waits.Errand) *html.Node {
 		href, sent := dom.Attr(n, "href"), dom.Values(dom.Ancestor(n, "form"))
 		switch {
 		case n.Data == "a" && !dom.HasClass(n, "button"):
-		case strings.Contains(href, task.Key), sent.Get("key") == task.Key,
+		case strings.Contains(href, "tugas="+task.Key), sent.Get("key") == task.Key,
 			waits.KindOf(task.Kind).LeadsOn && href == task.Form,
 			task.Version != 0 && strings.HasPrefix(sent.Get("kasus"), string(task.Case)): // it assigns the proposed worker
 			return n
@@ -178,9 +181,17 @@ func (w *world) finish(u *user, button *html.Node, origin string, answers []stri
 	return nil
 }
 
+// afterTask and a key are the origin of a folded task. Saving it leads to the next task, or to the list after the last.
+const afterTask = "the task after "
+
 // isBackAt allows for a further page of the list that has become empty, and so leads to the first.
 func (u *user) isBackAt(origin string) bool {
-	return u.at.RequestURI() == origin || u.at.RequestURI() == "/" && strings.Contains(origin, "&dari=")
+	if key, folded := strings.CutPrefix(origin, afterTask); folded {
+		task := u.at.Query().Get("tugas")
+		return u.at.Path == "/" || strings.Contains(task, "kelompok=") && !strings.HasPrefix(task, key)
+	}
+	isFurtherPage := strings.Contains(origin, "dari=") || strings.Contains(origin, "kelompok=")
+	return u.at.RequestURI() == origin || u.at.RequestURI() == "/" && isFurtherPage
 }
 
 // answer does a line below a task, and reports whether it is one for the browser.

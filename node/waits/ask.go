@@ -39,6 +39,9 @@ type candidate struct {
 
 	veiled bool   // by may know the initials and no more
 	at     string // where it stands in the list; see place
+
+	part  Part   // see assignRows
+	group string // the row that it may fold into; "": none
 }
 
 // Errands returns a page of what waits for by, the most urgent first. Without its grant, a secret
@@ -56,23 +59,15 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	}
 	private := false
 	err = x.look(ctx, by, func(tx *casework.Reader) error {
-		list, err := x.candidates(tx, by, q)
+		list, partial, err := x.selected(tx, by, q)
 		if err != nil {
 			return err
 		}
-		if list, page.Partial, err = x.shownToToken(tx, by, list); err != nil {
-			return err
+		page.Partial, page.Total = partial, len(list)
+		if q.From != "" {
+			from := slices.IndexFunc(list, func(f candidate) bool { return f.key() == q.From })
+			list = list[max(from, 0):]
 		}
-		if q.Kind == "" {
-			if list, err = x.foldGroups(tx, by, list); err != nil {
-				return err
-			}
-		}
-		list = slices.DeleteFunc(list, func(f candidate) bool { return q.Kind != "" && f.Kind != q.Kind }) // a mark has its kind only now
-		if now := x.cfg.Clock().In(x.cfg.Zone); q.Section != "" {
-			list = slices.DeleteFunc(list, func(f candidate) bool { return sectionOf(f.Errand, by, now) != q.Section })
-		}
-		sortByPlace(list)
 		cut, err := listing.Cut(list, candidate.sortKey, q.Cursor, limit)
 		if err != nil {
 			return err
@@ -93,6 +88,38 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	}
 	page.Partial = page.Partial || x.lostRows()
 	return page, nil
+}
+
+// selected returns, in order, all that q asks for and by may know of.
+func (x *Index) selected(tx *casework.Reader, by casework.Actor, q ErrandQuery) (list []candidate, partial bool, err error) {
+	if q.Group == GroupNews {
+		list, err = x.shownNews(tx, by)
+		return list, false, err
+	}
+	if list, err = x.candidates(tx, by, q); err != nil {
+		return nil, false, err
+	}
+	if list, partial, err = x.shownToToken(tx, by, list); err != nil {
+		return nil, false, err
+	}
+	if q.Case == "" {
+		x.markRisks(tx, by, list)
+	}
+	if q.Kind == "" {
+		if list, err = x.foldGroups(tx, by, list); err != nil {
+			return nil, false, err
+		}
+	}
+	sortByPlace(list)
+	now := x.cfg.Clock().In(x.cfg.Zone)
+	if q.Group != "" {
+		assignRows(list, by, now)
+	}
+	return slices.DeleteFunc(list, func(f candidate) bool {
+		return q.Kind != "" && f.Kind != q.Kind || // a mark has its kind only now
+			q.Section != "" && sectionOf(f.Errand, by, now) != q.Section ||
+			f.group != q.Group
+	}), partial, nil
 }
 
 func (f candidate) sortKey() listing.Key { return listing.By.Text(f.at) }
@@ -229,6 +256,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 		on, more := k.on(), k.more()
 		if more.watch != nil && k.addresses(more.watch.who, asked) {
 			list = append(list, candidate{on: on, watch: more.watch})
+			list = append(list, x.ofMissedContacts(k, by, now)...)
 		}
 		for _, w := range k.allWaits() {
 			if w.waitsAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {

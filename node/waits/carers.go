@@ -21,6 +21,7 @@ type Carer struct {
 	Unit  string          `json:"unit,omitempty"`
 	Cases int             `json:"cases" doc:"Open cases they lead, of those that you may find"`
 	Knows bool            `json:"knows,omitempty" doc:"Had this person before, or was chosen when the offer was accepted"`
+	Late  int             `json:"late,omitempty" doc:"In getDay: their overdue tasks, in the cases that you may read"`
 }
 
 // Carers returns who here could look after the person of a handoff, the best first: whoever knows

@@ -40,14 +40,37 @@ func (g *caseGroup) orders() [2]*caseOrder { return [2]*caseOrder{&g.forReaders,
 type caseOrder struct {
 	cases      []*kept
 	byDeadline bool
+	atRisk     bool // the reader sees a risk mark in all of them
 }
 
 func (o caseOrder) place(t *kept) listPlace {
 	at := listPlace{rank: t.shared.Value().urgency.Rank(), next: noDeadline, changed: t.changed / int64(time.Second), id: t.id}
+	if !o.atRisk {
+		at.rank += casework.NotUrgent.Rank() + 1
+	}
 	if o.byDeadline {
 		at.next = t.nextDue
 	}
 	return at
+}
+
+// splitAtRisk takes the cases of marked out of o. It returns them, and then the runs between them, so it copies no long list.
+func (o caseOrder) splitAtRisk(marked []*kept) []caseOrder {
+	var places []int
+	for _, k := range marked {
+		if i := o.countUpTo(o.place(k)) - 1; i >= 0 && o.cases[i] == k {
+			places = append(places, i)
+		}
+	}
+	slices.Sort(places)
+	orders := []caseOrder{{byDeadline: o.byDeadline, atRisk: true}}
+	from := 0
+	for _, i := range places {
+		orders[0].cases = append(orders[0].cases, o.cases[i])
+		orders = append(orders, caseOrder{cases: o.cases[from:i], byDeadline: o.byDeadline})
+		from = i + 1
+	}
+	return append(orders, caseOrder{cases: o.cases[from:], byDeadline: o.byDeadline})
 }
 
 // countUpTo returns how many cases stand at or before a place.

@@ -15,6 +15,7 @@ import (
 // get the rest by the kind of decision, everybody else by deadline.
 const (
 	SectionEmergency = "emergency"
+	SectionRisk      = "risk" // the ordinary tasks of people at risk
 	SectionUrgent    = "urgent"
 	SectionPriority  = "priority" // safety and legal duties, whatever their deadline
 	SectionLate      = "late"
@@ -33,7 +34,8 @@ const (
 )
 
 var sectionOrder = []string{
-	SectionDanger, SectionEmergency, SectionUrgent, SectionPriority, SectionLate, SectionToday, SectionSoon, SectionUndated,
+	SectionDanger, SectionEmergency, SectionRisk, SectionUrgent, SectionPriority,
+	SectionLate, SectionToday, SectionSoon, SectionUndated,
 	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting, SectionInformation,
 }
 
@@ -53,6 +55,10 @@ type Day struct {
 	Workers  []Carer      `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
 	Beds     BedCount     `json:"beds,omitzero" doc:"For supervisors and the head"`
 	Partial  bool         `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+
+	Rows      []DayRow `json:"rows,omitempty" doc:"All tasks of the sections as the page shows them: one row for a person or a kind"`
+	NewsTotal int      `json:"newsTotal,omitempty" doc:"How much news there is; the errands of the group news are all of it"`
+	CaseTasks int      `json:"caseTasks,omitempty" doc:"How many tasks you have in cases, also on later days: see listTasks"`
 }
 
 // A DaySection is a group of errands on the page of the day.
@@ -69,26 +75,18 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 	if err := x.Refresh(ctx); err != nil {
 		return day, err
 	}
-	errands, news := x.forWhom(by), x.newsFor(by)
+	var errands []candidate
 	err = x.look(ctx, by, func(tx *casework.Reader) error {
-		if errands, day.Partial, err = x.shownToToken(tx, by, errands); err != nil {
+		if errands, day.Partial, err = x.selected(tx, by, ErrandQuery{}); err != nil {
 			return err
 		}
-		if errands, err = x.foldGroups(tx, by, errands); err != nil {
-			return err
-		}
-		sortByPlace(errands)
-		if day.Sections, err = x.sections(tx, by, errands); err != nil {
-			return err
-		}
-		if day.Schedule, err = x.withPersons(tx, by, x.scheduled(errands)); err != nil {
-			return err
-		}
-		if day.News, err = x.shownNews(tx, by, news); err != nil {
+		if err := x.fillDay(tx, by, errands, &day); err != nil {
 			return err
 		}
 		if isChief(by) && tx.May(casework.Find, nil) == nil {
-			day.Workers = x.workloads(by)
+			if day.Workers, err = x.backlogs(tx, by); err != nil {
+				return err
+			}
 			day.Beds, err = x.countBeds(tx)
 		}
 		return err
@@ -101,6 +99,29 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 	}
 	day.Partial = day.Partial || x.lostRows()
 	return day, nil
+}
+
+// fillDay adds what every role gets.
+func (x *Index) fillDay(tx *casework.Reader, by casework.Actor, errands []candidate, day *Day) (err error) {
+	if day.Sections, err = x.sections(tx, by, errands); err != nil {
+		return err
+	}
+	if day.Rows, err = x.rows(tx, by, errands); err != nil {
+		return err
+	}
+	if day.Schedule, err = x.withPersons(tx, by, x.scheduled(errands)); err != nil {
+		return err
+	}
+	if day.CaseTasks, err = x.countDues(tx, by, by.User, anyDue); err != nil {
+		return err
+	}
+	news, err := x.shownNews(tx, by)
+	if err != nil {
+		return err
+	}
+	day.NewsTotal = len(news)
+	day.News, err = x.withPersons(tx, by, news[:min(len(news), newsLines)])
+	return err
 }
 
 // sections divides a sorted list.
@@ -121,7 +142,7 @@ func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidat
 	out := make([]DaySection, 0, len(names))
 	for _, name := range names {
 		group := groups[name]
-		n := min(len(group), sectionLines+spare)
+		n := min(len(group), sectionLines+max(spare, 0))
 		spare -= max(n-sectionLines, 0)
 		items, err := x.withPersons(tx, by, group[:n])
 		if err != nil {
@@ -140,12 +161,14 @@ func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidat
 func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 	harm := KindOf(e.Kind).Harm
 	switch {
-	case e.Kind == Resting:
-		return SectionResting
-	case e.isAlarm():
+	case e.isAlarm(), e.Missed:
 		return SectionDanger
 	case e.Urgency == casework.Within24h:
 		return SectionEmergency
+	case e.AtRisk:
+		return SectionRisk
+	case e.Kind == Resting:
+		return SectionResting
 	case e.Urgency == casework.Within3d:
 		return SectionUrgent
 	case harm < HarmCare:

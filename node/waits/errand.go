@@ -59,7 +59,7 @@ const (
 
 // An Errand is one thing that waits for somebody, for the page of the day.
 type Errand struct {
-	Kind    string             `json:"kind" doc:"safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
+	Kind    string             `json:"kind" doc:"safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind"`
 	Words   string             `json:"words,omitempty" doc:"More about it, as somebody wrote it"`
 	Reason  string             `json:"reason,omitempty" doc:"Coded reason of an offer that came to nothing"`
 	Case    casework.CaseID    `json:"case,omitempty" doc:"Where it leads, if it is about a case"`
@@ -78,13 +78,15 @@ type Errand struct {
 	Since   time.Time          `json:"since,omitzero" doc:"Since when it waits"`
 	Urgency casework.Urgency   `json:"urgency,omitempty" doc:"24h or 3d, if it is urgent"`
 	Groups  []casework.Secrecy `json:"groups,omitempty" doc:"Secrecy groups that somebody has to decide about"`
-	Users   []casework.UserID  `json:"users,omitempty" doc:"Who is waited for, in the list of one case"`
+	Users   []casework.UserID  `json:"users,omitempty" doc:"Who is waited for, in the list of one case; who missed a contact"`
 	Roles   []casework.Role    `json:"roles,omitempty" doc:"Or whoever has one of these roles"`
 	Count   int                `json:"count,omitempty" doc:"How many cases it is about, if it is about several: ask for this kind to have each"`
 	Secret  bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker"`
 
 	NeedsBed bool          `json:"needsBed,omitempty" doc:"The offer of another balai asks for a bed here"`
 	Dangers  []danger.Kind `json:"dangers,omitempty" doc:"What is feared for the person"`
+	AtRisk   bool          `json:"atRisk,omitempty" doc:"The person has a risk mark that you may see; not set in the list of one case"`
+	Missed   bool          `json:"missed,omitempty" doc:"It is an overdue visit or written task for such a person"`
 
 	Key         string `json:"key,omitempty" doc:"Identifies the task while it waits"`
 	Form        string `json:"form,omitempty" doc:"The page whose form ends the task; with acknowledge, the page that it is about"`
@@ -96,6 +98,8 @@ type ErrandQuery struct {
 	Case    casework.CaseID // what waits in this case, whoever is waited for
 	Kind    string          // only errands of this kind; those that are told as one stand each for itself
 	Section string          // only errands of this section of the Day
+	Group   string          // only the tasks of this DayRow.Group, or the news for GroupNews
+	From    string          // begin at the task with this key, if it still waits
 	Cursor  string          // Next of the page before
 	Limit   int             // 1 to 200; 0: 200
 }
@@ -104,11 +108,12 @@ type ErrandQuery struct {
 type Errands struct {
 	Items   []Errand `json:"items"`
 	Next    string   `json:"next,omitempty" doc:"Cursor of the next page"`
+	Total   int      `json:"total,omitempty" doc:"How many all pages have together"`
 	More    int      `json:"more,omitempty" doc:"How many wait after this page"`
 	Partial bool     `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
 }
 
-// Place is where e stands among others, as text that sorts: what is urgent first, then by harm,
+// Place is where e stands among others, as text that sorts: by its tier, then by harm,
 // then by deadline, those without one last, and what waits longest first.
 func (e Errand) Place() string { return string(e.appendPlace(nil)) }
 
@@ -119,15 +124,42 @@ func (e *Errand) appendPlace(to []byte) []byte {
 	} else if !e.At.IsZero() {
 		due = e.At.Unix()
 	}
-	rank := strconv.Itoa(e.Urgency.Rank())
-	if e.isAlarm() {
-		rank = "!" // before every digit
-	}
-	rank += strconv.Itoa(int(KindOf(e.Kind).Harm - HarmSafety))
+	rank := strconv.Itoa(int(e.tier())) + strconv.Itoa(int(KindOf(e.Kind).Harm-HarmSafety))
 	var times [16]byte
 	binary.BigEndian.PutUint64(times[:], uint64(max(due, 0)))
 	binary.BigEndian.PutUint64(times[8:], uint64(max(e.Since.Unix(), 0)))
 	return hex.AppendEncode(append(to, rank...), times[:])
+}
+
+// A tier is the first thing by which tasks are sorted.
+type tier int
+
+const (
+	tierAlarm tier = iota
+	tierMissedContact
+	tierEmergency // somebody needs help today, which no paperwork may push down
+	tierRiskCare  // safety and contacts of a person at risk
+	tierRiskPaperwork
+	tierUrgent
+	tierOrdinary
+)
+
+func (e *Errand) tier() tier {
+	switch {
+	case e.isAlarm():
+		return tierAlarm
+	case e.Missed:
+		return tierMissedContact
+	case e.Urgency == casework.Within24h:
+		return tierEmergency
+	case e.AtRisk && (e.isContact() || e.Urgency != "" || !e.At.IsZero() || KindOf(e.Kind).Harm == HarmSafety):
+		return tierRiskCare
+	case e.AtRisk:
+		return tierRiskPaperwork
+	case e.Urgency == casework.Within3d:
+		return tierUrgent
+	}
+	return tierOrdinary
 }
 
 // News is what an open page is told.

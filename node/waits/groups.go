@@ -70,6 +70,7 @@ func groupTask(group string, tasks []candidate) candidate {
 	task.Form = task.Path
 	for _, f := range tasks[1:] {
 		task.Dangers = danger.Sorted(slices.Concat(task.Dangers, f.Dangers))
+		task.AtRisk = task.AtRisk || f.AtRisk
 	}
 	return task
 }

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -106,20 +107,20 @@ func (x *Index) newsFor(by casework.Actor) (list []candidate) {
 	return list
 }
 
-// shownNews returns the first news that by may know of. Unlike an errand, news of a secret case
+// shownNews returns the news that by may know of, newest first. Unlike an errand, news of a secret case
 // leaves no trace for the head.
-func (x *Index) shownNews(tx *casework.Reader, by casework.Actor, list []candidate) ([]Errand, error) {
-	list, err := x.withoutDone(tx, by, list)
+func (x *Index) shownNews(tx *casework.Reader, by casework.Actor) (shown []candidate, err error) {
+	list, err := x.withoutDone(tx, by, x.newsFor(by))
 	if err != nil {
 		return nil, err
 	}
-	var shown []candidate
-	for ; len(list) > 0 && len(shown) < newsLines; list = list[1:] {
-		if err := x.may(tx, by, list[0]); err == nil {
-			shown = append(shown, list[0])
+	for _, f := range list {
+		if err := x.may(tx, by, f); err == nil {
+			f.at = string(listing.By.Newest(f.Since).Text(string(f.on.id)).Text(f.Kind))
+			shown = append(shown, f)
 		} else if !errors.Is(err, casework.Forbidden) {
 			return nil, err
 		}
 	}
-	return x.withPersons(tx, by, shown)
+	return shown, nil
 }

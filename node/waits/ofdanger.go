@@ -2,6 +2,7 @@ package waits
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"serasi/node/access"
@@ -161,8 +162,9 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 // do not even hear that something waits.
 func (x *Index) withMarks(tx casework.Tx, by casework.Actor, list []candidate) []candidate {
 	out := make([]candidate, 0, len(list))
+	marks := sync.OnceValue(func() map[casework.CaseID][]danger.Kind { return x.markedFor(tx, by) })
 	for _, f := range list {
-		waits := true
+		waits := f.Kind != MissedContact || marks()[f.on.id] != nil
 		if f.watch != nil {
 			f, waits = x.ofMark(tx, by, f)
 		}
@@ -212,15 +214,9 @@ func (r *reader) kinOf(id casework.CaseID) (rows []row, err error) {
 
 // markedFor returns the marks that by sees in the cases that they read.
 func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID][]danger.Kind {
-	x.mu.Lock()
-	files := make([]caseload.DangerFile, 0, len(x.marked))
-	for k := range x.marked {
-		files = append(files, k.rare.watch.file)
-	}
-	x.mu.Unlock()
 	marks := map[casework.CaseID][]danger.Kind{}
-	for _, file := range files {
-		if caseload.Reach(tx, x.cfg.Gate, by, file.Case) != casework.ReadCase {
+	for _, file := range x.markedFiles() {
+		if caseload.Reach(tx, x.cfg.Gate, by, file.Case) != casework.ReadCase || !x.tokenAllows(tx, by, casework.ReadCase, file.Case) {
 			continue
 		}
 		if m := file.For(tx, x.gate(), by); m.Stands() {
@@ -232,7 +228,7 @@ func (x *Index) markedFor(tx casework.Tx, by casework.Actor) map[casework.CaseID
 
 // markedOrder lists the open cases among marks.
 func (x *Index) markedOrder(marks map[casework.CaseID][]danger.Kind) caseOrder {
-	order := caseOrder{byDeadline: true}
+	order := caseOrder{byDeadline: true, atRisk: true}
 	for k := range x.marked {
 		if marks[k.id] != nil && k.isOpenCase() {
 			order.insert(k)

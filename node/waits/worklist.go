@@ -21,7 +21,7 @@ type WorklistQuery struct {
 	Cursor string // Next of the page before
 }
 
-// A Worklist is a page of the open cases: the urgent ones first, then by their next deadline.
+// A Worklist is a page of the open cases: people at risk first, then the urgent ones, then by their next deadline.
 type Worklist struct {
 	Items   []CaseLine    `json:"items"`
 	Filters []FilterCount `json:"filters"`
@@ -166,7 +166,18 @@ func (x *Index) eachSighting(by casework.Actor, marks map[casework.CaseID][]dang
 	defer x.mu.Unlock()
 	x.reorderAt(now)
 	x.regroupByAge(now)
-	f(sighting{marked: true}, x.markedOrder(marks))
+	marked := x.markedOrder(marks)
+	f(sighting{marked: true}, marked)
+	markedIn := map[*caseGroup][]*kept{}
+	for _, k := range marked.cases {
+		g := x.tally.groupOf(k)
+		markedIn[g] = append(markedIn[g], k)
+	}
+	riskFirst := func(s sighting, g *caseGroup, order caseOrder) {
+		for _, run := range order.splitAtRisk(markedIn[g]) {
+			f(s, run)
+		}
+	}
 	for k, groups := range x.tally.cases {
 		if !x.allows(by, casework.Find, k) {
 			continue
@@ -175,13 +186,13 @@ func (x *Index) eachSighting(by casework.Actor, marks map[casework.CaseID][]dang
 		for traits, g := range groups {
 			s.caseTraits, s.late = traits, false
 			if !s.reads {
-				f(s, g.forOthers)
+				riskFirst(s, g, g.forOthers)
 				continue
 			}
 			late := g.forReaders.countLate(now)
-			f(s, caseOrder{cases: g.forReaders.cases[late:], byDeadline: true})
+			riskFirst(s, g, caseOrder{cases: g.forReaders.cases[late:], byDeadline: true})
 			s.late = true
-			f(s, caseOrder{cases: g.forReaders.cases[:late], byDeadline: true})
+			riskFirst(s, g, caseOrder{cases: g.forReaders.cases[:late], byDeadline: true})
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // PerPage is how many rows a page of a list has.
@@ -44,6 +45,11 @@ func (v *Visit) Pager(next string) templ.Component {
 	return ui.Pager(v.FirstPageURL(), v.PageURL(next))
 }
 
+// CountedPager is Pager with the number of rows that all pages have together.
+func (v *Visit) CountedPager(next string, total int) templ.Component {
+	return ui.CountedPager(v.FirstPageURL(), v.PageURL(next), total)
+}
+
 // FirstPageURL is the address of the first page of the list, unless this is it.
 func (v *Visit) FirstPageURL() string {
 	if v.Query("dari") == "" {
@@ -66,3 +72,11 @@ func (v *Visit) FilterChip(name, value, label string) ui.NavItem {
 
 // Paging says which page of a list is asked for.
 func (v *Visit) Paging() (cursor string, limit int) { return v.Query("dari"), PerPage }
+
+// WithCount adds to the name of a list how many rows it has, unless it has none.
+func (v *Visit) WithCount(label string, n int) string {
+	if n == 0 {
+		return label
+	}
+	return label + " (" + words.Of(v.Ctx).Int(n) + ")"
+}

@@ -61,8 +61,11 @@ func (v *Visit) TaskLink(form, key string) string {
 	if v.Request.Method != http.MethodGet {
 		return form
 	}
-	return taskRef(key + v.Here()).addTo(form)
+	return TaskLinkThen(form, key, v.Here())
 }
+
+// TaskLinkThen returns a link to the form of a task, which leads to the page at then once the task has ended.
+func TaskLinkThen(form, key, then string) string { return taskRef(key + then).addTo(form) }
 
 // Here returns the address of this page, without the task that led to it.
 func (v *Visit) Here() string {

@@ -772,7 +772,7 @@ func failingAlerts(v *visit, a access.Alerts) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if a.Failing.Mail {
-			templ_7745c5c3_Err = ui.Warning(v.T("account.alerts.mail.fails")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("account.alerts.mail.fails")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -789,7 +789,7 @@ func failingAlerts(v *visit, a access.Alerts) templ.Component {
 			}
 		}
 		if a.Failing.Phone {
-			templ_7745c5c3_Err = ui.Warning(v.T("account.alerts.phone.fails")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("account.alerts.phone.fails")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

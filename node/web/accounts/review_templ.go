@@ -65,7 +65,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = ui.Warning(refusal).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Caution(refusal).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -527,7 +527,7 @@ func secretCases(v *visit, cases []access.SecretCase) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Warning(c.Alert).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Caution(c.Alert).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -82,7 +82,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.OwnTasks(v.Visit, careparts.TasksOf(b.Assisted), false).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.OwnTasks(v.Visit, careparts.TasksOf(b.Assisted)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -277,7 +277,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Warning(v.T("assist.correcting")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.T("assist.correcting")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -173,7 +173,7 @@ func (v *visit) incidentLine(i caseload.ReportedIncident, mayAdd bool) (string, 
 	}
 	switch h := i.Handling; {
 	case i.Waits:
-		p.When, p.Late, p.Act = v.T("incident.waits"), true, ui.GoTo(p.Href, v.T("today.act.incident"))
+		p.When, p.Danger, p.Act = v.T("incident.waits"), true, ui.GoTo(p.Href, v.T("today.act.incident"))
 	case i.IsOpen():
 		p.When, p.WhenNote, p.Late = h.Next, v.T("incident.until", "day", words.ShortDate(v.Ctx, h.Due.In(v.Zone))), h.Due < v.Today()
 		if mayAdd {

@@ -918,7 +918,7 @@ func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if last, settled := slot.Settled(); beaten && settled {
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("dose.beaten"), words.Sentences(v.T("dose.beaten."+last.Outcome, "who", v.doseAuthor(m, last)), v.T("dose.beaten.more"))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Urgent, v.T("dose.beaten"), words.Sentences(v.T("dose.beaten."+last.Outcome, "who", v.doseAuthor(m, last)), v.T("dose.beaten.more"))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -78,7 +78,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 			return templ_7745c5c3_Err
 		}
 		if e.InOffer {
-			templ_7745c5c3_Err = ui.Warning(v.T("retract.inoffer")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("retract.inoffer")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -350,7 +350,7 @@ func exposure(v *visit, r caseload.Retraction) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = ui.Warning(v.Code("exposure.how", r.Exposure.How)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.Code("exposure.how", r.Exposure.How)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

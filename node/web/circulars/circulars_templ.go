@@ -445,12 +445,12 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 			}
 		}
 		if c.Clash {
-			templ_7745c5c3_Err = ui.Warning(v.T("circular.clash")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("circular.clash")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else if c.State == circular.Published && c.Signatures < c.Needed {
-			templ_7745c5c3_Err = ui.Warning(v.T("circular.again")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("circular.again")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

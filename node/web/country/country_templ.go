@@ -947,7 +947,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 			}
 		}
 		if own.Flaw != "" {
-			templ_7745c5c3_Err = ui.Warning(v.flaw(own.Flaw)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.flaw(own.Flaw)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

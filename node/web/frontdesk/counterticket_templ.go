@@ -99,7 +99,7 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if t.State == counter.Called && t.CalledBy != v.By.User {
-					templ_7745c5c3_Err = ui.Warning(v.T("ticket.taken", "who", cmp.Or(v.NameOf(t.CalledBy), v.T("ticket.colleague")), "at", v.HourAndMinute(t.Called))).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.T("ticket.taken", "who", cmp.Or(v.NameOf(t.CalledBy), v.T("ticket.colleague")), "at", v.HourAndMinute(t.Called))).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -1093,7 +1093,7 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 			}
 		}
 		if list[0].Secret {
-			templ_7745c5c3_Err = ui.Warning(v.T("told.secret")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("told.secret")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1136,7 +1136,7 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 						}
 					}
 					for _, d := range e.Doubts {
-						templ_7745c5c3_Err = ui.Warning(v.T("intake.doubts")+" "+v.Say(d)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Caution(v.T("intake.doubts")+" "+v.Say(d)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -1196,7 +1196,7 @@ func toldOf(told []string) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, words.T(ctx, "told.nobody"), words.T(ctx, "told.nobody.more")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Urgent, words.T(ctx, "told.nobody"), words.T(ctx, "told.nobody.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

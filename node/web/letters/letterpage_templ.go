@@ -659,7 +659,7 @@ func letterNotices(v *visit, got letter.View) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if got.Withheld {
-			templ_7745c5c3_Err = ui.Warning(v.T("letter.withheld")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("letter.withheld")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

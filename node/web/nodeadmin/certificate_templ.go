@@ -38,7 +38,7 @@ func certificateBody(v *visit, a trust.BalaiAuthority, waits bool) templ.Compone
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if waits {
-			templ_7745c5c3_Err = ui.Warning(v.T("trust.waits.more")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("trust.waits.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

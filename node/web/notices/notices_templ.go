@@ -618,7 +618,7 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 						}
 						ctx = templ.InitializeContext(ctx)
 						if n.Paused {
-							templ_7745c5c3_Err = ui.Warning(v.T("tracing.paused")).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Caution(v.T("tracing.paused")).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

@@ -152,7 +152,7 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if w.NeedsGrant {
-			templ_7745c5c3_Err = ui.Warning(v.T("wish.needsgrant")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("wish.needsgrant")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

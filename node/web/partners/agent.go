@@ -73,7 +73,7 @@ func (v *agentVisit) todoLine(r district.InboundReferral) ui.LineProps {
 	case r.State.Unsent():
 		line.What, line.Act = r.Need, ui.GoTo(line.Href, v.Code("agent.open", string(r.State)))
 		if r.Urgency == casework.Within24h {
-			line.When, line.Late = v.Code("urgency", string(r.Urgency)), true
+			line.When, line.Danger = v.Code("urgency", string(r.Urgency)), true
 		}
 		return line
 	case r.State == district.Declined:

@@ -349,7 +349,7 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 				return templ_7745c5c3_Err
 			}
 			if r.Recalled {
-				templ_7745c5c3_Err = ui.Warning(v.T("inbound.recalled")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Caution(v.T("inbound.recalled")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -43,7 +43,7 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, w := range warnings {
-			templ_7745c5c3_Err = ui.Warning(v.Say(w)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.Say(w)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -487,7 +487,7 @@ func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.C
 					return templ_7745c5c3_Err
 				}
 				if a.Waiting > 0 {
-					templ_7745c5c3_Err = ui.Warning(v.N("partner.accounts.waiting", a.Waiting)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.N("partner.accounts.waiting", a.Waiting)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

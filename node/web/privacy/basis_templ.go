@@ -73,7 +73,7 @@ func basisBody(v *visit, f *ui.Form, c basisChoice) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if c.waiting.OnOffer {
-			templ_7745c5c3_Err = ui.Warning(v.T("withdrawal.onoffer")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("withdrawal.onoffer")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -120,7 +120,7 @@ func basisBody(v *visit, f *ui.Form, c basisChoice) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if c.waiting.NeedsGrant {
-				templ_7745c5c3_Err = ui.Warning(v.T("withdrawal.needsgrant")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Caution(v.T("withdrawal.needsgrant")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

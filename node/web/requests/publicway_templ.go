@@ -38,7 +38,7 @@ func publicWay(v *visit, f *ui.Form, port request.PublicPort) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if port.Untrusted {
-			templ_7745c5c3_Err = ui.Warning(v.T("passage.untrusted")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("passage.untrusted")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -58,12 +58,12 @@ func publicWay(v *visit, f *ui.Form, port request.PublicPort) templ.Component {
 				ctx = templ.InitializeContext(ctx)
 				switch {
 				case p.State == request.PassageRefused || p.State == request.PassageUnreached:
-					templ_7745c5c3_Err = ui.Warning(v.T("passage.fails")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.T("passage.fails")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				case p.State == request.PassageUnsafe:
-					templ_7745c5c3_Err = ui.Warning(v.T("passage.unsafe")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.T("passage.unsafe")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

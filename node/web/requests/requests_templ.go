@@ -46,24 +46,24 @@ func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []r
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if r.Unheard {
-			templ_7745c5c3_Err = ui.Warning(v.T("requests.unheard", "balai", v.BalaiName(r.From))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("requests.unheard", "balai", v.BalaiName(r.From))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if r.Gone {
-			templ_7745c5c3_Err = ui.Warning(v.T("requests.gone", "balai", v.BalaiName(r.Bounced))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("requests.gone", "balai", v.BalaiName(r.Bounced))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else if r.Bounced != "" {
-			templ_7745c5c3_Err = ui.Warning(v.T("requests.bounced", "balai", v.BalaiName(r.Bounced))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("requests.bounced", "balai", v.BalaiName(r.Bounced))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if r.Recalled {
-			templ_7745c5c3_Err = ui.Warning(v.T("requests.recalled", "balai", v.BalaiName(r.From))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("requests.recalled", "balai", v.BalaiName(r.From))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -669,7 +669,7 @@ func publicPortBody(v *visit, f *ui.Form, port request.PublicPort) templ.Compone
 						return templ_7745c5c3_Err
 					}
 				case port.On && port.Address == "":
-					templ_7745c5c3_Err = ui.Warning(v.T("requests.port.failed")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Caution(v.T("requests.port.failed")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -14,11 +14,12 @@ import (
 	"serasi/node/web/words"
 )
 
-// tasksPage is the last part of Hari ini in full: all that is due, late first.
+// tasksPage is the last part of Hari ini in full: all that is due, risk and lateness first.
 func (v *visit) tasksPage() error {
 	f := v.FilterForm("milik", "terlambat", "jenis")
 	q := care.TaskQuery{
 		Whose:  f.Value("milik"),
+		For:    casework.UserID(v.Query("petugas")),
 		Late:   f.Value("terlambat") != "",
 		Kind:   f.Value("jenis"),
 		Cursor: v.Query("dari"),
@@ -33,6 +34,10 @@ func (v *visit) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.Nav
 	late := v.FilterChip("terlambat", "1", v.T("care.tasks.late"))
 	if late.Count = counts.Late; q.Late {
 		late.Href, late.Current = v.UrlWithout("terlambat"), true
+	}
+	if q.For != "" {
+		worker := ui.NavItem{Href: v.Here(), Label: cmp.Or(v.NameOf(q.For), v.T("today.workers.who")), Count: counts.Listed, Current: true}
+		return []ui.NavItem{{Href: v.UrlWithout("petugas"), Label: v.T("care.tasks.mine")}, worker, late}
 	}
 	chips := []ui.NavItem{
 		v.FilterChip("milik", "", v.T("care.tasks.mine")),
@@ -57,7 +62,7 @@ func (v *visit) taskKindChips(counts caseload.TaskCounts) (chips []ui.NavItem) {
 	return chips
 }
 
-// A taskGroup is the tasks that are late, due today, or due later.
+// A taskGroup is the tasks of people at risk, or those that are late, due today, or due later.
 type taskGroup struct {
 	title, kind string
 	dues        []care.Due
@@ -65,12 +70,16 @@ type taskGroup struct {
 
 func (v *visit) taskGroups(dues []care.Due) []taskGroup {
 	groups := []taskGroup{
+		{title: v.T("today.section.risk"), kind: ui.Urgent},
 		{title: v.T("care.tasks.late"), kind: ui.Bad},
 		{title: v.T("care.due.today"), kind: ui.Wait},
 		{title: v.T("today.part.later")},
 	}
 	for _, d := range dues {
-		g := &groups[1+cmp.Compare(d.Due, v.Today())]
+		g := &groups[2+cmp.Compare(d.Due, v.Today())]
+		if d.AtRisk {
+			g = &groups[0]
+		}
 		g.dues = append(g.dues, d)
 	}
 	return slices.DeleteFunc(groups, func(g taskGroup) bool { return len(g.dues) == 0 })
@@ -83,6 +92,9 @@ func (v *visit) taskLine(d care.Due) ui.LineProps {
 	line.Href, line.Act = paths.Case(d.Case, ""), ui.GoTo(taskparts.DueLink(v.Visit, d), taskparts.DueLabel(v.Visit, d))
 	if line.Note = d.Number; d.Urgency != casework.NotUrgent && d.Urgency != "" {
 		line.Note = words.Code(v.Ctx, "urgency", string(d.Urgency))
+	}
+	if d.AtRisk {
+		line.TagKind, line.Tag = ui.Urgent, v.T("danger.tag")
 	}
 	return line
 }

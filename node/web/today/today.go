@@ -2,24 +2,19 @@ package today
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 
 	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/health"
-	"serasi/node/letter"
 	"serasi/node/waits"
 	"serasi/node/web"
-	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/healthparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
-	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -52,7 +47,10 @@ func (v *visit) todayPage() error {
 	if v.Query("bagian") == paths.LaterPart {
 		return v.tasksPage()
 	}
-	if v.Query("dari") != "" {
+	if v.Query(queryNext) != "" {
+		return v.openNextTask()
+	}
+	if v.Query("dari") != "" || v.Query(queryGroup) != "" {
 		return v.showMoreErrands()
 	}
 	day, err := v.waits.Day(v.Ctx, v.By)
@@ -60,11 +58,12 @@ func (v *visit) todayPage() error {
 		v.Log.Error("what waits cannot be shown", "request", v.RequestID, "err", err)
 		day.Partial = true
 	}
-	own, err := v.ownDay()
+	own, err := v.ownDay(waits.UsualRows - len(day.Rows))
 	if err != nil {
 		return err
 	}
-	later, err := v.laterTasks()
+	day.News = day.News[:min(len(day.News), max(spareRows(day), 1))]
+	later, err := v.laterTasks(day)
 	if err != nil {
 		v.Log.Error("later tasks cannot be shown", "request", v.RequestID, "err", err)
 		day.Partial = true
@@ -72,38 +71,29 @@ func (v *visit) todayPage() error {
 	return v.Show(ui.PageProps{Title: v.T("today.title"), OwnHead: true}, todayBody(v, day, own, later))
 }
 
-// laterTasks are the visitor's next tasks that are no errands yet.
-func (v *visit) laterTasks() ([]care.Due, error) {
-	if !v.May(casework.ReadCase) || !v.May(casework.Find) {
+func spareRows(day waits.Day) int { return waits.UsualRows - len(day.Rows) }
+
+// laterTasks fill a short page with the next tasks of people who have no row yet.
+func (v *visit) laterTasks(day waits.Day) ([]care.Due, error) {
+	room := min(spareRows(day)-len(day.News), mostLater)
+	if room <= 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
 		return nil, nil
 	}
-	return v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(waits.DaysAhead), mostLater)
-}
-
-// splitDay joins the sections of a day under four headings, so that rows fill the first screen.
-func splitDay(day waits.Day) (first, now, later, information []waits.DaySection) {
-	for _, s := range day.Sections {
-		switch s.Name {
-		case waits.SectionDanger, waits.SectionEmergency, waits.SectionUrgent, waits.SectionPriority:
-			first = append(first, s)
-		case waits.SectionSoon, waits.SectionResting:
-			later = append(later, s)
-		case waits.SectionInformation:
-			information = append(information, s)
-		default:
-			now = append(now, s)
+	hasRow := map[casework.CaseID]bool{}
+	for _, row := range day.Rows {
+		if row.Group == "" {
+			hasRow[row.Tasks[0].Case] = true
 		}
 	}
-	return first, now, later, information
-}
-
-// inOrder merges the rows of some sections by harm and deadline.
-func inOrder(sections []waits.DaySection) (rows []waits.Errand) {
-	for _, s := range sections {
-		rows = append(rows, s.Items...)
+	next, err := v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(waits.DaysAhead), room)
+	var later []care.Due
+	for _, d := range next {
+		if !hasRow[d.Case] {
+			later = append(later, d)
+		}
+		hasRow[d.Case] = true
 	}
-	slices.SortStableFunc(rows, func(a, b waits.Errand) int { return cmp.Compare(a.Place(), b.Place()) })
-	return rows
+	return later, err
 }
 
 // dailyWork are the pages that the visitor needs now and then, and does not reach by the menu.
@@ -125,20 +115,6 @@ func (v *visit) dailyWork(day waits.Day) (links parts.NavLinks) {
 	return links
 }
 
-// showMoreErrands shows the rest of a long section.
-func (v *visit) showMoreErrands() error {
-	q := waits.ErrandQuery{Section: v.Query("bagian"), Cursor: v.Query("dari"), Limit: parts.MostErrands}
-	page, err := v.waits.Errands(v.Ctx, v.By, q)
-	if errors.Is(err, casework.Invalid) || err == nil && len(page.Items) == 0 { // a truncated or an old address
-		return v.Redirect("/")
-	}
-	if err != nil {
-		return err
-	}
-	s := waits.DaySection{Name: q.Section, Count: len(page.Items) + page.More, Items: page.Items, Next: page.Next}
-	return v.Show(ui.PageProps{Title: v.T("today.title")}, moreErrandsBody(v, s, page.Partial))
-}
-
 // dayLead is the sentence below the heading.
 func (v *visit) dayLead(day waits.Day, chores int) string {
 	waiting := chores
@@ -149,13 +125,6 @@ func (v *visit) dayLead(day waits.Day, chores int) string {
 		return words.Day(v.Ctx, v.Now())
 	}
 	return words.Day(v.Ctx, v.Now()) + ". " + v.N("today.waiting", waiting)
-}
-
-func (v *visit) sectionTitle(s waits.DaySection) string {
-	if s.Name == "" {
-		return v.T("today.list")
-	}
-	return v.T("today.section." + s.Name)
 }
 
 // errandLine names who waits first: that is what a caseworker looks for.
@@ -181,13 +150,25 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 		label := v.T("today.give", "name", w.Name)
 		p.Act = ui.PostTo(paths.AssignCases, label, "kasus", caseparts.CaseAtVersion(e.Case, e.Version), "lead", string(w.ID), "kembali", "/")
 	}
-	switch e.Urgency { // in one word: the row has its own deadline
-	case casework.Within24h:
-		p.Act, p.TagKind, p.Tag = p.Act.Filled(), ui.Urgent, v.T("today.section.emergency")
-	case casework.Within3d:
-		p.TagKind, p.Tag = ui.Bad, v.T("today.section.urgent")
+	if e.Missed || e.Urgency == casework.Within24h {
+		p.Act = p.Act.Filled()
 	}
+	p.Danger = p.Late && e.IsDanger()
+	p.TagKind, p.Tag = v.errandTag(e)
 	return title, p
+}
+
+// errandTag is short, because the row has its own deadline. A task with Dangers names them in a sentence instead.
+func (v *visit) errandTag(e waits.Errand) (kind, text string) {
+	switch {
+	case e.AtRisk && len(e.Dangers) == 0:
+		return ui.Urgent, v.T("danger.tag")
+	case e.Urgency == casework.Within24h:
+		return ui.Urgent, v.T("today.section.emergency")
+	case e.Urgency == casework.Within3d:
+		return ui.Bad, v.T("today.section.urgent")
+	}
+	return "", ""
 }
 
 // suggestedWorker is whoever has the fewest cases in the unit of a case without a worker. A secret
@@ -198,26 +179,6 @@ func suggestedWorker(e waits.Errand, workers []waits.Carer) (waits.Carer, bool) 
 		return waits.Carer{}, false
 	}
 	return workers[i], true
-}
-
-func hasSuggestion(s waits.DaySection, workers []waits.Carer) bool {
-	return slices.ContainsFunc(s.Items, func(e waits.Errand) bool {
-		_, found := suggestedWorker(e, workers)
-		return found
-	})
-}
-
-func workerBars(workers []waits.Carer) []ui.Bar {
-	return sliceutil.Map(workers, func(w waits.Carer) ui.Bar { return ui.Bar{Label: w.Name, Value: w.Cases} })
-}
-
-// splitSchedule divides the schedule at the present moment.
-func (v *visit) splitSchedule(list []waits.Errand) (past, coming []waits.Errand) {
-	i := slices.IndexFunc(list, func(e waits.Errand) bool { return e.At.After(v.Now()) })
-	if i < 0 {
-		return list, nil
-	}
-	return list[:i], list[i:]
 }
 
 // mildCheckup is how the node is, for whoever runs it. It is empty while something is grave:
@@ -233,7 +194,7 @@ func (v *visit) mildCheckup() health.Checkup {
 	return c
 }
 
-// checkupKind is red while a balai does not answer, and green only if nothing ails and the balai is ready.
+// checkupKind is ui.Bad while a balai does not answer, and green only if nothing ails and the balai is ready.
 func checkupKind(c health.Checkup) string {
 	switch {
 	case slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return b.Lamp == health.CutOff }):
@@ -245,24 +206,6 @@ func checkupKind(c health.Checkup) string {
 }
 
 func (v *visit) onlyAssists() bool { return v.May(access.Assist) && !v.May(casework.ReadCase) }
-
-// ownDay is what the first page holds for somebody who reads no files.
-type ownDay struct {
-	people  []caseload.Assisted
-	tasks   []careparts.OwnTask
-	letters []letter.Dispatch
-}
-
-func (v *visit) ownDay() (day ownDay, err error) {
-	if v.onlyAssists() {
-		day.people, err = v.cases.Assistance().People(v.Ctx, v.By)
-	}
-	if v.OnlyDispatches() && err == nil {
-		day.letters, err = v.letters.Dispatches(v.Ctx, v.By)
-	}
-	day.letters, day.tasks = careparts.DispatchesThat(day.letters, false), careparts.TasksOf(day.people...)
-	return day, err
-}
 
 // checkup is the state of the node, in the visitor's language.
 func (v *visit) checkup() (health.Checkup, error) {

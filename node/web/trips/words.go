@@ -48,7 +48,7 @@ func (v *visit) tripDays(t outreach.Trip) string {
 }
 
 func (v *visit) tripLine(t outreach.Trip) ui.LineProps {
-	line := ui.LineProps{Href: tripPath(t.ID), Note: v.tripLabel(t.Kind), What: v.tripDays(t), Late: t.Urgent}
+	line := ui.LineProps{Href: tripPath(t.ID), Note: v.tripLabel(t.Kind), What: v.tripDays(t), Danger: t.Urgent}
 	if len(t.Invited) > 0 {
 		line.What = words.Dotted(line.What, v.T("trip.shared", "n", len(t.Invited)+1))
 	}
@@ -116,7 +116,7 @@ func (v *visit) personMetLine(t outreach.Trip, p outreach.PersonMet) ui.LineProp
 	switch {
 	case p.Waits():
 		line.When, line.WhenNote = v.T("trip.view.waiting"), v.T("today.from", "when", v.NearMoment(p.At))
-		if line.Late = p.Urgent; p.Urgent {
+		if line.Danger = p.Urgent; p.Urgent {
 			line.When = v.T("trip.view.urgent")
 		}
 	case len(p.TakenBy) > 1:

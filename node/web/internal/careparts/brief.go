@@ -47,7 +47,10 @@ func ownTaskLine(v *web.Visit, t OwnTask, withName bool) (string, ui.LineProps) 
 	if !withName {
 		return t.What, p
 	}
-	p.Href, p.What = paths.Brief(t.of.Case), t.What
+	p.Href, p.What = paths.Brief(t.of.Case), words.Dotted(t.What, whereabouts(v, t.of))
+	if t.of.Danger.Stands() {
+		p.TagKind, p.Tag, p.Danger = ui.Urgent, v.T("danger.tag"), p.Late
+	}
 	return t.of.Name, p
 }
 

@@ -73,6 +73,9 @@ func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Direct
 	}
 	if todo.Tag, _ = taskparts.ErrandWhen(v, e); taskparts.IsLate(v, e) {
 		todo.TagKind = ui.Bad
+		if e.IsDanger() {
+			todo.TagKind = ui.Urgent
+		}
 	}
 	if path := paths.Errand(e); v.OpensUnder(f, path) && path != v.CasePath() {
 		todo.Href = path

@@ -43,7 +43,7 @@ func issuedCodeBody(v *web.Visit, requests *request.Service, issued request.Issu
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if PublicAddress(v, requests, "") == "" {
-			templ_7745c5c3_Err = ui.Warning(v.T("requests.code.closed")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Caution(v.T("requests.code.closed")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -14,6 +14,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/words"
 )
 
@@ -46,6 +47,9 @@ func dangerDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string
 	switch {
 	case e.Kind == waits.IncidentOpen && e.Words != "":
 		return v.T("incident.by", "who", e.Words)
+	case e.Kind == waits.MissedContact:
+		what := cmp.Or(words.Stored(v.Ctx, e.Words), v.T("errand.due aftercare"))
+		return words.Dotted(what, format.JoinNonEmpty(sliceutil.Map(e.Users, v.NameOf)...))
 	case e.Kind == waits.DangerUnheard:
 		return callAdvice(v, dir, "danger.call", e.Balai)
 	case e.Kind == waits.InDanger:

@@ -1,0 +1,71 @@
+package today
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/letter"
+	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/sliceutil"
+)
+
+// ownDay is what the first page holds for somebody who reads no files. Each person stands in at most one list.
+type ownDay struct {
+	atRisk  []caseload.Assisted // with a task; never cut
+	busy    []caseload.Assisted // the others with a task, the soonest first
+	idle    []caseload.Assisted
+	letters []letter.Dispatch
+
+	allPeople, allBusy, allTasks, allLetters int
+}
+
+// leastOwnRows are shown however many other tasks wait.
+const leastOwnRows = 5
+
+func (v *visit) ownDay(room int) (day ownDay, err error) {
+	room = max(room, leastOwnRows)
+	if v.onlyAssists() {
+		people, err := v.cases.Assistance().People(v.Ctx, v.By)
+		if err != nil {
+			return day, err
+		}
+		day.addPeople(people, room)
+	}
+	if v.OnlyDispatches() {
+		letters, err := v.letters.Dispatches(v.Ctx, v.By)
+		if err != nil {
+			return day, err
+		}
+		letters = careparts.DispatchesThat(letters, false)
+		day.letters, day.allLetters = sliceutil.Take(letters, room), len(letters)
+	}
+	return day, nil
+}
+
+func (day *ownDay) addPeople(people []caseload.Assisted, room int) {
+	var idleAtRisk []caseload.Assisted
+	for _, p := range people {
+		day.allTasks += len(p.Tasks)
+		switch busy := len(p.Tasks) > 0; {
+		case busy && p.Danger.Stands():
+			day.atRisk = append(day.atRisk, p)
+		case busy:
+			day.busy = append(day.busy, p)
+		case p.Danger.Stands():
+			idleAtRisk = append(idleAtRisk, p)
+		default:
+			day.idle = append(day.idle, p)
+		}
+	}
+	day.allPeople, day.allBusy = len(people), len(day.atRisk)+len(day.busy)
+	slices.SortStableFunc(day.atRisk, bySoonestTask)
+	slices.SortStableFunc(day.busy, bySoonestTask)
+	room -= len(day.atRisk) + len(idleAtRisk)
+	day.busy = sliceutil.Take(day.busy, max(room, leastOwnRows))
+	day.idle = slices.Concat(idleAtRisk, sliceutil.Take(day.idle, max(room-len(day.busy), 0)))
+}
+
+func bySoonestTask(a, b caseload.Assisted) int {
+	return cmp.Or(cmp.Compare(a.Tasks[0].Due, b.Tasks[0].Due), cmp.Compare(a.Tasks[0].At, b.Tasks[0].At))
+}

@@ -1,0 +1,83 @@
+package today
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/waits"
+	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/internal/taskparts"
+	"serasi/node/web/ui"
+)
+
+func rowsOf(day waits.Day, part waits.Part) []waits.DayRow {
+	return sliceutil.Filter(day.Rows, func(row waits.DayRow) bool { return row.Part == part })
+}
+
+// headingKind is red only above somebody in danger.
+func headingKind(rows []waits.DayRow) string {
+	if slices.ContainsFunc(rows, func(row waits.DayRow) bool { return row.Tasks[0].AtRisk || row.Tasks[0].IsDanger() }) {
+		return ui.Urgent
+	}
+	return ""
+}
+
+func hasSuggestion(rows []waits.DayRow, workers []waits.Carer) bool {
+	return slices.ContainsFunc(rows, func(row waits.DayRow) bool {
+		return row.Group == "" && slices.ContainsFunc(row.Tasks, func(e waits.Errand) bool {
+			_, found := suggestedWorker(e, workers)
+			return found
+		})
+	})
+}
+
+// staysInSight reports whether a person's further task is shown without a click.
+func (v *visit) staysInSight(e waits.Errand) bool {
+	return e.IsDanger() || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
+}
+
+// kindTitle says what all tasks of e's group have in common.
+func (v *visit) kindTitle(e waits.Errand) string { return v.Code("errand", e.Kind) }
+
+// foldedLine stands for many tasks of one kind. Its title lists them, and its button starts with the first.
+func (v *visit) foldedLine(row waits.DayRow) (string, ui.LineProps) {
+	first := row.Tasks[0]
+	p := ui.LineProps{Href: groupPath(row.Group, ""), What: v.namesIn(row), Late: row.Late > 0}
+	p.TagKind, p.Tag = v.errandTag(first)
+	p.When, _ = taskparts.ErrandWhen(v.Visit, first)
+	if p.Late {
+		p.When = v.T("today.fold.late", "n", row.Late)
+	}
+	if p.Late && row.Part == waits.PartSchedule {
+		p.WhenNote = v.HourAndMinute(first.At)
+	}
+	p.Act = ui.GoTo(p.Href, v.T("today.fold.list"))
+	if leadsToNext(first) {
+		p.Act = ui.GoTo(linkInGroup(row.Group, row.Tasks), v.T("today.fold.start"))
+	}
+	return v.WithCount(v.kindTitle(first), row.Count), p
+}
+
+func (v *visit) namesIn(row waits.DayRow) string {
+	all := sliceutil.Map(row.Tasks, func(e waits.Errand) string { return cmp.Or(e.Name, e.Number) })
+	names := format.JoinNonEmpty(slices.Compact(all)...)
+	switch rest := row.Count - len(row.Tasks); {
+	case names == "" && row.Tasks[0].Secret:
+		return v.T("errand.secret")
+	case names != "" && rest > 0:
+		return v.T("today.fold.names", "names", names, "n", rest)
+	}
+	return names
+}
+
+// workersInSight is how many workers the side shows before it folds the rest.
+const workersInSight = 10
+
+// byBacklog puts the workers with most overdue tasks first.
+func byBacklog(workers []waits.Carer) (first, rest []waits.Carer) {
+	workers = slices.Clone(workers)
+	slices.SortStableFunc(workers, func(a, b waits.Carer) int { return cmp.Or(b.Late-a.Late, b.Cases-a.Cases) })
+	first = sliceutil.Take(workers, workersInSight)
+	return first, workers[len(first):]
+}
