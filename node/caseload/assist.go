@@ -56,6 +56,7 @@ type Brief struct {
 	Goals    []BriefGoal     `json:"goals,omitempty"`
 	Notes    []BriefNote     `json:"notes,omitempty" doc:"Newest first, 25 a page"`
 	Next     string          `json:"next,omitempty" doc:"Cursor of older notes"`
+	AllNotes int             `json:"allNotes,omitempty" doc:"How many notes you may read on all pages"`
 }
 
 // A BriefFact is one answer of an assessment.
@@ -235,14 +236,14 @@ func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error
 	}
 	corrected, authors := casework.Corrections(notes), map[casework.UserID]casework.User{}
 	key := func(n casework.Note) listing.Key { return listing.By.Newest(n.At).Text(string(n.ID)) }
-	page, err := listing.CutShown(notes, key, cursor, briefNotes, func(n casework.Note) (_ bool, err error) {
+	page, err := listing.CutCounted(notes, key, cursor, briefNotes, func(n casework.Note) (_ bool, err error) {
 		authors[n.By], err = accountOf(tx, n.By)
 		return corrected[n.ID] == "" && needsToKnow[b.As].reads(by, n, authors[n.By]), err
 	})
 	for _, n := range page.Items {
 		b.Notes = append(b.Notes, briefNote(n, authors[n.By].Name, by))
 	}
-	b.Next = page.Next
+	b.Next, b.AllNotes = page.Next, page.Total
 	return err
 }
 

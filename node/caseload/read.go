@@ -295,7 +295,11 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	if err != nil {
 		return page, err
 	}
-	page.Items, page.Next, err = access.CaseTrail{Store: cs.cfg.Store}.OfCase(id, cursor, limit)
+	trail := access.CaseTrail{Store: cs.cfg.Store}
+	if page.Total, err = trail.CountOfCase(id); err != nil {
+		return page, err
+	}
+	page.Items, page.Next, err = trail.OfCase(id, cursor, limit)
 	return page, err
 }
 

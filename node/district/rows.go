@@ -196,6 +196,7 @@ type InboundReferrals struct {
 	Items  []InboundReferral `json:"items"`
 	Next   string            `json:"next,omitempty" doc:"Cursor of the next page"`
 	Counts map[string]int    `json:"counts" doc:"How many each filter has"`
+	Total  int               `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
 // The views of the two lists.
@@ -226,7 +227,7 @@ func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, 
 		}
 	}
 	page, err := listing.Cut(out.Items, InboundReferral.sortKey, q.Cursor, q.Limit)
-	out.Items, out.Next = page.Items, page.Next
+	out.Items, out.Next, out.Total = page.Items, page.Next, page.Total
 	return stored.UnlessFailed(out, cmp.Or(casework.Faulty(f...), err))
 }
 

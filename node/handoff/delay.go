@@ -37,7 +37,7 @@ func (svc *Service) OpenHandoffs(
 		}
 		records := map[*listEntry]record{}
 		oldestFirst := func(e *listEntry) listing.Key { return listing.By.Least(e.created.Unix()).Text(string(e.id)) }
-		entries, err := listing.CutShown(open, oldestFirst, cursor, limit, func(e *listEntry) (found bool, err error) {
+		entries, err := listing.CutCounted(open, oldestFirst, cursor, limit, func(e *listEntry) (found bool, err error) {
 			records[e], found, err = loadRecord(tx, e.id) // not found: newer than this view
 			return found && e.turn != referral.Nobody, err
 		})

@@ -347,7 +347,7 @@ func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit i
 	if _, err := tx.Get(table.Settings, casework.NodeOwner, counterRow, &last); err != nil {
 		return page, fmt.Errorf("read the outbox counter: %w", err)
 	}
-	for n := min(last, before-1); n > 0; n-- {
+	for n := last; n > 0; n-- {
 		id := fmt.Sprintf("%016x", n)
 		r, found, err := loadOut(tx, id)
 		if err == nil && !found {
@@ -358,11 +358,13 @@ func (svc *Service) outRows(tx casework.Tx, state string, before uint64, limit i
 			return page, err
 		case !found || state != "" && r.State != state:
 			continue
-		case len(page.Items) == limit:
+		case n >= before: // on an earlier page
+		case len(page.Items) < limit:
+			page.Items = append(page.Items, svc.queued(r))
+		case page.Next == "":
 			page.Next = listing.CursorAt(n + 1)
-			return page, nil
 		}
-		page.Items = append(page.Items, svc.queued(r))
+		page.Total++
 	}
 	return page, nil
 }

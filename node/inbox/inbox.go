@@ -102,6 +102,7 @@ type Items struct {
 	Emergency int                `json:"emergency,omitempty" doc:"How many on all pages need help within 24 hours"`
 	WentTo    casework.BalaiCode `json:"wentTo,omitempty" doc:"If the text is the number of a request that was passed on: the balai that has it"`
 	Partial   bool               `json:"partial,omitempty" doc:"The scopes of your token leave a door out"`
+	Total     int                `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
 // Rooms have the lists. All are required.
@@ -193,6 +194,7 @@ func (rooms Rooms) List(ctx context.Context, by casework.Actor, q Query) (Items,
 	}
 	page, err := listing.Cut(shown, Item.sortKey, q.Cursor, limit)
 	out.Items, out.Next, out.WentTo = page.Items, page.Next, r.wentTo
+	out.Total = page.Total
 	return out, err
 }
 

@@ -47,7 +47,7 @@ func (svc *Service) page(tx casework.Tx, by casework.Actor, q Query, visit cardV
 		return page, fmt.Errorf("read the letters: %w", err)
 	}
 	key := func(k Card) listing.Key { return listing.By.Newest(k.Changed).TextDown(string(k.ID)) }
-	page, err = listing.CutShown(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, k.Filing) })
+	page, err = listing.CutCounted(list, key, q.Cursor, q.Limit, func(k Card) (bool, error) { return svc.listed(tx, by, k.Filing) })
 	for i := 0; err == nil && i < len(page.Items); i++ {
 		page.Items[i], err = svc.CardFor(tx, by, page.Items[i].Filing)
 	}

@@ -143,6 +143,7 @@ type ProposalList struct {
 	Items  []Proposal     `json:"items"`
 	Next   string         `json:"next,omitempty"`
 	Counts map[string]int `json:"counts" doc:"By state, whichever state was asked for"`
+	Total  int            `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
 // List returns the proposals with somebody whose case by may read.
@@ -176,7 +177,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (Proposa
 	if err := cmp.Or(err, casework.Faulty(f...), bad); err != nil {
 		return ProposalList{}, err
 	}
-	out.Items, out.Next = page.Items, page.Next
+	out.Items, out.Next, out.Total = page.Items, page.Next, page.Total
 	return out, nil
 }
 

@@ -136,11 +136,11 @@ func (v *Visit) TakeAwayLink() templ.Component {
 }
 
 // ListEnd is the pager of a list, and TakeAwayLink unless the list has no rows.
-func (v *Visit) ListEnd(rows int, next string) templ.Component {
-	if rows == 0 {
-		return v.Pager(next)
+func (v *Visit) ListEnd(next string, total int) templ.Component {
+	if total == 0 {
+		return v.CountedPager(next, total)
 	}
-	return templ.Join(v.Pager(next), v.TakeAwayLink())
+	return templ.Join(v.CountedPager(next, total), v.TakeAwayLink())
 }
 
 // WantsTable reports whether the visitor followed TakeAwayLink.

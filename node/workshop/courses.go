@@ -133,6 +133,7 @@ type CourseList struct {
 	Items  []CourseView   `json:"items"`
 	Next   string         `json:"next,omitempty"`
 	Counts map[string]int `json:"counts" doc:"How many there are in each phase"`
+	Total  int            `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
 // Courses returns the courses in the phase q.Show, or without one all that are not over.
@@ -162,7 +163,7 @@ func (s *Service) courses(tx casework.Tx, q Query) (CourseList, error) {
 		taken, err := takenPlaces(tx, c.ID)
 		return s.courseView(c, taken), err
 	})
-	return CourseList{Items: page.Items, Next: page.Next, Counts: counts}, cmp.Or(err, bad, unread)
+	return CourseList{Items: page.Items, Next: page.Next, Counts: counts, Total: page.Total}, cmp.Or(err, bad, unread)
 }
 
 func (s *Service) openCourses(tx casework.Tx) (open []directory.OpenCourse, err error) {

@@ -106,6 +106,7 @@ type DeviceList struct {
 	Items  []Device       `json:"items"`
 	Next   string         `json:"next,omitempty"`
 	Counts map[string]int `json:"counts" doc:"How many each value of show would list"`
+	Total  int            `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
 // filters returns the values of Query.Show that list j.
@@ -155,7 +156,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query) (DeviceL
 		}
 		cut, bad := listing.Cut(shown, job.sortKey, q.Cursor, q.Limit)
 		page, err := listing.Map(cut, func(j job) (Device, error) { return s.device(tx, by, j, promises) })
-		list.Items, list.Next = page.Items, page.Next
+		list.Items, list.Next, list.Total = page.Items, page.Next, page.Total
 		return cmp.Or(bad, err)
 	})
 	return list, err

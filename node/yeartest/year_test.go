@@ -49,6 +49,7 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 		r.readHolidays()
 		for i := range 12 {
 			r.signMonth(wholeYear.First.Month(i))
+			r.checkMornings()
 		}
 		for i := range 12 {
 			r.recountMonth(wholeYear.First.Month(i))

@@ -21,8 +21,8 @@ func (v *visit) secondsPage() error {
 			done = append(done, s)
 		}
 	}
-	done, next := parts.PageOf(v.Visit, done, func(s access.Second) string { return s.ID })
-	return v.Show(ui.PageProps{Title: v.T("second.title"), Lead: v.T("second.what")}, secondsBody(v, open, done, next))
+	done, rest := parts.PageOf(v.Visit, done, func(s access.Second) string { return s.ID })
+	return v.Show(ui.PageProps{Title: v.T("second.title"), Lead: v.T("second.what")}, secondsBody(v, open, done, rest))
 }
 
 func (v *visit) answerSecond() error {

@@ -93,8 +93,8 @@ func (v *visit) usersPage() error {
 		chip.Count = len(users)
 		chips = append(chips, chip)
 	}
-	page, next := parts.PageOf(v.Visit, shown, func(u casework.User) string { return string(u.ID) })
-	return v.Show(ui.PageProps{Title: v.T("user.title"), OwnHead: true}, usersBody(v, chips, page, next))
+	page, rest := parts.PageOf(v.Visit, shown, func(u casework.User) string { return string(u.ID) })
+	return v.Show(ui.PageProps{Title: v.T("user.title"), OwnHead: true}, usersBody(v, chips, page, rest))
 }
 
 // showPolicy says who must have a second factor.

@@ -659,7 +659,7 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			for _, call := range app.Use.LastErrors[:min(len(app.Use.LastErrors), 10)] {
+			for _, call := range app.Use.LastErrors {
 				templ_7745c5c3_Err = ui.Line(call.Route, v.callLine(call)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -44,8 +44,8 @@ func (v *visit) assistedPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(caseload.AssistedTable(people, v.Lang), nil)
 	}
-	page, next := parts.PageOf(v.Visit, people, func(p caseload.Assisted) string { return string(p.Case) })
-	return v.Show(ui.PageProps{Title: v.T("assist.nav")}, assistedBody(v, chips, page, next))
+	page, rest := parts.PageOf(v.Visit, people, func(p caseload.Assisted) string { return string(p.Case) })
+	return v.Show(ui.PageProps{Title: v.T("assist.nav")}, assistedBody(v, chips, page, rest))
 }
 
 // ownPart is what a profession does beside its notes.
@@ -122,8 +122,8 @@ func (v *visit) showDispatches(f *ui.Form) error {
 		{Href: paths.Dispatch, Label: v.T("dispatch.waiting"), Count: len(waiting), Current: !sent},
 		{Href: paths.Dispatch + "?saring=terkirim", Label: v.T("dispatch.sent"), Count: len(all) - len(waiting), Current: sent},
 	}
-	page, next := parts.PageOf(v.Visit, careparts.DispatchesThat(all, sent), func(d letter.Dispatch) string { return string(d.ID) })
-	return v.Show(ui.PageProps{Title: v.T("dispatch.title")}, dispatchBody(v, chips, page, next))
+	page, rest := parts.PageOf(v.Visit, careparts.DispatchesThat(all, sent), func(d letter.Dispatch) string { return string(d.ID) })
+	return v.Show(ui.PageProps{Title: v.T("dispatch.title")}, dispatchBody(v, chips, page, rest))
 }
 
 func (v *visit) noteDispatch() error {

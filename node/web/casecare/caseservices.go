@@ -23,8 +23,8 @@ type servicesTab struct {
 	work      careparts.SessionWork
 	medicines *medicineDay // nil: not for this reader
 	given     []givenService
-	next      string // the cursor of earlier services
-	earlier   int    // how many the short list leaves out
+	rest      parts.Rest // the earlier services
+	earlier   int        // how many the short list leaves out
 	room      []care.BedView
 }
 
@@ -56,7 +56,7 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	all := care.NewestServices(tab.Care.Services)
 	page := sliceutil.Take(all, lastServices)
 	if tab.earlier = len(all) - len(page); v.Query("semua") != "" {
-		page, tab.next = parts.PageOf(v.Visit, all, func(r care.Record[care.Service]) string { return string(r.ID) })
+		page, tab.rest = parts.PageOf(v.Visit, all, func(r care.Record[care.Service]) string { return string(r.ID) })
 		tab.earlier = 0
 	}
 	for _, r := range page {

@@ -28,11 +28,11 @@ func (v *visit) casePage() error {
 		return err
 	}
 	if f.Initials != "" {
-		late, err := v.cases.Notes(v.Ctx, v.By, v.CaseID(), "", web.PerPage)
+		late, err := v.cases.Notes(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("casefile.title"), OwnHead: true}, goneBody(v, f, late.Items))
+		return v.Show(ui.PageProps{Title: v.T("casefile.title"), OwnHead: true}, goneBody(v, f, late))
 	}
 	if v.AsksForHistory() {
 		return v.historyPage(f)

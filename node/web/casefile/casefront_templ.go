@@ -488,6 +488,12 @@ func latestHistory(v *visit, f web.CaseFile) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
+					if len(events) > frontEvents {
+						templ_7745c5c3_Err = ui.More(v.historyPath(""), v.T("list.more", "n", len(events)-frontEvents)).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					}
 					return nil
 				})
 				templ_7745c5c3_Err = ui.Fold(v.T("front.events"), ui.FoldProps{Note: latest}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)

@@ -68,7 +68,7 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 			later = append(later, v.dueTodo(f, d))
 		}
 	}
-	later = append(ofOthers, sliceutil.Take(later, frontTasks)...)
+	later = append(ofOthers, v.firstTasks(later)...)
 	if !f.Editable() && len(f.Waits.Items) > 0 && f.Waits.Items[0].Kind == waits.ToProtect { // safety waits for no handoff
 		next, pressing = pressing[0], pressing[1:]
 	}
@@ -115,4 +115,13 @@ func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
 	}
 	todo.TagKind, todo.Tag = taskparts.Lateness(v.Visit, d)
 	return todo
+}
+
+// firstTasks ends a long list with a line that leads to the rest.
+func (v *visit) firstTasks(all []nextstep.Todo) []nextstep.Todo {
+	if len(all) <= frontTasks+1 {
+		return all
+	}
+	rest := nextstep.Todo{What: v.N("today.others", len(all)-frontTasks), Href: v.CasePath("tugas"), Button: v.T("front.open")}
+	return append(all[:frontTasks], rest)
 }

@@ -110,7 +110,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Group(v.T("letter.nav"), ui.GroupProps{ID: "surat", Note: format.CountNote(len(p.letters.Items))}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Group(v.T("letter.nav"), ui.GroupProps{ID: "surat", Note: format.CountNote(p.letters.Total)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -389,7 +389,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = v.Pager(page.Next).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = v.CountedPager(page.Next, page.Total).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

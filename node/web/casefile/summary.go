@@ -107,7 +107,7 @@ func (v *visit) medicineWords(s caseload.Summary) string {
 func (v *visit) contactWords(s caseload.Summary) string {
 	lines := sliceutil.Map(sliceutil.Take(s.Contacts, summaryContacts), caseload.Contact.String)
 	if len(s.Contacts) > summaryContacts {
-		lines = append(lines, v.T("summary.contacts.more"))
+		lines = append(lines, words.Sentences(v.T("ui.total", "n", len(s.Contacts)), v.T("summary.contacts.more")))
 	}
 	return strings.Join(lines, "\n")
 }

@@ -50,9 +50,9 @@ func (v *visit) institutionsPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(institutionTable(shown, v.Lang), nil)
 	}
-	page, next := parts.PageOf(v.Visit, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
+	page, rest := parts.PageOf(v.Visit, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
 	props := ui.PageProps{Title: v.T("institutions.title"), Head: v.T("institutions.heading"), Lead: v.T("institutions.about")}
-	return v.ShowAmongOthers(props, institutionsBody(v, chips, page, next))
+	return v.ShowAmongOthers(props, institutionsBody(v, chips, page, rest))
 }
 
 func institutionTable(all []sharedInstitution, lang casework.Language) listing.Table {

@@ -18,9 +18,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-// mostFoundRelatives is how many cases a search for a relative offers.
-const mostFoundRelatives = 6
-
 func familyRoutes(r router) {
 	circleRoutes(r)
 	r.Page("GET /kasus/{id}/kerabat", (*visit).relativesPage, "listRelatives listRelativesCSV", casework.ReadCase)
@@ -117,12 +114,12 @@ func (v *visit) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
 	if form.Trim("q") == "" {
 		return nil, nil
 	}
-	page, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: form.Trim("q")})
+	page, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: form.Trim("q"), Limit: caseparts.MostMatches})
 	if err != nil && !v.MarkFaults(form, err) {
 		return nil, err
 	}
 	readable := slices.DeleteFunc(page.Items, func(c casework.Card) bool { return c.Initials || c.ID == v.CaseID() })
-	for _, c := range sliceutil.Take(readable, mostFoundRelatives) {
+	for _, c := range readable {
 		found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: caseparts.CardSummary(v.Visit, c)})
 	}
 	return found, nil

@@ -12,7 +12,9 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"serasi/node/caseload"
 	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -45,6 +47,15 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(c.found) > 0 {
+			shown := c.found
+			if !form.Values.Has("semua") && !form.Values.Has("other") {
+				shown = sliceutil.Take(shown, caseparts.FirstMatches)
+			}
+			showAll := ui.PostTo(form.Action, v.WithCount(v.T("list.all"), len(c.found)), "q", form.Value("q"), "semua", "1")
+			templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(shown), len(c.found), showAll).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Var2 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -61,7 +72,7 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Radios(form, "other", v.T("family.who"), c.found, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Radios(form, "other", v.T("family.who"), shown, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -131,7 +142,7 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("family.nobody"))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `family/family.templ`, Line: 27, Col: 27}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `family/family.templ`, Line: 37, Col: 27}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {
@@ -167,7 +178,7 @@ func householdGroup(v *visit, c circleView) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		rows, chips := v.householdRows(c.care)
-		page, next := parts.PageOf(v.Visit, rows, func(r careparts.Row) string { return string(r.Id) })
+		page, rest := parts.PageOf(v.Visit, rows, func(r careparts.Row) string { return string(r.Id) })
 		templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -208,7 +219,7 @@ func householdGroup(v *visit, c circleView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.Pager(next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.CountedPager(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -36,10 +37,11 @@ func counterRoutes(r router) {
 
 // A counterView is what the page of the counter shows around its form.
 type counterView struct {
-	queues []counter.DeskQueue
-	mine   counter.DeskQueue // of the desk at which the reader sits
-	known  []casework.Card   // who the visitor may be
-	mode   casework.Mode
+	matches int // how many the search found, of which known are shown
+	queues  []counter.DeskQueue
+	mine    counter.DeskQueue // of the desk at which the reader sits
+	known   []casework.Card   // who the visitor may be
+	mode    casework.Mode
 
 	expected []counter.ExpectedVisitor
 }
@@ -59,11 +61,14 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 		return err
 	}
 	if name := f.Trim("name"); name != "" && f.Value("cari")+f.Value("case") != "" {
-		found, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: 5})
+		found, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: caseparts.MostMatches})
 		if err != nil && !errors.Is(err, casework.Invalid) {
 			return err
 		}
-		c.known = found.Items
+		c.known, c.matches = found.Items, len(found.Items)
+		if f.Value("cari") == "1" { // after any other button the chosen person must stay in the list
+			c.known = sliceutil.Take(c.known, caseparts.FirstMatches)
+		}
 	}
 	letter := v.ownDesk()
 	c.mine = c.queues[max(0, slices.IndexFunc(c.queues, func(q counter.DeskQueue) bool { return q.Desk.Letter == letter }))]

@@ -15,8 +15,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/counter"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
-	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -213,7 +213,7 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					for _, t := range sliceutil.Take(c.mine.Called, 3) {
+					for _, t := range c.mine.Called {
 						templ_7745c5c3_Err = ui.More(ticketPath(t), v.T("counter.finish", "number", t.Number)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
@@ -312,6 +312,10 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				templ_7745c5c3_Err = ui.Radios(f, "case", v.T("counter.known"), v.knownVisitorOptions(c.known), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+				templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(c.known), c.matches, ui.Press("cari", "semua", v.WithCount(v.T("list.all"), c.matches))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

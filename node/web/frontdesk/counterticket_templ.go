@@ -670,7 +670,7 @@ func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[count
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.ListEnd(len(page.Items), page.Next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.ListEnd(page.Next, page.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/internal/parts"
-	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -175,7 +174,7 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 		}
 		out = append(out, list...)
 	}
-	return sliceutil.Take(out, 10), nil
+	return out, nil
 }
 
 // registration reads the form.

@@ -48,12 +48,17 @@ func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
 	if err != nil && !v.MarkFaults(form, err) {
 		return err
 	}
-	if name := form.Trim("name"); name != "" && err == nil && len(suspects) == 0 { // a part of a name is no double yet
-		page, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: 5})
+	// A part of a name is no double yet, and a full list of suspects may have been cut.
+	mayMiss := len(suspects) == 0 || len(suspects) >= caseparts.FirstMatches
+	if name := form.Trim("name"); name != "" && err == nil && mayMiss {
+		page, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: caseparts.MostMatches})
 		if err != nil {
 			return err
 		}
 		for _, card := range page.Items {
+			if slices.ContainsFunc(suspects, func(d caseload.Double) bool { return d.Card.ID == card.ID }) {
+				continue
+			}
 			suspects = append(suspects, caseload.Double{Card: card, Verdict: casework.Undecided})
 		}
 	}

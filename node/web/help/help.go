@@ -20,8 +20,8 @@ func helpRoutes(r router) {
 func (v *visit) wordsPage() error {
 	all := slices.Clone(casework.Glossary())
 	slices.SortStableFunc(all, func(a, b casework.Term) int { return min(len(b.Sense.ID), 1) - min(len(a.Sense.ID), 1) })
-	page, next := parts.LongPageOf(v.Visit, all, func(t casework.Term) string { return t.ID }, 2*web.PerPage)
-	return v.Show(ui.PageProps{Title: v.T("help.words")}, wordsBody(v, page, v.PageURL(next)))
+	page, rest := parts.LongPageOf(v.Visit, all, func(t casework.Term) string { return t.ID }, 2*web.PerPage)
+	return v.Show(ui.PageProps{Title: v.T("help.words")}, wordsBody(v, page, rest))
 }
 
 // lawsPage is every rule the work rests on, those that were replaced too.

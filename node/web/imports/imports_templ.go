@@ -1214,7 +1214,7 @@ func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.Imp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.Pager(page.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.CountedPager(page.Next, rowsInState(u, v.Query("keadaan"))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -246,3 +246,13 @@ func samples(rows []exchange.ImportRow, i int) string {
 var importBases = []casework.Basis{
 	casework.ByPublicTask, casework.ByLegalDuty, casework.ByConsent, casework.ByVitalInterest, casework.ByContract, casework.ByLegitimate,
 }
+
+// rowsInState is the length of a list of rows; "" lists all.
+func rowsInState(u exchange.Upload, state string) int {
+	for _, c := range importCounts(u) {
+		if c.state == state {
+			return c.n
+		}
+	}
+	return u.Rows
+}

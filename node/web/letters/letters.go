@@ -224,8 +224,8 @@ func (v *visit) letterRegisterPage() error {
 		return err
 	}
 	slices.Reverse(list)
-	page, next := parts.PageOf(v.Visit, list, func(e letter.RegisterEntry) string { return e.Row })
-	return v.Show(ui.PageProps{Title: v.T("letter.register"), Form: f}, letterRegisterBody(v, f, page, next))
+	page, rest := parts.PageOf(v.Visit, list, func(e letter.RegisterEntry) string { return e.Row })
+	return v.Show(ui.PageProps{Title: v.T("letter.register"), Form: f}, letterRegisterBody(v, f, page, rest))
 }
 
 func (v *visit) letterRegisterCSV() error {

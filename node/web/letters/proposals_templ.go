@@ -106,7 +106,7 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.ListEnd(len(list.Items), list.Next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.ListEnd(list.Next, list.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -48,8 +48,8 @@ func (v *visit) partnersPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := parts.PageOf(v.Visit, all, func(p partner.Partner) string { return string(p.Code) })
-	return v.ShowAmongOthers(ui.PageProps{Title: v.T("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), next))
+	page, rest := parts.PageOf(v.Visit, all, func(p partner.Partner) string { return string(p.Code) })
+	return v.ShowAmongOthers(ui.PageProps{Title: v.T("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), rest))
 }
 
 // toPartner leads from the former page of a partner's scans or places to the partner's own.

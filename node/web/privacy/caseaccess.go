@@ -143,8 +143,8 @@ func (v *visit) showGrants(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := parts.PageOf(v.Visit, grants, func(g access.Grant) string { return g.ID })
-	return v.Show(ui.PageProps{Title: v.T("grant.title"), Form: f}, grantsBody(v, f, page, next, names, parts.ColleagueOptions(v.Visit, list)))
+	page, rest := parts.PageOf(v.Visit, grants, func(g access.Grant) string { return g.ID })
+	return v.Show(ui.PageProps{Title: v.T("grant.title"), Form: f}, grantsBody(v, f, page, rest, names, parts.ColleagueOptions(v.Visit, list)))
 }
 
 func (v *visit) grant() error {

@@ -239,11 +239,11 @@ func (v *visit) showIncident(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, next := parts.PageOf(v.Visit, affected, func(a access.Affected) string { return string(a.Case) })
+	page, rest := parts.PageOf(v.Visit, affected, func(a access.Affected) string { return string(a.Case) })
 	if !f.Bad() {
 		f.Set("measures", i.Measures)
 	}
-	return v.Show(ui.PageProps{Title: v.T("incident.title"), Form: f}, incidentBody(v, f, i, page, len(affected), next))
+	return v.Show(ui.PageProps{Title: v.T("incident.title"), Form: f}, incidentBody(v, f, i, page, len(affected), rest))
 }
 
 func (v *visit) changeIncident() error {

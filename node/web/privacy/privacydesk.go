@@ -139,7 +139,7 @@ type privacyDesk struct {
 	heading    string
 	chips      []ui.NavItem
 	open, done []matter
-	next       string
+	rest       parts.Rest
 }
 
 func (v *visit) privacyPage() error {
@@ -158,7 +158,7 @@ func (v *visit) privacyPage() error {
 			d.done = append(d.done, m)
 		}
 	}
-	d.done, d.next = parts.PageOf(v.Visit, d.done, func(m matter) string { return path.Base(m.items[0].href) })
+	d.done, d.rest = parts.PageOf(v.Visit, d.done, func(m matter) string { return path.Base(m.items[0].href) })
 	return v.Show(ui.PageProps{Title: v.T("privacy.title"), OwnHead: true}, privacyBody(v, d))
 }
 

@@ -357,7 +357,7 @@ func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = v.Pager(changes.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.CountedPager(changes.Next, changes.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

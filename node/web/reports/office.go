@@ -36,8 +36,8 @@ func (v *visit) staffPage() error {
 	if err != nil {
 		return err
 	}
-	page, next := parts.PageOf(v.Visit, all, func(s report.Staff) string { return s.ID })
-	return v.Show(ui.PageProps{Title: v.T("staff.title"), OwnHead: true}, staffBody(v, page, next))
+	page, rest := parts.PageOf(v.Visit, all, func(s report.Staff) string { return s.ID })
+	return v.Show(ui.PageProps{Title: v.T("staff.title"), OwnHead: true}, staffBody(v, page, rest))
 }
 
 func staffOf(f *ui.Form) report.NewStaff {

@@ -116,12 +116,16 @@ func inboxBody(v *visit, b boxView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			templ_7745c5c3_Err = ui.Hint(v.T("ui.total", "n", b.Total)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = ui.Buttons(ui.PostTo(paths.Inbox, v.T("ui.next"), "nomor", b.Text, "dari", b.Next)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case b.count() > 0:
-			templ_7745c5c3_Err = v.Pager(b.Next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.CountedPager(b.Next, b.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -295,7 +299,7 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 						var templ_7745c5c3_Var9 string
 						templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `requests/inbox.templ`, Line: 86, Col: 10}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `requests/inbox.templ`, Line: 87, Col: 10}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 						if templ_7745c5c3_Err != nil {

@@ -43,10 +43,10 @@ func TestToday(t *testing.T) {
 	for range 40 {
 		untouched()
 	}
-	if a = w.Get("/"); strings.Count(a.HTML, "<p>Lama tidak ditangani") != 23 || !a.Has(`: lihat 18 lagi</a>`) {
-		t.Errorf("a long day: %d", strings.Count(a.HTML, "<p>Lama tidak ditangani"))
-	}
-	if a = w.Next(a); strings.Count(a.HTML, "<p>Lama tidak ditangani") != 18 || a.Has(": lihat ") {
-		t.Errorf("the rest of a long day: %d", strings.Count(a.HTML, "<p>Lama tidak ditangani"))
+	w.See(w.Get("/"), "Lama tidak ditangani (41)", `href="/?kelompok=resting"`)
+	a = w.Get("/?kelompok=resting")
+	w.See(a, "Seluruhnya 41")
+	if first, second := len(a.Rows()), len(w.Next(a).Rows()); first != 25 || second != 16 {
+		t.Errorf("the pages of a folded row have %d and %d lines", first, second)
 	}
 }

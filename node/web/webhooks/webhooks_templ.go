@@ -487,7 +487,7 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.Pager(log.Next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.CountedPager(log.Next, log.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -74,7 +74,7 @@ func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.C
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.ListEnd(len(list.Items), list.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.ListEnd(list.Next, list.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

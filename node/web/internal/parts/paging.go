@@ -6,17 +6,23 @@ import (
 	"serasi/node/web/ui"
 )
 
+// Rest is what a pager needs to know of the other pages.
+type Rest struct {
+	Next  string
+	Total int
+}
+
 // PageOf returns the visitor's page of a list that a room gave whole and in order.
-func PageOf[T any](v *web.Visit, all []T, id func(T) string) (rows []T, next string) {
+func PageOf[T any](v *web.Visit, all []T, id func(T) string) (rows []T, rest Rest) {
 	return LongPageOf(v, all, id, web.PerPage)
 }
 
-func LongPageOf[T any](v *web.Visit, all []T, id func(T) string, length int) (rows []T, next string) {
+func LongPageOf[T any](v *web.Visit, all []T, id func(T) string, length int) (rows []T, rest Rest) {
 	page, err := listing.CutSorted(all, id, v.Query("dari"), length)
 	if err != nil { // an old bookmark leads to the top
 		page, _ = listing.CutSorted(all, id, "", length)
 	}
-	return page.Items, page.Next
+	return page.Items, Rest{Next: page.Next, Total: page.Total}
 }
 
 // ChipsOf are the views of a list by one field of its address, behind the view of all.

@@ -1,0 +1,36 @@
+package today_test
+
+import (
+	"html"
+	"regexp"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/web/internal/webtest"
+)
+
+func TestSavingAFoldedTaskLeadsToTheNext(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	names := []string{"Darmi", "Parjo", "Karsinem", "Tukiman"}
+	for i, name := range names {
+		c := w.OpenCase(casework.NotUrgent, webtest.Named(name))
+		w.AddTask(c, care.Task{What: "Telepon keluarga", Due: casework.Day("2026-11-10").Plus(i)})
+	}
+	w.See(w.Get("/"), "Tugas (4)", "Darmi, Parjo, Karsinem, dan 1 lainnya", "4 lewat tenggat")
+	buttons := regexp.MustCompile(`href="([^"]*tugas=[^"]*)"`).FindAllStringSubmatch(w.Get("/?kelompok=due").HTML, -1)
+	save := func(form webtest.Answer) webtest.Answer {
+		return w.Post(form.Request.URL.Path+"/selesai", "_tugas", form.Request.URL.Query().Get("tugas"))
+	}
+	a := w.Get(html.UnescapeString(buttons[1][1])) // Darmi is skipped
+	for _, name := range names[2:] {
+		a = save(a)
+		w.See(a, name, "Ditandai selesai. Ini tugas berikutnya")
+	}
+	w.See(save(a), "Tugas (1)", "Darmi")
+	a = w.Get("/?kelompok=due&berikut=done-by-a-colleague")
+	w.See(a, "Darmi", "Tersisa 1.")
+	if end := save(a).Request.URL.RequestURI(); end != "/" {
+		t.Errorf("the last task leads to %s", end)
+	}
+}
