@@ -74,7 +74,8 @@ func TestAPersonAtRiskComesFirstInEveryList(t *testing.T) {
 			t.Errorf("%s has %d cases, and the one at risk at %d", filter, len(ids), slices.Index(ids, w.c.ID))
 		}
 	}
-	ok(t, w.lower(w.chief, danger.Reasons[0]))
+	w.assess("tidak")
+	ok(t, w.lower(w.chief, danger.Reassessed))
 	if w.worklist(w.lead, "all")[0] == w.c.ID || surely(w.waits.Day(ctx, w.lead)).Rows[0].Tasks[0].AtRisk {
 		t.Error("a mark that was taken off still ranks")
 	}

@@ -16,7 +16,7 @@ func TestEveryNamesakeCanBePicked(t *testing.T) {
 	w.See(w.Post("/loket", "name", "Siti Aminah", "cari", "1"), "Tampilkan semua (12)")
 	w.See(w.Post("/loket", "name", "Siti Aminah", "cari", "semua"), numbers...)
 	w.See(w.Post("/kasus/baru", "name", "Siti Aminah", "cari", "1"), append(numbers, "Lihat 7 lagi")...)
-	relatives := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Parjo")).ID) + "/keluarga"
+	relatives := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Parjo")).ID) + "/kerabat"
 	w.See(w.Post(relatives, "q", "Siti Aminah"), "Tampilkan semua (12)", `action="`+relatives)
 	w.See(w.Post(relatives, "q", "Siti Aminah", "semua", "1"), numbers...)
 }

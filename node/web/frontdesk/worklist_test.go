@@ -98,11 +98,11 @@ func TestTheScheduleHoldsTheTimesOfToday(t *testing.T) {
 		_, err := w.Cases.Care().AddTask(t.Context(), webtest.Ani, c.ID, task)
 		w.OK(err)
 	}
-	w.See(w.Get("/"), "<b>Pukul 13.00</b> Ruang Melati")
+	w.See(w.Get("/"), "Pukul 13.00 · Ruang Melati")
 	w.See(w.Get("/kasus"), "Pukul 08.30")
-	agenda := webtest.Between(w.Get("/").HTML, `class="agenda"`, "</ol>")
+	agenda := webtest.Between(w.Get("/").HTML, "Jadwal", "<details")
 	times := regexp.MustCompile(`\d\d\.\d\d`).FindAllString(agenda, -1)
-	if !slices.Equal(times, []string{"08.30", "12.00", "13.00"}) || !strings.Contains(agenda, "Nenek datang") {
+	if !slices.Equal(times, []string{"08.30", "13.00"}) || !strings.Contains(agenda, "Nenek datang") {
 		t.Errorf("at noon the schedule is %s", agenda)
 	}
 }

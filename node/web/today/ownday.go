@@ -6,12 +6,16 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/letter"
+"serasi/node/casework"
+"serasi/node/waits"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/sliceutil"
 )
 
 // ownDay is what the first page holds for somebody who reads no files. Each person stands in at most one list.
 type ownDay struct {
+inRows map[casework.CaseID]caseload.Assisted // those who have a row of waits.Day
+
 	atRisk  []caseload.Assisted // with a task; never cut
 	busy    []caseload.Assisted // the others with a task, the soonest first
 	idle    []caseload.Assisted
@@ -23,14 +27,14 @@ type ownDay struct {
 // leastOwnRows are shown however many other tasks wait.
 const leastOwnRows = 5
 
-func (v *visit) ownDay(room int) (day ownDay, err error) {
-	room = max(room, leastOwnRows)
+func (v *visit) ownDay(listed waits.Day) (day ownDay, err error) {
+	room := max(spareRows(listed), leastOwnRows)
 	if v.onlyAssists() {
 		people, err := v.cases.Assistance().People(v.Ctx, v.By)
 		if err != nil {
 			return day, err
 		}
-		day.addPeople(people, room)
+		day.addPeople(people, casesWithRow(listed), room)
 	}
 	if v.OnlyDispatches() {
 		letters, err := v.letters.Dispatches(v.Ctx, v.By)
@@ -43,11 +47,18 @@ func (v *visit) ownDay(room int) (day ownDay, err error) {
 	return day, nil
 }
 
-func (day *ownDay) addPeople(people []caseload.Assisted, room int) {
+func (day *ownDay) addPeople(people []caseload.Assisted, hasRow map[casework.CaseID]bool, room int) {
+day.inRows = map[casework.CaseID]caseload.Assisted{}
 	var idleAtRisk []caseload.Assisted
 	for _, p := range people {
 		day.allTasks += len(p.Tasks)
-		switch busy := len(p.Tasks) > 0; {
+busy := len(p.Tasks) > 0
+if busy {
+day.allBusy++
+}
+switch {
+case hasRow[p.Case]:
+day.inRows[p.Case] = p
 		case busy && p.Danger.Stands():
 			day.atRisk = append(day.atRisk, p)
 		case busy:
@@ -58,7 +69,7 @@ func (day *ownDay) addPeople(people []caseload.Assisted, room int) {
 			day.idle = append(day.idle, p)
 		}
 	}
-	day.allPeople, day.allBusy = len(people), len(day.atRisk)+len(day.busy)
+	day.allPeople = len(people)
 	slices.SortStableFunc(day.atRisk, bySoonestTask)
 	slices.SortStableFunc(day.busy, bySoonestTask)
 	room -= len(day.atRisk) + len(idleAtRisk)

@@ -58,7 +58,7 @@ func (v *visit) todayPage() error {
 		v.Log.Error("what waits cannot be shown", "request", v.RequestID, "err", err)
 		day.Partial = true
 	}
-	own, err := v.ownDay(waits.UsualRows - len(day.Rows))
+	own, err := v.ownDay(day)
 	if err != nil {
 		return err
 	}
@@ -73,18 +73,23 @@ func (v *visit) todayPage() error {
 
 func spareRows(day waits.Day) int { return waits.UsualRows - len(day.Rows) }
 
-// laterTasks fill a short page with the next tasks of people who have no row yet.
-func (v *visit) laterTasks(day waits.Day) ([]care.Due, error) {
-	room := min(spareRows(day)-len(day.News), mostLater)
-	if room <= 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
-		return nil, nil
-	}
+func casesWithRow(day waits.Day) map[casework.CaseID]bool {
 	hasRow := map[casework.CaseID]bool{}
 	for _, row := range day.Rows {
 		if row.Group == "" {
 			hasRow[row.Tasks[0].Case] = true
 		}
 	}
+return hasRow
+}
+
+// laterTasks fill a short page with the next tasks of people who have no row yet.
+func (v *visit) laterTasks(day waits.Day) ([]care.Due, error) {
+	room := min(spareRows(day)-len(day.News), mostLater)
+	if room <= 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
+		return nil, nil
+	}
+hasRow := casesWithRow(day)
 	next, err := v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(waits.DaysAhead), room)
 	var later []care.Due
 	for _, d := range next {
@@ -143,6 +148,9 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") && e.Kind != waits.InDanger && e.Kind != waits.IncidentOpen { // whoever is on duty may not open the case
 		p.Href = "/kasus/" + string(e.Case)
 	}
+	if v.onlyAssists() && p.Href == "/kasus/"+string(e.Case) {
+p.Href = paths.Brief(e.Case)
+}
 	if e.Acknowledge { // its button opens nothing
 		p.Href = e.Form
 	}
