@@ -1448,7 +1448,7 @@ func (c *Client) SpareTraces(ctx context.Context, erasure string, in SparedTrace
 }
 
 // ListErrands calls GET /api/v1/errands.
-// All that waits for you, what is urgent first and then by deadline: handoffs, cases without a worker, signatures, tasks, notices, drafts.
+// All that waits for you, risk and urgency first and then by deadline: handoffs, cases without a worker, signatures, tasks, notices, drafts.
 func (c *Client) ListErrands(ctx context.Context, q ListErrandsQuery) (Errands, error) {
 	return call[Errands](ctx, c, Request{Method: "GET", Path: "/api/v1/errands", Query: values(q)})
 }
@@ -2858,7 +2858,7 @@ func (c *Client) ChangeStaff(ctx context.Context, staff string, version uint64, 
 }
 
 // ListTasks calls GET /api/v1/tasks.
-// What is due in the cases you may read, late first.
+// What is due in the cases you may read: people at risk, then late first.
 func (c *Client) ListTasks(ctx context.Context, q ListTasksQuery) (Page[Due], error) {
 	return call[Page[Due]](ctx, c, Request{Method: "GET", Path: "/api/v1/tasks", Query: values(q)})
 }

@@ -681,8 +681,9 @@ type Brief struct {
 	Sessions []BriefSession   `json:"sessions,omitempty"` // The newest 12 of the reader's profession
 	Facts    []BriefFact      `json:"facts,omitempty"`
 	Goals    []BriefGoal      `json:"goals,omitempty"`
-	Notes    []BriefNote      `json:"notes,omitempty"` // Newest first, 25 a page
-	Next     string           `json:"next,omitempty"`  // Cursor of older notes
+	Notes    []BriefNote      `json:"notes,omitempty"`    // Newest first, 25 a page
+	Next     string           `json:"next,omitempty"`     // Cursor of older notes
+	AllNotes int              `json:"allNotes,omitempty"` // How many notes you may read on all pages
 }
 
 // BriefFact is the schema BriefFact of the OpenAPI document.
@@ -813,6 +814,7 @@ type Carer struct {
 	Unit  string `json:"unit,omitempty"`
 	Cases int    `json:"cases"`           // Open cases they lead, of those that you may find
 	Knows bool   `json:"knows,omitempty"` // Had this person before, or was chosen when the offer was accepted
+	Late  int    `json:"late,omitempty"`  // In getDay: their overdue tasks, in the cases that you may read
 }
 
 // Carried is the schema Carried of the OpenAPI document.
@@ -1572,7 +1574,8 @@ type CourseDetails struct {
 type CourseList struct {
 	Items  []CourseView   `json:"items"`
 	Next   string         `json:"next,omitempty"`
-	Counts map[string]int `json:"counts"` // How many there are in each phase
+	Counts map[string]int `json:"counts"`          // How many there are in each phase
+	Total  int            `json:"total,omitempty"` // How many all pages have together
 }
 
 // CourseParticipant is the schema CourseParticipant of the OpenAPI document.
@@ -1772,12 +1775,15 @@ type DatedText struct {
 
 // Day is the schema Day of the OpenAPI document.
 type Day struct {
-	Sections []DaySection `json:"sections"`           // What waits for you; the section with the most urgent errand first
-	Schedule []Errand     `json:"schedule,omitempty"` // Your tasks of today that have a time, in order
-	News     []Errand     `json:"news,omitempty"`     // What others did in the last three days, newest first
-	Workers  []Carer      `json:"workers,omitempty"`  // For supervisors and the head; fewest cases first
-	Beds     BedCount     `json:"beds,omitzero"`      // For supervisors and the head
-	Partial  bool         `json:"partial,omitempty"`  // A part of what is stored could not be read
+	Sections  []DaySection `json:"sections"`            // What waits for you; the section with the most urgent errand first
+	Schedule  []Errand     `json:"schedule,omitempty"`  // Your tasks of today that have a time, in order
+	News      []Errand     `json:"news,omitempty"`      // What others did in the last three days, newest first
+	Workers   []Carer      `json:"workers,omitempty"`   // For supervisors and the head; fewest cases first
+	Beds      BedCount     `json:"beds,omitzero"`       // For supervisors and the head
+	Partial   bool         `json:"partial,omitempty"`   // A part of what is stored could not be read
+	Rows      []DayRow     `json:"rows,omitempty"`      // All tasks of the sections as the page shows them: one row for a person or a kind
+	NewsTotal int          `json:"newsTotal,omitempty"` // How much news there is; the errands of the group news are all of it
+	CaseTasks int          `json:"caseTasks,omitempty"` // How many tasks you have in cases, also on later days: see listTasks
 }
 
 // DayColumns is the schema DayColumns of the OpenAPI document.
@@ -1786,6 +1792,15 @@ type DayColumns struct {
 	Mixed    []int `json:"mixed,omitempty"`    // Written both ways
 	Unsure   []int `json:"unsure,omitempty"`   // Nothing tells the order
 	Swapped  []int `json:"swapped,omitempty"`  // The spreadsheet may have swapped day and month as they were typed
+}
+
+// DayRow is the schema DayRow of the OpenAPI document.
+type DayRow struct {
+	Part  string   `json:"part"`            // first, schedule, now, routine, later or information
+	Tasks []Errand `json:"tasks"`           // The most pressing first. A folded row has only its first three
+	Group string   `json:"group,omitempty"` // Set if the row is folded: ask for the errands of this group
+	Count int      `json:"count"`           // How many tasks it stands for
+	Late  int      `json:"late,omitempty"`  // How many of them are overdue
 }
 
 // DaySection is the schema DaySection of the OpenAPI document.
@@ -1934,7 +1949,8 @@ type DeviceChange struct {
 type DeviceList struct {
 	Items  []Device       `json:"items"`
 	Next   string         `json:"next,omitempty"`
-	Counts map[string]int `json:"counts"` // How many each value of show would list
+	Counts map[string]int `json:"counts"`          // How many each value of show would list
+	Total  int            `json:"total,omitempty"` // How many all pages have together
 }
 
 // DeviceOrder is the schema DeviceOrder of the OpenAPI document.
@@ -2184,7 +2200,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words       string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason      string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case        string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -2203,12 +2219,14 @@ type Errand struct {
 	Since       time.Time `json:"since,omitzero"`        // Since when it waits
 	Urgency     string    `json:"urgency,omitempty"`     // 24h or 3d, if it is urgent
 	Groups      []string  `json:"groups,omitempty"`      // Secrecy groups that somebody has to decide about
-	Users       []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case
+	Users       []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case; who missed a contact
 	Roles       []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
 	Count       int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
 	Secret      bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
 	NeedsBed    bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
 	Dangers     []string  `json:"dangers,omitempty"`     // What is feared for the person
+	AtRisk      bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
+	Missed      bool      `json:"missed,omitempty"`      // It is an overdue visit or written task for such a person
 	Key         string    `json:"key,omitempty"`         // Identifies the task while it waits
 	Form        string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
 	Acknowledge bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
@@ -2218,6 +2236,7 @@ type Errand struct {
 type Errands struct {
 	Items   []Errand `json:"items"`
 	Next    string   `json:"next,omitempty"`    // Cursor of the next page
+	Total   int      `json:"total,omitempty"`   // How many all pages have together
 	More    int      `json:"more,omitempty"`    // How many wait after this page
 	Partial bool     `json:"partial,omitempty"` // A part of what is stored could not be read
 }
@@ -3019,8 +3038,9 @@ type InboundReferral struct {
 // InboundReferrals is the schema InboundReferrals of the OpenAPI document.
 type InboundReferrals struct {
 	Items  []InboundReferral `json:"items"`
-	Next   string            `json:"next,omitempty"` // Cursor of the next page
-	Counts map[string]int    `json:"counts"`         // How many each filter has
+	Next   string            `json:"next,omitempty"`  // Cursor of the next page
+	Counts map[string]int    `json:"counts"`          // How many each filter has
+	Total  int               `json:"total,omitempty"` // How many all pages have together
 }
 
 // InboxSearch is the schema InboxSearch of the OpenAPI document.
@@ -3143,7 +3163,7 @@ type IssuedCode struct {
 
 // Item is the schema Item of the OpenAPI document.
 type Item struct {
-	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words        string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason       string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case         string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -3162,12 +3182,14 @@ type Item struct {
 	Since        time.Time `json:"since,omitzero"`        // Since when it waits
 	Urgency      string    `json:"urgency,omitempty"`     // 24h or 3d, if it is urgent
 	Groups       []string  `json:"groups,omitempty"`      // Secrecy groups that somebody has to decide about
-	Users        []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case
+	Users        []string  `json:"users,omitempty"`       // Who is waited for, in the list of one case; who missed a contact
 	Roles        []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
 	Count        int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
 	Secret       bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
 	NeedsBed     bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
 	Dangers      []string  `json:"dangers,omitempty"`     // What is feared for the person
+	AtRisk       bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
+	Missed       bool      `json:"missed,omitempty"`      // It is an overdue visit or written task for such a person
 	Key          string    `json:"key,omitempty"`         // Identifies the task while it waits
 	Form         string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
 	Acknowledge  bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
@@ -3195,6 +3217,7 @@ type Items struct {
 	Emergency int            `json:"emergency,omitempty"` // How many on all pages need help within 24 hours
 	WentTo    string         `json:"wentTo,omitempty"`    // If the text is the number of a request that was passed on: the balai that has it
 	Partial   bool           `json:"partial,omitempty"`   // The scopes of your token leave a door out
+	Total     int            `json:"total,omitempty"`     // How many all pages have together
 }
 
 // JudgeDoubleInput is the schema JudgeInBody of the OpenAPI document.
@@ -3664,6 +3687,8 @@ type ListErrandsQuery struct {
 	Case    string `url:"case"`    // Only what waits in this case, whoever is waited for
 	Kind    string `url:"kind"`    // Only tasks of this kind; secrecy: each case of a secret category that is in no confidentiality group
 	Section string `url:"section"` // Only tasks of this section of GET /day
+	Group   string `url:"group"`   // Only the tasks of this folded row of GET /day; news: all notifications
+	From    string `url:"from"`    // Begin at the task with this key, if it still waits
 	Cursor  string `url:"cursor"`  // next of the page before
 	Limit   *int   `url:"limit"`
 }
@@ -3859,6 +3884,7 @@ type ListTasksQuery struct {
 	Late   bool   `url:"late"`   // Only what is overdue
 	Within string `url:"within"` // Only what is due within so many days
 	Kind   string `url:"kind"`
+	For    string `url:"for"`    // Only the tasks of this user
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
 }
@@ -5276,7 +5302,8 @@ type ProposalAnswer struct {
 type ProposalList struct {
 	Items  []Proposal     `json:"items"`
 	Next   string         `json:"next,omitempty"`
-	Counts map[string]int `json:"counts"` // By state, whichever state was asked for
+	Counts map[string]int `json:"counts"`          // By state, whichever state was asked for
+	Total  int            `json:"total,omitempty"` // How many all pages have together
 }
 
 // ProposalSigning is the schema ProposalSigning of the OpenAPI document.

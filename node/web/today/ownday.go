@@ -5,16 +5,16 @@ import (
 	"slices"
 
 	"serasi/node/caseload"
+	"serasi/node/casework"
 	"serasi/node/letter"
-"serasi/node/casework"
-"serasi/node/waits"
+	"serasi/node/waits"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/sliceutil"
 )
 
 // ownDay is what the first page holds for somebody who reads no files. Each person stands in at most one list.
 type ownDay struct {
-inRows map[casework.CaseID]caseload.Assisted // those who have a row of waits.Day
+	inRows map[casework.CaseID]caseload.Assisted // those who have a row of waits.Day
 
 	atRisk  []caseload.Assisted // with a task; never cut
 	busy    []caseload.Assisted // the others with a task, the soonest first
@@ -48,17 +48,17 @@ func (v *visit) ownDay(listed waits.Day) (day ownDay, err error) {
 }
 
 func (day *ownDay) addPeople(people []caseload.Assisted, hasRow map[casework.CaseID]bool, room int) {
-day.inRows = map[casework.CaseID]caseload.Assisted{}
+	day.inRows = map[casework.CaseID]caseload.Assisted{}
 	var idleAtRisk []caseload.Assisted
 	for _, p := range people {
 		day.allTasks += len(p.Tasks)
-busy := len(p.Tasks) > 0
-if busy {
-day.allBusy++
-}
-switch {
-case hasRow[p.Case]:
-day.inRows[p.Case] = p
+		busy := len(p.Tasks) > 0
+		if busy {
+			day.allBusy++
+		}
+		switch {
+		case hasRow[p.Case]:
+			day.inRows[p.Case] = p
 		case busy && p.Danger.Stands():
 			day.atRisk = append(day.atRisk, p)
 		case busy:

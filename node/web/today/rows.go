@@ -17,7 +17,7 @@ func rowsOf(day waits.Day, part waits.Part) []waits.DayRow {
 
 // headingKind is red only above somebody in danger.
 func headingKind(rows []waits.DayRow, own ownDay) string {
-inDanger := func(row waits.DayRow) bool { return row.Tasks[0].AtRisk || row.Tasks[0].IsDanger() }
+	inDanger := func(row waits.DayRow) bool { return row.Tasks[0].AtRisk || row.Tasks[0].IsDanger() }
 	if len(own.atRisk) > 0 || slices.ContainsFunc(rows, inDanger) {
 		return ui.Urgent
 	}

@@ -80,7 +80,7 @@ func casesWithRow(day waits.Day) map[casework.CaseID]bool {
 			hasRow[row.Tasks[0].Case] = true
 		}
 	}
-return hasRow
+	return hasRow
 }
 
 // laterTasks fill a short page with the next tasks of people who have no row yet.
@@ -89,7 +89,7 @@ func (v *visit) laterTasks(day waits.Day) ([]care.Due, error) {
 	if room <= 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
 		return nil, nil
 	}
-hasRow := casesWithRow(day)
+	hasRow := casesWithRow(day)
 	next, err := v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(waits.DaysAhead), room)
 	var later []care.Due
 	for _, d := range next {
@@ -149,8 +149,8 @@ func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string,
 		p.Href = "/kasus/" + string(e.Case)
 	}
 	if v.onlyAssists() && p.Href == "/kasus/"+string(e.Case) {
-p.Href = paths.Brief(e.Case)
-}
+		p.Href = paths.Brief(e.Case)
+	}
 	if e.Acknowledge { // its button opens nothing
 		p.Href = e.Form
 	}
