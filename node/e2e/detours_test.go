@@ -38,9 +38,9 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 	today := casework.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
 	b.Open("Ani Contoh", map[string]any{"urgency": "24h"})
 	b.Open("Budi Contoh", map[string]any{"urgency": "3d"})
-	tasks := "/cases/" + string(b.Open("Citra Contoh", nil).ID) + "/tasks"
-	for days, what := range map[int]string{-2: "Telepon Dinsos", -1: "Antar ke puskesmas", 0: "Temui keluarga", 2: "Urus KTP", 20: "Kunjungi sekolah"} {
-		b.Must("worker", http.MethodPost, tasks, map[string]any{"what": what, "due": today.Plus(days)}, nil)
+	for name, days := range map[string]int{"Citra": -3, "Darmi": -2, "Eko": -1, "Fitri": 0, "Gunawan": 0, "Hasan": 20} {
+		tasks := "/cases/" + string(b.Open(name+" Contoh", nil).ID) + "/tasks"
+		b.Must("worker", http.MethodPost, tasks, map[string]any{"what": "Kunjungi " + name, "due": today.Plus(days)}, nil)
 	}
 	p := open(t, b)
 	p.signIn("worker")
@@ -57,10 +57,9 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 			t.Errorf("the first screen holds %+v, want %+v", seen, want)
 		}
 	}
-	p.see("Nanti", "Kunjungi sekolah")
 	p.shootBoth("one-list")
 	p.click("Semua tugas")
-	p.see("Telepon Dinsos", "Kunjungi sekolah")
+	p.see("Kunjungi Citra", "Kunjungi Hasan")
 	p.click("Catat hasil")
 	p.shootBoth("task-result")
 	p.faultless("id")

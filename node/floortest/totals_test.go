@@ -9,9 +9,9 @@ import (
 
 func TestEveryPagerGivesTheTotal(t *testing.T) {
 	uncounted := map[string]string{
-		"reports.templ":   "months lead back in time, and are no stored list",
-		"list.templ":      "the total stands above the cases",
-		"proposals.templ": "its picker pages through the search index, which gives no total",
+		"reports.templ": "months lead back in time, and are no stored list",
+		"list.templ":    "the total stands above the cases",
+		"batch.templ":   "a batch gives its counts above its people",
 	}
 	files, err := filepath.Glob(filepath.Join(top, "node/web/*/*.templ"))
 	if err != nil || len(files) == 0 {

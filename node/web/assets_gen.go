@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.939590b37ad1.css"
+	styleFile  = "/aset/app.3140bd68b2ea.css"
 	scriptFile = "/aset/app.b9d4f750e55f.js"
 )
 
@@ -15,7 +15,7 @@ var PartFiles = map[string]string{
 	"charts.css":        "/aset/app-charts.bd98785087ca.css",
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
-	"country.css":       "/aset/app-country.bc45e81b6c5c.css",
+	"country.css":       "/aset/app-country.6c3c302656b7.css",
 	"doses.css":         "/aset/app-doses.77c71bce2c8d.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",

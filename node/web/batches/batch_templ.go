@@ -65,7 +65,7 @@ func listBody(v *visit, page casework.Page[batch.ListedBatch]) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.Pager(page.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.CountedPager(page.Next, page.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -34,3 +34,11 @@ func TestSavingAFoldedTaskLeadsToTheNext(t *testing.T) {
 		t.Errorf("the last task leads to %s", end)
 	}
 }
+
+func TestAQuietDayShowsWhatComesLater(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	c := w.OpenCase(casework.NotUrgent, webtest.Named("Darmi"))
+	w.Rewrite(c, func(c *casework.Case) { c.Stage = casework.Implementation }) // a stage without a deadline
+	w.AddTask(c, care.Task{What: "Kunjungi sekolah", Due: "2026-11-26"})
+	w.See(w.Get("/"), "Nanti", "Kunjungi sekolah")
+}

@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"serasi/node/waits"
 	"serasi/node/web/internal/format"
@@ -35,7 +36,8 @@ func hasSuggestion(rows []waits.DayRow, workers []waits.Carer) bool {
 
 // staysInSight reports whether a person's further task is shown without a click.
 func (v *visit) staysInSight(e waits.Errand) bool {
-	return e.IsDanger() || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
+	routine := strings.HasPrefix(e.Kind, waits.IsDue) || e.Kind == waits.Resting
+	return !routine || e.IsDanger() || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
 }
 
 // kindTitle says what all tasks of e's group have in common.

@@ -22,8 +22,6 @@ import (
 )
 
 // dayPart is absent without rows. Children are further lines.
-//
-//go:noinline
 func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string, p ui.GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,7 +102,6 @@ func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string,
 	})
 }
 
-//go:noinline
 func foldedRow(v *visit, row waits.DayRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,8 +148,6 @@ func foldedRow(v *visit, row waits.DayRow) templ.Component {
 }
 
 // personRow takes assisted from a profession's own list. For other users it is empty.
-//
-//go:noinline
 func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,7 +199,6 @@ func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, worke
 	})
 }
 
-//go:noinline
 func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,7 +251,6 @@ func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, wo
 	})
 }
 
-//go:noinline
 func dangersOf(v *visit, e waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -285,7 +278,6 @@ func dangersOf(v *visit, e waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
 func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -355,7 +347,6 @@ func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Com
 	})
 }
 
-//go:noinline
 func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -431,7 +422,6 @@ func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Co
 	})
 }
 
-//go:noinline
 func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -484,7 +474,6 @@ func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	})
 }
 
-//go:noinline
 func backlogTable(v *visit, caption string, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -542,7 +531,25 @@ func backlogTable(v *visit, caption string, workers []waits.Carer) templ.Compone
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Num(cases, words.Of(ctx).Int(w.Cases)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Var21 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
+					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
+					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
+					if !templ_7745c5c3_IsBuffer {
+						defer func() {
+							templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
+							if templ_7745c5c3_Err == nil {
+								templ_7745c5c3_Err = templ_7745c5c3_BufErr
+							}
+						}()
+					}
+					ctx = templ.InitializeContext(ctx)
+					templ_7745c5c3_Err = ui.Link("/kasus?worker="+string(w.ID), v.N("today.workers.count", w.Cases)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+					return nil
+				})
+				templ_7745c5c3_Err = ui.Td(cases).Render(templ.WithChildren(ctx, templ_7745c5c3_Var21), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

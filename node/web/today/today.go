@@ -83,10 +83,10 @@ func casesWithRow(day waits.Day) map[casework.CaseID]bool {
 	return hasRow
 }
 
-// laterTasks fill a short page with the next tasks of people who have no row yet.
+// laterTasks fill a day without routine work with the next tasks of people who have no row yet.
 func (v *visit) laterTasks(day waits.Day) ([]care.Due, error) {
 	room := min(spareRows(day)-len(day.News), mostLater)
-	if room <= 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
+	if room <= 0 || len(rowsOf(day, waits.PartRoutine)) > 0 || !v.May(casework.ReadCase) || !v.May(casework.Find) {
 		return nil, nil
 	}
 	hasRow := casesWithRow(day)

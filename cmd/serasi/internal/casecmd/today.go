@@ -33,7 +33,11 @@ func (a Commands) showErrands(page node.Errands, err error) error {
 	var rows [][]string
 	for _, e := range page.Items {
 		what, about := node.ErrandWords(a.Language(), e)
-		rows = append(rows, []string{a.Translate(string(e.Urgency)), format.Time(e.Due), what, about})
+		urgency := a.Translate(string(e.Urgency))
+		if e.AtRisk && e.Urgency == "" {
+			urgency = a.T("risiko tinggi", "high risk")
+		}
+		rows = append(rows, []string{urgency, format.Time(e.Due), what, about})
 	}
 	if len(rows) == 0 && !page.Partial && a.Output == "table" {
 		a.Tell("%s", a.T("Tidak ada yang menunggu.", "Nothing waits."))
