@@ -113,16 +113,6 @@ func (t CaseTrail) OfCase(id casework.CaseID, cursor string, limit int) (lines [
 	return t.List(t.Store, Filter{Case: id}, cursor, limit)
 }
 
-// CountOfCase returns how many lines OfCase has on all its pages. It asks no permission either.
-func (t CaseTrail) CountOfCase(id casework.CaseID) (n int, err error) {
-	err = t.Store.View(func(tx casework.Tx) error {
-		ids, err := stored.IDs(tx, table.AuditByCase, string(id))
-		n = len(ids)
-		return err
-	})
-	return n, err
-}
-
 // trailPage collects one page.
 type trailPage struct {
 	f      Filter

@@ -291,15 +291,15 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	if err != nil {
 		return page, err
 	}
-	err = cs.cfg.ReadCase(ctx, by, casework.ReadAudit, ofTrail, id, func(*casework.Reader, casework.Case) error { return nil })
+	err = cs.cfg.ReadCase(ctx, by, casework.ReadAudit, ofTrail, id, func(r *casework.Reader, _ casework.Case) error {
+		earlier, err := stored.IDs(r, table.AuditByCase, string(id))
+		page.Total = len(earlier) + 1
+		return err
+	})
 	if err != nil {
 		return page, err
 	}
-	trail := access.CaseTrail{Store: cs.cfg.Store}
-	if page.Total, err = trail.CountOfCase(id); err != nil {
-		return page, err
-	}
-	page.Items, page.Next, err = trail.OfCase(id, cursor, limit)
+	page.Items, page.Next, err = access.CaseTrail{Store: cs.cfg.Store}.OfCase(id, cursor, limit)
 	return page, err
 }
 

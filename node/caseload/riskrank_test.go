@@ -131,3 +131,12 @@ func TestARankTellsNothingToWhoeverMayNotSeeTheMark(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLooksAtACaseAreCounted(t *testing.T) {
+	w := newWard(t, "TMG")
+	for range 2 {
+		if page := surely(w.WhoLooked(ctx, w.head, w.c.ID, "", 100)); page.Total != len(page.Items) {
+			t.Errorf("%d lines are counted as %d", len(page.Items), page.Total)
+		}
+	}
+}

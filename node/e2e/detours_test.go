@@ -40,7 +40,7 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 	b.Open("Budi Contoh", map[string]any{"urgency": "3d"})
 	for name, days := range map[string]int{"Citra": -3, "Darmi": -2, "Eko": -1, "Fitri": 0, "Gunawan": 0, "Hasan": 20} {
 		tasks := "/cases/" + string(b.Open(name+" Contoh", nil).ID) + "/tasks"
-		b.Must("worker", http.MethodPost, tasks, map[string]any{"what": "Kunjungi " + name, "due": today.Plus(days)}, nil)
+		b.Must("worker", http.MethodPost, tasks, map[string]any{"what": "Telepon " + name, "due": today.Plus(days)}, nil)
 	}
 	p := open(t, b)
 	p.signIn("worker")
@@ -59,11 +59,11 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 	}
 	p.shootBoth("one-list")
 	p.click("Semua tugas")
-	p.see("Kunjungi Citra", "Kunjungi Hasan")
+	p.see("Telepon Citra", "Telepon Hasan")
 	p.click("Catat hasil")
 	p.shootBoth("task-result")
 	p.faultless("id")
 	p.click("Tandai selesai")
-	p.see("Semua tugas", "Kunjungi sekolah")
+	p.see("Semua tugas", "Telepon sekolah")
 	p.lacks("Telepon Dinsos")
 }

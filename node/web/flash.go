@@ -15,7 +15,7 @@ func (v *Visit) Flash(told string) {
 }
 
 // AddToFlash appends a sentence to the notice that a form has left.
-func (v *Visit) AddToFlash(told string) { v.Flash(strings.TrimSpace(v.takeFlash() + " " + told)) }
+func AddToFlash(v *Visit, told string) { v.Flash(strings.TrimSpace(v.takeFlash() + " " + told)) }
 
 // takeFlash returns the notice for the top of this page.
 func (v *Visit) takeFlash() string {

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // PerPage is how many rows a page of a list has.
@@ -72,11 +71,3 @@ func (v *Visit) FilterChip(name, value, label string) ui.NavItem {
 
 // Paging says which page of a list is asked for.
 func (v *Visit) Paging() (cursor string, limit int) { return v.Query("dari"), PerPage }
-
-// WithCount adds to the name of a list how many rows it has, unless it has none.
-func (v *Visit) WithCount(label string, n int) string {
-	if n == 0 {
-		return label
-	}
-	return label + " (" + words.Of(v.Ctx).Int(n) + ")"
-}

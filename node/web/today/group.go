@@ -52,7 +52,7 @@ func (v *visit) openNextTask() error {
 	if len(page.Items) == 0 || !leadsToNext(page.Items[0]) {
 		return v.Redirect(groupPath(group, ""))
 	}
-	v.AddToFlash(v.T("today.fold.next", "n", page.Total))
+	web.AddToFlash(v.Visit, v.T("today.fold.next", "n", page.Total))
 	return v.Redirect(linkInGroup(group, page.Items))
 }
 

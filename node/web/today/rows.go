@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/waits"
 	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
@@ -59,7 +60,7 @@ func (v *visit) foldedLine(row waits.DayRow) (string, ui.LineProps) {
 	if leadsToNext(first) {
 		p.Act = ui.GoTo(linkInGroup(row.Group, row.Tasks), v.T("today.fold.start"))
 	}
-	return v.WithCount(v.kindTitle(first), row.Count), p
+	return parts.WithCount(v.Visit, v.kindTitle(first), row.Count), p
 }
 
 func (v *visit) namesIn(row waits.DayRow) string {

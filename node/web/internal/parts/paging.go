@@ -4,6 +4,7 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/web"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // Rest is what a pager needs to know of the other pages.
@@ -38,3 +39,11 @@ func ChipsOf[T ~string](v *web.Visit, field, all string, views []T, counts map[T
 
 // MostErrands is how many errands the page of the day shows at once.
 const MostErrands = 25
+
+// WithCount adds to the name of a list how many rows it has, unless it has none.
+func WithCount(v *web.Visit, label string, n int) string {
+	if n == 0 {
+		return label
+	}
+	return label + " (" + words.Of(v.Ctx).Int(n) + ")"
+}
