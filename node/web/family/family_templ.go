@@ -51,7 +51,7 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 			if !form.Values.Has("semua") && !form.Values.Has("other") {
 				shown = sliceutil.Take(shown, caseparts.FirstMatches)
 			}
-			showAll := ui.PostTo(form.Action, v.WithCount(v.T("list.all"), len(c.found)), "q", form.Value("q"), "semua", "1")
+			showAll := ui.PostTo(form.Action, parts.WithCount(v.Visit, v.T("list.all"), len(c.found)), "q", form.Value("q"), "semua", "1")
 			templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(shown), len(c.found), showAll).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -315,7 +315,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(c.known), c.matches, ui.Press("cari", "semua", v.WithCount(v.T("list.all"), c.matches))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(c.known), c.matches, ui.Press("cari", "semua", parts.WithCount(v.Visit, v.T("list.all"), c.matches))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -80,7 +80,7 @@ func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(todo) < len(day.Todo) {
-			templ_7745c5c3_Err = ui.More("/meja?semua=1", v.WithCount(v.T("list.all"), len(day.Todo))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.More("/meja?semua=1", parts.WithCount(v.Visit, v.T("list.all"), len(day.Todo))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/waits"
 	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/internal/taskparts"
@@ -22,6 +23,8 @@ import (
 )
 
 // dayPart is absent without rows. Children are further lines.
+//
+//go:noinline
 func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string, p ui.GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -102,6 +105,7 @@ func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string,
 	})
 }
 
+//go:noinline
 func foldedRow(v *visit, row waits.DayRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -148,6 +152,8 @@ func foldedRow(v *visit, row waits.DayRow) templ.Component {
 }
 
 // personRow takes assisted from a profession's own list. For other users it is empty.
+//
+//go:noinline
 func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,6 +205,7 @@ func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, worke
 	})
 }
 
+//go:noinline
 func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -251,6 +258,7 @@ func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, wo
 	})
 }
 
+//go:noinline
 func dangersOf(v *visit, e waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -278,6 +286,7 @@ func dangersOf(v *visit, e waits.Errand) templ.Component {
 	})
 }
 
+//go:noinline
 func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -347,6 +356,7 @@ func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Com
 	})
 }
 
+//go:noinline
 func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -410,7 +420,7 @@ func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Co
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.LineGroup(v.WithCount(v.listTitle(q, page.Items[0]), page.Total), ui.GroupProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.LineGroup(parts.WithCount(v.Visit, v.listTitle(q, page.Items[0]), page.Total), ui.GroupProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -422,6 +432,7 @@ func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Co
 	})
 }
 
+//go:noinline
 func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -465,7 +476,7 @@ func backlogs(v *visit, workers []waits.Carer) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Fold(v.WithCount(v.T("today.workers.rest"), len(rest)), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Fold(parts.WithCount(v.Visit, v.T("today.workers.rest"), len(rest)), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -474,6 +485,7 @@ func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	})
 }
 
+//go:noinline
 func backlogTable(v *visit, caption string, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
