@@ -293,11 +293,11 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 	}
 	err = cs.cfg.ReadCase(ctx, by, casework.ReadAudit, ofTrail, id, func(r *casework.Reader, _ casework.Case) error {
 		earlier, err := stored.IDs(r, table.AuditByCase, string(id))
-		page.Total = len(earlier) + 1
+		page.Total = len(earlier) + 1 // and this look
 		return err
 	})
 	if err != nil {
-		return page, err
+		return casework.Page[casework.Line]{}, err
 	}
 	page.Items, page.Next, err = access.CaseTrail{Store: cs.cfg.Store}.OfCase(id, cursor, limit)
 	return page, err

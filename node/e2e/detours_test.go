@@ -64,6 +64,6 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 	p.shootBoth("task-result")
 	p.faultless("id")
 	p.click("Tandai selesai")
-	p.see("Semua tugas", "Telepon sekolah")
-	p.lacks("Telepon Dinsos")
+	p.see("Semua tugas", "Telepon Hasan")
+	p.lacks("Telepon Citra")
 }
