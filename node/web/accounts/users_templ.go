@@ -22,9 +22,7 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
-func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) templ.Component {
+func usersBody(v *visit, chips []ui.NavItem, page []casework.User, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -178,7 +176,7 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.Pager(next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.CountedPager(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -214,8 +212,6 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, next string) 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func policyBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -282,8 +278,6 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func userFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -337,8 +331,6 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func unitField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -364,8 +356,6 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func roleHelp(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -415,8 +405,6 @@ func roleHelp(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func newUserBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -549,8 +537,6 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -765,8 +751,6 @@ func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSessio
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func signInHelp(v *visit, u casework.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -853,8 +837,6 @@ func factorState(v *visit, u casework.User) string {
 // tokenLines lists tokens that still work; each can be ended.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -924,8 +906,6 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func givenLinkBody(u casework.User, address string, l access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

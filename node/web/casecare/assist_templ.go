@@ -14,14 +14,13 @@ import (
 	"serasi/node/letter"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
-func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, next string) templ.Component {
+func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -46,7 +45,7 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, next
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.ListEnd(len(people), next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.ListEnd(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -54,8 +53,6 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, next
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -166,7 +163,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.Pager(b.Next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.CountedPager(b.Next, b.AllNotes).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -228,8 +225,6 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -315,9 +310,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
-func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, next string) templ.Component {
+func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -342,7 +335,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, next 
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.ListEnd(len(letters), next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.ListEnd(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -350,8 +343,6 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, next 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func dispatchForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

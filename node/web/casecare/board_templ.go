@@ -24,8 +24,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -187,8 +185,6 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -264,8 +260,6 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -432,8 +426,6 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,8 +24,6 @@ import (
 // papersBody has what is known of the person and the case, and what is on paper.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -270,8 +268,6 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[casework.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -460,8 +456,6 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

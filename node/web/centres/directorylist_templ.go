@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,8 +331,6 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 // balaiBody is all that is known of one balai.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -444,9 +440,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
-func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, next string) templ.Component {
+func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -491,7 +485,7 @@ func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, ne
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.ListEnd(len(page), next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.ListEnd(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func keysHelp() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -152,9 +150,7 @@ func keysHelp() templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
-func wordsBody(v *visit, terms []casework.Term, next string) templ.Component {
+func wordsBody(v *visit, terms []casework.Term, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -283,7 +279,7 @@ func wordsBody(v *visit, terms []casework.Term, next string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Pager(v.FirstPageURL(), next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.CountedPager(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -291,8 +287,6 @@ func wordsBody(v *visit, terms []casework.Term, next string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func lawsBody(v *visit, laws []letter.Law) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

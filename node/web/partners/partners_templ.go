@@ -21,9 +21,7 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
-func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, next string) templ.Component {
+func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -118,7 +116,7 @@ func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, next 
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.ListEnd(len(page), next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.ListEnd(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -126,8 +124,6 @@ func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, next 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -527,8 +523,6 @@ func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) te
 // replyBody is the public page: a code, then an answer. It shows nothing of the person.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,8 +629,6 @@ func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ
 
 // replyForm takes the answer of a partner. At the desk it is known who answers, and to which letter.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func replyForm(v *visit, f *ui.Form, about parts.Facts, atDesk bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

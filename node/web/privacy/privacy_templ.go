@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func erasureTag(e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -61,8 +59,6 @@ func erasureTag(e access.Erasure) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -235,8 +231,6 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -539,8 +533,6 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.User
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -588,8 +580,6 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -689,9 +679,7 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
-func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, next string) templ.Component {
+func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -891,7 +879,7 @@ func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected,
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = affectedCases(v, i, page, all, next).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = affectedCases(v, i, page, all, rest).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1035,9 +1023,7 @@ func incidentFacts(v *visit, i access.Breach) (f parts.Facts) {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
-func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, next string) templ.Component {
+func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1133,7 +1119,7 @@ func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, n
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = v.Pager(next).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = v.CountedPager(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

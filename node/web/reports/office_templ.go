@@ -19,9 +19,7 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
-func staffBody(v *visit, page []report.Staff, next string) templ.Component {
+func staffBody(v *visit, page []report.Staff, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -93,7 +91,7 @@ func staffBody(v *visit, page []report.Staff, next string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = v.Pager(next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.CountedPager(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -101,8 +99,6 @@ func staffBody(v *visit, page []report.Staff, next string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func staffLine(v *visit, s report.Staff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -174,8 +170,6 @@ func staffLine(v *visit, s report.Staff) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func oneOfStaffBody(v *visit, f *ui.Form, colleagues []casework.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -404,8 +398,6 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []casework.Colleague) templ
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -522,8 +514,6 @@ func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func complaintBody(v *visit, f *ui.Form, c report.Complaint) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
