@@ -80,17 +80,17 @@ func (s *selection) count(axes []*attribute, measure *attribute) (CaseCount, err
 	}
 	var splits [2][]subset
 	for i, a := range axes {
-		splits[i] = s.split(a)
+		splits[i] = s.split(a, measure)
 	}
 	rows, columns := splits[0], splits[1]
 	if len(rows)*len(columns) > maxCells {
 		return count, casework.Invalid.Because("this table would have more than %d cells: add a filter, or count by one attribute", maxCells)
 	}
 	for _, column := range columns {
-		count.Columns = append(count.Columns, CountRow{Group: column.shown, Total: column.measure(measure)})
+		count.Columns = append(count.Columns, CountRow{Group: column.shown, Total: column.total})
 	}
 	for _, r := range rows {
-		line := CountRow{Group: r.shown, Total: r.measure(measure)}
+		line := CountRow{Group: r.shown, Total: r.total}
 		for _, column := range columns {
 			cell := r.narrowed(column.condition, column.cases)
 			line.Cells = append(line.Cells, cell.measure(measure))
@@ -105,6 +105,7 @@ type subset struct {
 	selection
 	shown     AttributeValue
 	condition *condition
+	total     CountFigure
 }
 
 // narrowed gives what the list with one more condition would give. candidates meet c if it stands alone.
@@ -121,7 +122,8 @@ func (s *selection) narrowed(c *condition, candidates *roaring.Bitmap) selection
 	return narrow
 }
 
-func (s *selection) split(a *attribute) (subsets []subset) {
+// split leaves out the groups in which there is nothing to measure.
+func (s *selection) split(a, measure *attribute) (subsets []subset) {
 	groups := s.partition(a)
 	if a.kind == Date {
 		groups = s.byMonth(a, groups)
@@ -133,7 +135,10 @@ func (s *selection) split(a *attribute) (subsets []subset) {
 		if err != nil { // a stored code that today's choices lack
 			c = &condition{attribute: a, codes: []string{g.code}}
 		}
-		subsets = append(subsets, subset{s.narrowed(c, g.cases), g.shown, c})
+		narrow := s.narrowed(c, g.cases)
+		if total := narrow.measure(measure); total.People > 0 {
+			subsets = append(subsets, subset{narrow, g.shown, c, total})
+		}
 	}
 	return subsets
 }

@@ -3,6 +3,7 @@ package frontdesk
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"serasi/node/caseload"
@@ -129,6 +130,8 @@ func (v *listVisit) cellText(column caselist.CaseAttribute, cell caselist.CaseLi
 	for _, value := range cell.Values[max(0, len(cell.Values)-mostValues):] {
 		if day := casework.Day(value.Value); column.Kind == caselist.Date && day.Valid() {
 			value.Label = v.BriefDay(day)
+		} else if n, err := strconv.ParseFloat(value.Value, 64); column.Kind == caselist.Number && err == nil {
+			value.Label = v.number(n)
 		}
 		texts = append(texts, value.Label)
 	}

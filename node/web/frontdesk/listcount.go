@@ -104,9 +104,12 @@ func (v *listVisit) figure(a listAddress, q caselist.Query, f caselist.CountFigu
 	if a.measure() != caselist.People {
 		q.Columns = append(slices.Clip(q.Columns), a.Measure)
 	}
-	decimals := 1
-	if f.Value == math.Trunc(f.Value) {
-		decimals = 0
+	return ui.NavItem{Href: a.showing(q.Measured()).uncounted().on(listPath), Label: v.number(f.Value)}
+}
+
+func (v *listVisit) number(n float64) string {
+	if n == math.Trunc(n) {
+		return words.Of(v.Ctx).Number(n, 0)
 	}
-	return ui.NavItem{Href: a.showing(q.Measured()).uncounted().on(listPath), Label: words.Of(v.Ctx).Number(f.Value, decimals)}
+	return words.Of(v.Ctx).Number(n, 1)
 }

@@ -6,13 +6,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-// savedChips are the built-in lists that have cases, then the saved ones. A filtered list has only a way back to the former.
+// savedChips are the built-in lists that have cases, then the saved ones. A filtered list has no worklists.
 func (v *listVisit) savedChips(a listAddress, worklists []waits.FilterCount) ([]ui.NavItem, error) {
 	var chips []ui.NavItem
 	start, current := listAddress{action: a.action, target: a.target}, a.query().String()
-	if worklists == nil {
-		worklists = []waits.FilterCount{{Name: "all"}}
-	}
 	for i, list := range worklists {
 		to := start
 		if i > 0 {

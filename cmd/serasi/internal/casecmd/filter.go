@@ -13,7 +13,9 @@ import (
 )
 
 // filterOf joins arguments such as sex=P to a filter. A bare attribute asks for any value.
-func filterOf(args []string) string {
+func (a Commands) filterOf(args []string) string {
+	a.NameField("query.filter", "ATTRIBUTE=VALUE")
+	a.NameField("body.filter", "ATTRIBUTE=VALUE")
 	values := url.Values{}
 	for _, arg := range args {
 		name, value, hasValue := strings.Cut(arg, "=")
@@ -51,7 +53,7 @@ func (a Commands) caseFilter() *cobra.Command {
 		Short:   a.T("Kasus yang memenuhi semua syarat", "The cases that meet all conditions"),
 		Example: "  serasi case filter sex=P age=..17 served=this-quarter column=village sort=age",
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
-			list, err := c.FilterCases(ctx, client.FilterCasesQuery{Filter: filterOf(args), Cursor: cursor})
+			list, err := c.FilterCases(ctx, client.FilterCasesQuery{Filter: a.filterOf(args), Cursor: cursor})
 			if err != nil {
 				return err
 			}
@@ -99,7 +101,7 @@ func (a Commands) caseCount() *cobra.Command {
 		Short:   a.T("Rekap kasus menurut satu atau dua atribut", "Count cases by one or two attributes"),
 		Example: "  serasi case count served=this-year by=regency by=sex measure=rupiah",
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
-			count, err := c.CountCases(ctx, client.CountCasesQuery{Filter: filterOf(args)})
+			count, err := c.CountCases(ctx, client.CountCasesQuery{Filter: a.filterOf(args)})
 			if err != nil {
 				return err
 			}
@@ -139,7 +141,7 @@ func (a Commands) caseExport() *cobra.Command {
 		Args:    cobra.MinimumNArgs(1),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.WithStepUp(ctx, c, func(c *client.Client) error {
-				content, err := client.ReadAll(c.ExportCases(ctx, client.CaseExportInput{Filter: filterOf(args[1:])}))
+				content, err := client.ReadAll(c.ExportCases(ctx, client.CaseExportInput{Filter: a.filterOf(args[1:])}))
 				if err != nil {
 					return err
 				}
