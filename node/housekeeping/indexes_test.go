@@ -20,6 +20,7 @@ import (
 	"serasi/node/derived"
 	"serasi/node/folder"
 	"serasi/node/housekeeping"
+	"serasi/node/internal/caselist"
 	"serasi/node/report"
 	"serasi/node/search"
 	"serasi/node/vault"
@@ -83,6 +84,7 @@ func (h *history) open(dir string) *run {
 	r.Tasks = waits.Over(r.Cases)
 	f.DB.Watch(r.Tasks.Wrote)
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
+	r.Lists = caselist.New(caselist.Config{Base: conf.Base, Cases: r.Cases, Tasks: r.Tasks, Spread: noSheets})
 	r.Reports, err = report.New(report.Config{Base: conf.Base, Spread: noSheets, Calendar: caseload.CalendarOf})
 	h.must(err)
 	return r
@@ -221,9 +223,30 @@ func (r *run) work() (step int, done bool) {
 	return step, err == nil
 }
 
-// answers is what people get from the three indexes.
+// counts is what people get from the case list.
+func (r *run) counts() (all string) {
+	for _, by := range []casework.Actor{worker, colleague, head} {
+		for _, axes := range [][]string{{"status", "stage"}, {"age", "worker"}, {"served", "reason"}} {
+			count, err := r.Lists.Count(r.Context(), by, caselist.Query{By: axes}, casework.English)
+			r.must(err)
+			all += fmt.Sprintln(count)
+		}
+	}
+	return all
+}
+
+// compareUpdatedList checks the list's index, after the work of a run, against a new one.
+func (r *run) compareUpdatedList() {
+	rebuilt := r.open(r.crashImage())
+	defer rebuilt.discard()
+	if got, want := r.counts(), rebuilt.counts(); got != want {
+		r.Fatalf("the case list:\nupdated %s\nrebuilt %s", got, want)
+	}
+}
+
+// answers is what people get from the indexes.
 func (r *run) answers() map[string]string {
-	ctx, all := r.Context(), map[string]string{}
+	ctx, all := r.Context(), map[string]string{"counts": r.counts()}
 	asJSON := func(answer any, err error) string {
 		r.must(err)
 		text, err := json.Marshal(answer)
@@ -275,6 +298,7 @@ func TestAStartAfterACrashEqualsAFullRebuild(t *testing.T) {
 					done[step] = true
 				}
 			}
+			r.compareUpdatedList()
 			image := r.crashImage()
 			r.discard()
 			h.spoilCheckpoint(image)

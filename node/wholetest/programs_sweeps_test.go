@@ -66,7 +66,7 @@ var anyMarker = regexp.MustCompile(`Zq(perlu|pertama|nomor|wagiman)`)
 
 // byChanceAtDoors is what differs between any two programs: ids, times, codes, cursors and names.
 var byChanceAtDoors = regexp.MustCompile(`[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12,}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)|P-[0-9A-F]{6}|M\d{5}|` +
-	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after|access_token)":"[^"]*"`)
+	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after|access_token|issued_at)":"[^"]*"`)
 
 func gist(h nodetest.Heard) string {
 	var names []string
