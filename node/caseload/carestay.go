@@ -35,13 +35,16 @@ func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID,
 	return stored.UnlessFailed(r, err)
 }
 
+// ErrSameBeds comes with the Conflict of a move that would change nothing.
+var ErrSameBeds = errors.New("the same beds")
+
 // MoveBed ends the stay that the caller saw at version and begins another one
 // the same day. The errors are those of Admit; Conflict also if the person has
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
 		if now.Data.Bed == in.Bed && slices.Equal(now.Data.FamilyBeds, in.FurtherBeds()) {
-			return casework.Conflict.Because("case %s has this bed already", f.c.Number)
+			return errors.Join(casework.Conflict.Because("case %s has this bed already", f.c.Number), ErrSameBeds)
 		}
 		if err := f.leave(now, in.From, "pindah kamar"); err != nil {
 			return err

@@ -1,8 +1,10 @@
 package casecare
 
 import (
+	"errors"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
@@ -55,7 +57,12 @@ var staySteps = []stayStep{
 		return v.care.Admit(v.Ctx, v.By, v.CaseID(), a)
 	})},
 	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *visit, a care.Admission) (any, error) {
-		return v.care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+		stay, err := v.care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+		if errors.Is(err, caseload.ErrSameBeds) { // a family is offered its own beds, so that it can change only some
+			_, text := casework.Explain(err)
+			err = casework.Faulty(casework.Fault{Field: "bed", Words: text})
+		}
+		return stay, err
 	})},
 	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *visit, a care.Absence) (any, error) {
 		return v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a)
