@@ -182,7 +182,7 @@ func lookAround(t *testing.T, f demoFile) {
 		}
 		home := f.Nodes[0].URL
 		first := open(http.MethodGet, home+"/", nil)
-		scheduled := strings.Count(regexp.MustCompile(`class="agenda".*?</ol>`).FindString(first), "<li>")
+		scheduled := len(regexp.MustCompile(`Pukul \d\d\.\d\d`).FindAllString(first, -1))
 		if login == "peksos" && (scheduled == 0 || !strings.Contains(first, "Untuk diketahui")) {
 			t.Errorf("the day of %s lacks its schedule or its news", login)
 		}
