@@ -78,8 +78,3 @@ func (f *CaseFacts) Group(breakdown string) string {
 
 // Counts reports whether a filled-in form is this balai's work.
 func (f *CaseFacts) Counts(s forms.Sheet) bool { return f.own.counts(s.Balai, s.Handoff) }
-
-// AgeGroup returns the row of ByAge on a day, or "" if the date of birth leaves it open.
-func AgeGroup(born casework.Born, on time.Time) string {
-	return birth{numberOfDay(born.First), numberOfDay(born.Last)}.ageGroup(numberOfDay(on))
-}

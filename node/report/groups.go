@@ -84,7 +84,11 @@ func (b birth) ageGroup(on dayNumber) string {
 	if b.first == 0 {
 		return ""
 	}
-	young, old := int(on-b.last)/10_000, int(on-b.first)/10_000
+	return AgeGroup(int(on-b.last)/10_000, int(on-b.first)/10_000)
+}
+
+// AgeGroup returns the row of ByAge for an age between two numbers of years, or "" if they are in different rows.
+func AgeGroup(young, old int) string {
 	if ageClass(young) != ageClass(old) {
 		return ""
 	}

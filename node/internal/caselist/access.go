@@ -105,7 +105,7 @@ func (s *Service) visibleCases(r *casework.Reader, by casework.Actor, x *index) 
 	}
 	visible := visibility{}
 	for key, parts := range alike {
-		cases := roaring.AndNot(roaring.FastOr(parts...), singly)
+		cases := roaring.AndNot(union(parts), singly)
 		for _, l := range s.levelsIn(nil, by, key.example(), suspension != nil) {
 			visible.at(l).Or(cases)
 		}

@@ -174,20 +174,19 @@ func sumOfServices(amount func(event) int64) func(*selection, *row) value {
 
 // age is today's. Of an estimated date of birth it is the youngest possible.
 func (s *selection) age(r *row) value {
-	if r.bornLast == noDay {
+	if r.bornLast == 0 {
 		return unknown
 	}
-	youngest, _ := r.born().Age(s.today.time())
-	return numberValue(youngest)
+	return numberValue(r.bornLast.yearsUntil(s.date))
 }
 
 // ageGroup is today's, or with a condition on Served the one that the report of those months has.
 func (s *selection) ageGroup(r *row) value {
-	if r.bornLast == noDay {
+	if r.bornLast == 0 {
 		return unknown
 	}
 	if s.period == nil {
-		return codeValue(report.AgeGroup(r.born(), s.today.time()))
+		return r.ageGroupOn(s.date)
 	}
 	came, left := s.until, noDay
 	for _, e := range r.events(stays) {
@@ -201,5 +200,9 @@ func (s *selection) ageGroup(r *row) value {
 	} else if came < s.from {
 		on = s.from
 	}
-	return codeValue(report.AgeGroup(r.born(), on.time()))
+	return r.ageGroupOn(on.date())
+}
+
+func (d dates) ageGroupOn(on calendarDate) value {
+	return codeValue(report.AgeGroup(d.bornLast.yearsUntil(on), d.bornFirst.yearsUntil(on)))
 }

@@ -69,7 +69,7 @@ func (c *catalogue) codeOf(a *attribute, text string) (code string, ok bool) {
 	case a.kind == Text || a.choices.position(text) >= 0:
 		return text, true
 	case a.choices.named != nil:
-		return text, a.choices.named(c.lang, text) != text || casework.IsRegion(text)
+		return text, casework.IsRegion(text) || a.choices.named(c.lang, text) != text
 	}
 	for _, one := range c.choicesOf(a) {
 		if strings.EqualFold(one.code, text) || strings.EqualFold(one.label.ID, text) || strings.EqualFold(one.label.EN, text) {

@@ -43,12 +43,9 @@ type row struct {
 }
 
 type dates struct {
-	bornFirst, bornLast, opened day
-	changed                     uint32 // Unix seconds
-}
-
-func (d dates) born() casework.Born {
-	return casework.Born{First: d.bornFirst.time(), Last: d.bornLast.time()}
+	bornFirst, bornLast calendarDate // equal, unless the date of birth is an estimate
+	opened              day
+	changed             uint32 // Unix seconds
 }
 
 // A link ties a case to the other cases of its person.

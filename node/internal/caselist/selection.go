@@ -22,6 +22,7 @@ type request struct {
 	tasks   waits.Listing
 	now     time.Time
 	today   day
+	date    calendarDate // of today
 
 	taskColumns map[*attribute]bitmaps
 }
@@ -104,16 +105,10 @@ func (s *selection) wants(kind eventKind, e event) bool {
 
 // matching returns those of the cases that meet one of the selection's conditions.
 func (s *selection) matching(c *condition) *roaring.Bitmap {
-	var parts []*roaring.Bitmap
 	if !c.isScanned() {
-		for v, cases := range s.partition(c.attribute) {
-			if c.accepts(v) {
-				parts = append(parts, cases)
-			}
-		}
-		return roaring.FastOr(parts...)
+		return s.matchingBitmaps(c)
 	}
-	var found []uint32
+	found := make([]uint32, 0, s.cases.GetCardinality())
 	s.scan(c.attribute, func(n uint32, v value) {
 		if c.accepts(v) {
 			found = append(found, n)
@@ -124,6 +119,33 @@ func (s *selection) matching(c *condition) *roaring.Bitmap {
 		matches.Or(roaring.AndNot(s.cases, s.visible.at(c.level)))
 	}
 	return matches
+}
+
+func (s *selection) matchingBitmaps(c *condition) *roaring.Bitmap {
+	var parts []*roaring.Bitmap
+	for v, cases := range s.partition(c.attribute) {
+		if c.accepts(v) {
+			parts = append(parts, cases)
+		}
+	}
+	return union(parts)
+}
+
+// union is roaring.FastOr for many sparse bitmaps, which that would merge one by one as sorted arrays.
+func union(parts []*roaring.Bitmap) *roaring.Bitmap {
+	var size uint64
+	for _, part := range parts {
+		size = max(size, part.DenseSize())
+	}
+	words, scratch := make([]uint64, size), make([]uint64, size)
+	for _, part := range parts {
+		clear(scratch)
+		part.WriteDenseTo(scratch)
+		for i, word := range scratch {
+			words[i] |= word
+		}
+	}
+	return roaring.FromDense(words, true)
 }
 
 // scan yields the values of a computed attribute, or those of the wanted events, where the user may read them.
@@ -159,7 +181,7 @@ func (s *selection) partition(a *attribute) bitmaps {
 		for l, values := range s.column(a) {
 			addIntersections(groups, values, roaring.And(readable, s.visible.at(l)))
 		}
-		groups[unknown] = roaring.AndNot(readable, roaring.FastOr(slices.Collect(maps.Values(groups))...))
+		groups[unknown] = roaring.AndNot(readable, union(slices.Collect(maps.Values(groups))))
 	}
 	groups[hidden] = roaring.AndNot(s.cases, s.visible.at(a.level))
 	maps.DeleteFunc(groups, func(_ value, cases *roaring.Bitmap) bool { return cases.IsEmpty() })

@@ -58,6 +58,7 @@ func (s *Service) ask(ctx context.Context, by casework.Actor, q Query, lang case
 		}
 		req := &request{index: x, reader: r, by: by, tasks: tasks, now: s.cfg.Now(), catalogue: &catalogue{tx: r, lang: lang}}
 		req.today = dayOf(req.now)
+		req.date = req.today.date()
 		if req.visible, err = s.visibleCases(r, by, x); err != nil {
 			return err
 		}

@@ -56,7 +56,7 @@ func (s *Service) summarize(tx casework.Tx, c casework.Case) (*summary, error) {
 		sum.link = link{facts.CountsAs, facts.Related}
 	}
 	born, _ := facts.Person.Born()
-	sum.dates = dates{dayOf(born.First), dayOf(born.Last), dayOf(c.Opened.In(zone)), uint32(c.Changed.Unix())}
+	sum.dates = dates{dayOf(born.First).date(), dayOf(born.Last).date(), dayOf(c.Opened.In(zone)), uint32(c.Changed.Unix())}
 	for _, a := range attributes {
 		if a.indexed != nil {
 			sum.entries = appendEntries(sum.entries, a.name, a.level, a.indexed(facts))

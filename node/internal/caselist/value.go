@@ -107,6 +107,19 @@ func (d day) value() value {
 	return numberValue(d)
 }
 
+// A calendarDate is a day written as 20261225, or 0 for noDay. Ages are much quicker to get from these than from days.
+type calendarDate int32
+
+func (d day) date() calendarDate {
+	if d == noDay {
+		return 0
+	}
+	year, month, dayOfMonth := d.time().Date()
+	return calendarDate(year*10_000 + int(month)*100 + dayOfMonth)
+}
+
+func (d calendarDate) yearsUntil(later calendarDate) int { return int(max(0, later-d)) / 10_000 }
+
 // An interval includes both its ends.
 type interval struct{ low, high float64 }
 
