@@ -163,7 +163,7 @@ func TestTenWeeksOfDailyBackups(t *testing.T) {
 			held, erased := map[string]map[string]document{}, map[int]document{}
 			for n := range 70 {
 				o.pass(1)
-				if today := o.LocalTime().Weekday(); !weekends && (today == time.Saturday || today == time.Sunday) {
+				if !weekends && isWeekend(o.LocalTime()) {
 					continue
 				}
 				o.upload(fmt.Sprint("stays", n), 20_000)
@@ -186,6 +186,8 @@ func TestTenWeeksOfDailyBackups(t *testing.T) {
 		})
 	}
 }
+
+func isWeekend(t time.Time) bool { return t.Weekday() == time.Saturday || t.Weekday() == time.Sunday }
 
 func (o *office) checkReachAndSpace(n int, held map[string]map[string]document) {
 	files := o.list()

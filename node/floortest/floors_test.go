@@ -214,7 +214,8 @@ var floors = withPages(map[string][]string{
 	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership",
 		"node/store", "replication/ledger", "node/internal/docarchive", "node/internal/durable"},
 	"node/internal/caselist": {"node/access", "node/caseload", "node/casework", "node/derived", "node/report", "node/waits"},
-	"node/housekeeping": {"node/internal/caselist", "node/derived", "node/report", "node/store", "node/access", "node/caseload", "node/casework", "node/folder",
+	"node/housekeeping": {"node/internal/caselist", "node/derived", "node/report", "node/store",
+		"node/access", "node/caseload", "node/casework", "node/folder",
 		"node/member", "node/search", "node/waits"},
 	"node/keeping": {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store", "replication/ledger"},
 	"node/monitor": {
@@ -495,7 +496,8 @@ func habits(room string, file *ast.File) (all []string) {
 			if ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal")) && !strings.HasPrefix(room, "cmd/") {
 				all = append(all, room+" must not end the process: return the error")
 			}
-			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") && room != "node/folder" && room != "node/nodetest" {
+			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") &&
+				room != "node/folder" && room != "node/nodetest" {
 				all = append(all, room+" must not open the database: take a *folder.Folder")
 			}
 		case *ast.FuncDecl:

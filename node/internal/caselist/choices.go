@@ -2,7 +2,6 @@ package caselist
 
 import (
 	"slices"
-	"sync"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -65,22 +64,7 @@ var reasonChoices = choices{fixed: []choice{
 
 var disabilityChoices = choices{fixed: append(wordChoices("ragam").fixed, choice{"ganda", label("ganda", "multiple")})}
 
-var regionChoices = choices{named: regionName}
-
-// regionNames saves a search through thousands of regions for each row of a count. It holds only known codes.
-var regionNames sync.Map
-
-func regionName(_ casework.Language, code string) string {
-	cached, _ := regionNames.Load(code)
-	if name, found := cached.(string); found {
-		return name
-	}
-	name := casework.Place(code)
-	if name != code && len(code) <= len("33.01.02") {
-		regionNames.Store(code, name)
-	}
-	return name
-}
+var regionChoices = groupChoices(report.ByRegion)
 
 var riskChoices = func() (c choices) {
 	for _, kind := range danger.Kinds {

@@ -125,10 +125,12 @@ func (s *selection) narrowed(c *condition, candidates *roaring.Bitmap) selection
 // split leaves out the groups in which there is nothing to measure.
 func (s *selection) split(a, measure *attribute) (subsets []subset) {
 	groups := s.partition(a)
-	if a.kind == Date {
+	switch a.kind {
+	case Date:
 		groups = s.byMonth(a, groups)
-	} else if a.kind == Number {
+	case Number:
 		groups = byRange(groups)
+	case Choice, Text:
 	}
 	for _, g := range s.ordered(a, groups) {
 		c, err := s.parseCondition(a, g.shown.Value)

@@ -38,7 +38,7 @@ func (s *server) run(d time.Duration, job schedule.Job) []string {
 	defer synctest.Wait()
 	defer stop()
 	go jobs.Run(ctx, job)
-	time.Sleep(d)
+	<-time.After(d) // virtual time
 	return jobs.Failing()
 }
 
@@ -52,7 +52,7 @@ func counting(days int, runs *int) schedule.Job {
 func TestAYearOfOfficeHours(t *testing.T) {
 	for days, want := range map[int]int{1: 53*5 - 1, 7: 52, 365: 1} {
 		synctest.Test(t, func(t *testing.T) {
-			time.Sleep(2 * day) // Monday, 08.00
+			<-time.After(2 * day) // Monday, 08.00
 			s, runs := &server{created: time.Now()}, 0
 			for i := range 53 * 7 {
 				tomorrow := time.After(day)

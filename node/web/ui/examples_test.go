@@ -25,8 +25,8 @@ func show(title string, parts ...templ.Component) example {
 func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
 
 func examples(f *ui.Form) []example {
-	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(), doseExamples(), watchExamples(),
-		selectionExamples(f))
+	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(),
+		doseExamples(), watchExamples(), selectionExamples(f))
 }
 
 func selectionExamples(f *ui.Form) []example {

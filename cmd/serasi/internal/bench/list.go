@@ -24,6 +24,7 @@ func (a Commands) benchList() *cobra.Command {
 	a.benchFlags(cmd, &b)
 	cmd.Flags().IntVar(&b.people, "people", 20_000, a.T("banyaknya kasus karangan", "how many invented cases"))
 	cmd.Flags().StringVar(&postgres, "postgres", "",
-		a.T("ukur juga PostgreSQL pada koneksi psql ini, di tabel sementara", "measure PostgreSQL too, at this psql connection, in a temporary table"))
+		a.T("ukur juga PostgreSQL pada koneksi psql ini, di tabel sementara",
+			"measure PostgreSQL too, at this psql connection, in a temporary table"))
 	return cmd
 }

@@ -6,7 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
+
+	"serasi/node/nodetest/wait"
 )
 
 const rootKey = "an invented root key\n"
@@ -56,9 +57,7 @@ func boot(t *testing.T, dir, secureBoot string) (shutDown func()) {
 	must(t, tpm.Start())
 	shutDown = func() { _, _ = tpm.Process.Kill(), tpm.Wait() }
 	t.Cleanup(shutDown)
-	for tries := 0; exec.Command("tpm2_pcrread", "sha256:7").Run() != nil && tries < 1000; tries++ {
-		time.Sleep(20 * time.Millisecond)
-	}
+	wait.For(t, "the TPM", func() bool { return exec.Command("tpm2_pcrread", "sha256:7").Run() == nil })
 	run(t, "tpm2_pcrextend", "7:sha256="+strings.Repeat(secureBoot, 64))
 	return shutDown
 }
