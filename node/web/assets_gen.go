@@ -29,7 +29,7 @@ var PartFiles = map[string]string{
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css":      "/aset/app-practice.26cd88214516.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
-	"selection.css":     "/aset/app-selection.146ef39bbf4f.css",
+	"selection.css":     "/aset/app-selection.f87ffe9361af.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.48809ddf1723.css",
