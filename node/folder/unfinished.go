@@ -40,10 +40,7 @@ func RestoreUnfinished(dir string) bool {
 // EndRestore removes the marker and the progress in one step, so that a power cut leaves both or neither.
 func EndRestore(dir string) error {
 	finished := filepath.Join(dir, finishedFolder)
-	if err := os.Rename(filepath.Join(dir, RestoreFolder), finished); err != nil {
-		return err
-	}
-	if err := durable.SyncDir(dir); err != nil {
+	if err := durable.Rename(filepath.Join(dir, RestoreFolder), finished); err != nil {
 		return err
 	}
 	return os.RemoveAll(finished)

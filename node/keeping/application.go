@@ -14,6 +14,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/internal/durable"
 	"serasi/node/member"
 	"serasi/node/store"
 )
@@ -156,10 +157,10 @@ func (a *application) save() error {
 	}
 	content, _ := json.Marshal(saved) // of bytes, a time and a number
 	path := filepath.Join(a.dir, applicationFile)
-	if err := writeSynced(path+partSuffix, os.O_TRUNC, content); err != nil {
+	if err := durable.WriteFile(path, content, 0o600); err != nil {
 		return err
 	}
-	return errors.Join(os.Rename(path+partSuffix, path), syncPath(a.dir), syncPath(filepath.Dir(a.dir)))
+	return durable.SyncDir(filepath.Dir(a.dir))
 }
 
 // file asks for admission, with the keys on the disk.

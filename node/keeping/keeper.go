@@ -15,6 +15,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/internal/durable"
 	"serasi/node/peer"
 )
 
@@ -105,7 +106,7 @@ func (s *Service) serve(ctx context.Context, from peer.Caller, w *ward, r reques
 	case askProve:
 		a, err = w.prove(ctx, r)
 	case askRelease:
-		err = os.WriteFile(filepath.Join(w.dir, releasedFile), nil, 0o600)
+		err = durable.WriteFile(filepath.Join(w.dir, releasedFile), nil, 0o600)
 	case askLinks, askGet:
 		if err = s.mayHandOut(ctx, w); err == nil {
 			a, out, err = w.handOut(r)

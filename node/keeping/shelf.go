@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 )
 
 // A shelf is a folder with the links and pieces of one balai: at a keeper, at the balai itself, or at the
@@ -149,7 +150,7 @@ func (s *shelf) keepOnly(keep marks, now time.Time) error {
 		if err := writeSynced(path+partSuffix, os.O_TRUNC, encodeRecords(records...)); err != nil {
 			return err
 		}
-		if err := errors.Join(os.Rename(path+partSuffix, path), syncPath(s.dir)); err != nil {
+		if err := durable.Rename(path+partSuffix, path); err != nil {
 			return err
 		}
 		s.records = records

@@ -18,6 +18,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/internal/durable"
 	"serasi/node/trust"
 )
 
@@ -122,7 +123,7 @@ func (c *Certificates) show() error {
 	if cert != c.server || c.old != nil {
 		return nil
 	}
-	return os.WriteFile(c.path(peopleFile), []byte(c.inForce.Describe().PEM), 0o644)
+	return durable.WriteFile(c.path(peopleFile), []byte(c.inForce.Describe().PEM), 0o644)
 }
 
 func (c *Certificates) switchTo(cert *tls.Certificate) error {

@@ -10,26 +10,15 @@ import (
 	"path/filepath"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 )
 
 // writeFile makes dir/name from what write writes: whole and durable, or absent.
 func (db *DB) writeFile(dir, name string, write func(io.Writer) error) error {
-	f, err := os.CreateTemp(dir, halfMade) // mode 0600
-	if err != nil {
+	if err := durable.Write(filepath.Join(dir, name), write); err != nil {
 		return fileErr(err)
 	}
-	err = write(f)
-	if err == nil {
-		err = f.Sync()
-	}
-	err = errors.Join(err, f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), filepath.Join(dir, name))
-	}
-	if err != nil {
-		return errors.Join(fileErr(err), os.Remove(f.Name()))
-	}
-	return syncDir(dir)
+	return nil
 }
 
 // fileErr turns a full disk into an error that people can read.

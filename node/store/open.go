@@ -20,6 +20,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/internal/durable"
 )
 
 // The files of a store. What begins with a dot is half made and removed at
@@ -272,18 +273,14 @@ func createFile(c *Config, path string, epoch uint64) error {
 	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
 		return fmt.Errorf("store: create %s: %w", path, err)
 	}
-	if err := os.Rename(half, path); err != nil {
+	if err := durable.Rename(half, path); err != nil {
 		return fmt.Errorf("store: create %s: %w", path, err)
 	}
-	return syncDir(filepath.Dir(path))
+	return nil
 }
 
 func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return fmt.Errorf("store: %w", err)
-	}
-	if err := errors.Join(d.Sync(), d.Close()); err != nil {
+	if err := durable.SyncDir(dir); err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 )
 
 // A packet is a file that its writer has sealed already: the store keeps it as
@@ -168,10 +169,10 @@ func (p *Partial) Commit(digest string) error {
 	if err := errors.Join(p.f.Sync(), p.f.Close()); err != nil {
 		return fileErr(err)
 	}
-	if err := os.Rename(part, p.db.packetPath(p.name)); err != nil {
+	if err := durable.Rename(part, p.db.packetPath(p.name)); err != nil {
 		return fmt.Errorf("store: keep packet: %w", err)
 	}
-	return syncDir(p.db.path(packFolder))
+	return nil
 }
 
 // Close leaves what is here for the next time. If nothing came, no file stays.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 )
 
 const (
@@ -72,7 +73,7 @@ func (s shelf) add(b Build, offset int64, data []byte) error {
 	if err := checkOrRemove(part, b); err != nil {
 		return err
 	}
-	return os.Rename(part, s.path(b.Package+whole))
+	return durable.Rename(part, s.path(b.Package+whole))
 }
 
 func checkOrRemove(path string, b Build) error {
@@ -131,12 +132,5 @@ func WriteWhole(path string, mode os.FileMode, write func(*os.File) error) error
 	if err := errors.Join(write(f), f.Chmod(mode), f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(next))
 	}
-	if err := os.Rename(next, path); err != nil {
-		return err
-	}
-	dir, err := os.Open(filepath.Dir(path))
-	if err != nil {
-		return err
-	}
-	return errors.Join(dir.Sync(), dir.Close())
+	return durable.Rename(next, path)
 }
