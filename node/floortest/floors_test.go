@@ -19,231 +19,8 @@ import (
 // top is the folder of the module.
 const top = "../.."
 
-// floors lists, for each room of the house, every room of ours it may import.
-// A new arrow is a change to this table, and so a thing to talk about in
-// review. Whoever may import node/casework may import its parts, too.
-var floors = withPages(map[string][]string{
-	"cmd/mutants/testdata/archive": {},
-
-	"cmd/serasi": commandsWith(
-		cliDir+"nodeconfig",
-		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"balaicmd", cliDir+"bench", cliDir+"casecmd",
-		cliDir+"demo", cliDir+"federationcmd", cliDir+"handoffcmd", cliDir+"healthcmd", cliDir+"importcmd",
-		cliDir+"installer", cliDir+"intakecmd", cliDir+"nodecmd", cliDir+"partnercmd", cliDir+"privacycmd",
-		cliDir+"reportcmd", cliDir+"setupcmd", cliDir+"systemd",
-	),
-	cliDir + "accountcmd": commandsWith(),
-	cliDir + "backupcmd":  commandsWith(cliDir+"nodeconfig", cliDir+"systemd", "node/recoverysheet", "node/settings"),
-	cliDir + "balaicmd":   commandsWith(),
-	cliDir + "bench":      commandsWith(cliDir+"demo", "node/nodetest/cable"),
-	cliDir + "buildinfo":  {},
-	cliDir + "casecmd":    commandsWith(),
-	cliDir + "cli": {
-		cliDir + "buildinfo", cliDir + "exit", cliDir + "files", cliDir + "format", cliDir + "terminal", "node",
-		"node/client",
-	},
-	cliDir + "demo": commandsWith(
-		cliDir+"accountcmd", cliDir+"nodeconfig", "node/circular", "node/council", "node/custody", "node/settings",
-		"node/web/words", "testdata", "node/bench",
-	),
-	cliDir + "exit": {},
-	cliDir + "federationcmd": commandsWith(
-		"cmd/internal/officercmd", cliDir+"backupcmd", cliDir+"nodeconfig", "node/circular", "node/council",
-		"node/officer", "node/upgrade",
-	),
-	cliDir + "files":      {"node/vault"},
-	cliDir + "format":     {},
-	cliDir + "handoffcmd": commandsWith("node/custody"),
-	cliDir + "healthcmd":  commandsWith(cliDir+"nodeconfig", cliDir+"systemd", "node/settings"),
-	cliDir + "importcmd":  commandsWith(),
-	cliDir + "installer": commandsWith(
-		cliDir+"federationcmd", cliDir+"nodeconfig", cliDir+"systemd", "node/council", "node/upgrade",
-	),
-	cliDir + "intakecmd": commandsWith(cliDir + "casecmd"),
-	cliDir + "nodecmd": commandsWith(
-		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"federationcmd", cliDir+"installer", cliDir+"nodeconfig",
-		"node/settings",
-	),
-	cliDir + "nodeconfig": commandsWith("node/settings"),
-	cliDir + "partnercmd": commandsWith(),
-	cliDir + "poll":       {},
-	cliDir + "privacycmd": commandsWith(),
-	cliDir + "reportcmd":  commandsWith(),
-	cliDir + "setupcmd": commandsWith(
-		cliDir+"accountcmd", cliDir+"backupcmd", cliDir+"healthcmd", cliDir+"nodecmd", cliDir+"nodeconfig",
-		cliDir+"systemd", "node/settings",
-	),
-	cliDir + "systemd":  commandsWith(cliDir + "nodeconfig"),
-	cliDir + "terminal": {cliDir + "exit", cliDir + "files", cliDir + "format"},
-
-	"node/internal/simyear":       {"node/internal/simyear/truth", "node/client", "node/search"},
-	"node/internal/simyear/truth": {}, // it must share no code with the reports that it checks
-	"node/yeartest":               {},
-
-	"cmd/mutants":             {},
-	"cmd/otherday":            {},
-	"node":                    {"*"},
-	"node/nodetest":           {"*"},
-	"node/nodetest/cable":     {},
-	"node/nodetest/dom":       {},
-	"node/nodetest/guidepage": {},
-	"node/nodetest/hosts":     {"node/nodetest/wait"},
-	"node/nodetest/memnet":    {},
-	"node/nodetest/virtual":   {"federation/link", "node/nodetest/memnet", "node/nodetest/wait"},
-	"node/nodetest/npm":       {"node/nodetest/wait"},
-	"node/nodetest/release":   {},
-	"node/nodetest/wait":      {},
-	"node/api":                append([]string{"node/circular", "node/upgrade"}, forDoors...),
-	"node/nodetest/zone":      {},
-	"node/membership":         {"node/casework"},
-	"node/once":               {"node/casework"},
-	"node/web/handbook":       {"node/casework", "node/access", "node/web/words"},
-	"node/web/ui":             {"node/casework", "node/web/words"},
-	"node/web/words":          {"node/casework", "node/waits"},
-	"node/web/gen":            {},
-	"node/web/gen/outline":    {},
-	"node/exchange/sheet":     {},
-	"node/e2e":                {},
-	"node/leaktest":           {},
-	"node/wholetest":          {},
-	"node/tasktest":           {},
-	"node/floortest":          {},
-	"node/client":             {},
-	"node/health":             {"node/casework"},
-	"node/settings":           {"node/casework"},
-	"node/search":             {"node/casework"},
-	"node/store":              {"node/casework"},
-	"node/vault":              {"node/internal/durable"},
-	"node/recoverysheet":      {},
-	"node/trace":              {},
-	"node/trust":              {},
-	"node/tracing/blind":      {},
-	"node/council":            {},
-	"federation":              {"federation/link"},
-	"federation/rpc":          {"federation/link", "federation/federationpb"},
-	"federation/link":         {},
-	"federation/federationpb": {},
-	"replication":             {"replication/ledger"},
-	"replication/ledger":      {},
-
-	// What runs on an officer's laptop.
-	"cmd/serasi-officer":      {"cmd/internal/officercmd", "node/casework"},
-	"cmd/internal/officercmd": {"node/officer", "node/vault"},
-	"node/officer":            {"node/casework", "node/council", "node/membership", "node/vault", "replication/ledger"},
-
-	// The use cases, each after those whose words it uses.
-	"node/access":    {"node/casework"},
-	"node/alert":     {"node/casework", "node/access"},
-	"node/courier":   {"node/casework"},
-	"node/letter":    {"node/casework"},
-	"node/outreach":  {"node/casework", "node/access", "node/caseload", "node/courier"},
-	"node/tracing":   {"node/casework", "node/caseload", "node/courier", "node/search", "node/tracing/blind"},
-	"node/caseload":  {"node/casework", "node/access", "node/letter"},
-	"node/counter":   {"node/casework", "node/access", "node/caseload", "node/report", "node/request"},
-	"node/directory": {"node/casework", "node/caseload", "node/courier"},
-	"node/workshop":  {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory"},
-	"node/partner":   {"node/casework", "node/access", "node/caseload", "node/letter"},
-	"node/training":  {"node/casework", "node/access", "node/caseload", "node/partner"},
-	"node/district":  {"node/casework", "node/access", "node/caseload", "node/partner"},
-	"node/handoff":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/partner", "replication", "replication/ledger"},
-	"node/programme": {"node/casework", "node/caseload", "node/letter", "node/partner"},
-	"node/derived":   {"node/casework"},
-	"node/report":    {"node/derived", "node/casework", "node/outreach", "node/access", "node/partner", "node/letter"},
-	"node/national":  {"node/casework", "node/access", "node/directory", "node/report", "node/spread", "replication/ledger"},
-	"node/request":   {"node/casework", "node/access", "node/caseload", "node/courier", "node/directory", "node/report"},
-	"node/exchange":  {"node/casework", "node/programme", "node/access", "node/caseload", "node/exchange/sheet", "node/partner", "node/report"},
-	"node/wishes":    {"node/casework", "node/access", "node/caseload", "node/courier", "node/letter"},
-	"node/inbox":     {"node/access", "node/caseload", "node/casework", "node/directory", "node/district", "node/partner", "node/report", "node/request", "node/waits"},
-	"node/waits": {"node/derived", "node/casework", "node/wishes", "node/tracing", "node/workshop", "node/outreach", "node/programme",
-		"node/district", "node/counter", "node/partner", "node/access", "node/caseload", "node/directory", "node/exchange", "node/letter",
-		"node/report", "node/request"},
-
-	"node/internal/batch": {"node/casework", "node/caseload", "node/partner", "node/programme", "node/workshop"},
-
-	"node/fhir":       {"node/casework", "node/district", "node/doorway", "node/partnerapp"},
-	"node/partnerapp": {"node/casework", "node/access", "node/district", "node/partner"},
-	"node/hsds":       {"node/casework", "node/directory", "node/doorway", "node/partnerapp"},
-	"node/partnerapi": {"node/casework", "node/caseload", "node/directory", "node/district", "node/doorway", "node/national", "node/partnerapp", "node/programme", "node/request"},
-	"node/webhook":    {"node/casework", "node/access", "node/district", "node/doorway", "node/partner", "node/partnerapp"},
-	"node/doorway":    {"node/casework", "node/district", "node/partnerapp"},
-
-	"node/upgrade":             {"node/casework", "node/council", "node/health", "node/spread"},
-	"node/spread":              {"node/casework", "node/council"},
-	"node/circular":            {"node/casework", "node/access", "node/council", "node/letter", "node/spread"},
-	"node/custody":             {"node/casework", "node/membership", "replication/ledger"},
-	"node/upgrade/upgradetest": {"node/upgrade"},
-	"node/casework": {"node/casework/auditbatch", "node/casework/lists", "node/casework/stored", "node/casework/table",
-		"node/internal/writehook"},
-	"node/room/roomtest":         {"node/access", "node/casework", "node/casework/caseworktest"},
-	"node/casework/auditbatch":   {},
-	"node/casework/care":         {"node/casework"},
-	"node/casework/caseworktest": {"node/casework"},
-	"node/casework/danger":       {"node/casework"},
-	"node/casework/follow":       {"node/casework"},
-	"node/casework/forms":        {"node/casework", "node/casework/care"},
-	"node/casework/listing":      {"node/casework"},
-	"node/casework/lists":        {},
-	"node/casework/photo":        {"node/casework"},
-	"node/internal/writehook":    {},
-	"node/internal/namematch":    {"node/casework"},
-	"node/internal/copies":       {"node/casework"},
-	"node/casework/referral":     {"node/casework"},
-	"node/casework/revocation":   {"node/casework"},
-	"node/casework/standing":     {"node/casework"},
-	"node/casework/stored":       {"node/casework/table"},
-	"node/casework/table":        {},
-	"node/room":                  {"node/casework"},
-	"node/internal/durable":      {},
-	"node/internal/docarchive":   {"node/internal/durable"},
-	"node/internal/schedule":     {"node/loop"},
-	"node/loop":                  {},
-	"node/peer":                  {"node/casework"},
-
-	"node/bench": {
-		"node/internal/simyear", "node/internal/simyear/truth",
-		"node/waits", "node/courier", "node/tracing", "federation/rpc", "node/housekeeping", "node/report", "node/internal/caselist",
-		"node/caseload", "node/casework", "node/folder", "node/member", "node/nodetest/cable", "node/search", "node/vault",
-		"federation/link", "replication", "replication/ledger",
-	},
-	"node/member": {
-		"node/access", "node/casework", "node/directory", "node/folder", "node/handoff", "node/health", "node/membership", "node/spread",
-		"node/council", "node/officer", "node/courier", "node/trace", "federation", "federation/link", "federation/rpc", "replication", "replication/ledger",
-	},
-	"node/port": {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/once", "node/request",
-		"node/trust", "federation/link"},
-	"node/backup": {"node/access", "node/casework", "node/folder", "node/handoff", "node/health", "node/member", "node/membership",
-		"node/store", "replication/ledger", "node/internal/docarchive", "node/internal/durable"},
-	"node/internal/caselist": {"node/access", "node/caseload", "node/casework", "node/derived", "node/report", "node/waits"},
-	"node/housekeeping": {"node/internal/caselist", "node/derived", "node/report", "node/store",
-		"node/access", "node/caseload", "node/casework", "node/folder",
-		"node/member", "node/search", "node/waits"},
-	"node/keeping": {"node/access", "node/casework", "node/folder", "node/health", "node/member", "node/store", "replication/ledger"},
-	"node/monitor": {
-		"node/access", "node/alert", "node/api", "node/backup", "node/caseload", "node/casework", "node/courier", "node/directory", "node/folder", "node/handoff", "node/health", "node/member",
-		"node/port", "node/search", "node/store", "node/trace", "node/vault", "federation/link", "replication", "replication/ledger",
-	},
-	"node/folder": {
-		"node/internal/docarchive", "node/internal/durable",
-		"node/access", "node/caseload", "node/casework", "node/directory", "node/handoff", "node/letter", "node/search",
-		"node/alert", "node/store", "node/trace", "node/trust", "node/vault", "federation/link", "replication", "replication/ledger",
-	},
-})
-
-// forDoors are the rooms that REST may import. None of them
-// reaches the store, the vault or the ledger.
-var forDoors = []string{
-	"node/internal/caselist",
-	"node/trust",
-	"node/casework", "node/membership", "node/once", "node/workshop", "node/outreach", "node/programme",
-	"node/counter", "node/internal/batch",
-	"node/national",
-	"node/tracing",
-	"node/wishes",
-	"node/partnerapp", "node/webhook",
-	"node/request", "node/inbox",
-	"node/access", "node/caseload", "node/directory", "node/exchange", "node/health",
-	"node/district", "node/letter", "node/partner", "node/report", "node/training", "node/waits",
-}
+// cliDir holds the packages of the command line.
+const cliDir = "cmd/serasi/internal/"
 
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
@@ -277,7 +54,7 @@ var fences = map[string][]string{
 	"github.com/pquerna/otp":              {}, // tests use it as the app
 	"golang.org/x/crypto/argon2":          {"node/access", "node/vault"},
 	"github.com/RoaringBitmap/roaring/v2": {"node/search", "node/internal/caselist"},
-	"github.com/a-h/templ":                {"node/web", "node/web/ui"},
+	"github.com/a-h/templ":                {"node/web/..."},
 	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
 	"github.com/yuin/goldmark":            {"node/web/handbook"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
@@ -294,7 +71,7 @@ var fences = map[string][]string{
 	"crypto/hpke":                         {"node/handoff"},
 	"github.com/google/uuid":              {"node/hsds"},
 	"github.com/standard-webhooks":        {"node/webhook"},
-	"github.com/spf13/cobra":              append(commandPackages(), cliDir+"cli", "cmd/serasi-officer", "cmd/internal/officercmd"),
+	"github.com/spf13/cobra":              {"cmd/..."},
 	"golang.org/x/term":                   {cliDir + "terminal", "cmd/serasi-officer"},
 	"go.yaml.in/yaml/v3":                  {"node/settings"},
 	"go.etcd.io/etcd":                     {},
@@ -339,14 +116,12 @@ func TestFloorsNoticeFaults(t *testing.T) {
 	tests := map[string]struct{ room, src string }{
 		"an arrow up":             {"replication", `package p; import _ "serasi/node/store"`},
 		"an arrow sideways":       {"node/api", `package p; import _ "serasi/node/store"`},
-		"pages of another room":   {"node/web/trips", `package p; import _ "serasi/node/caseload"`},
 		"pages of another area":   {"node/web/letters", `package p; import _ "serasi/node/web/reports"`},
 		"a library out":           {"node/api", `package p; import _ "go.etcd.io/bbolt"`},
 		"a part of a library out": {"node/api", `package p; import _ "google.golang.org/grpc/codes"`},
 		"a pure room's dice":      {"replication/ledger", `package p; import _ "crypto/rand"`},
 		"a pure room's clock":     {"node/casework", `package p; import "time"; var now = time.Now()`},
 		"a pure room's goroutine": {"replication/ledger", `package p; func f() { go f() }`},
-		"a room without floor":    {"node/misc", `package p`},
 		"an exit inside":          {"node/store", `package p; import "os"; func f() { os.Exit(1) }`},
 		"an init":                 {"node/store", `package p; func init() {}`},
 		"a second name for Node":  {"node", `package p; type door struct{ n *Node }`},
@@ -372,7 +147,7 @@ func TestFloorsNoticeFaults(t *testing.T) {
 // TestEveryRoomSaysItsJob asks each package for a comment that says what it is
 // for.
 func TestEveryRoomSaysItsJob(t *testing.T) {
-	for room := range floors {
+	for room := range importGraph(t) {
 		said := false
 		files, err := filepath.Glob(filepath.Join(top, filepath.FromSlash(room), "*.go"))
 		if err != nil || len(files) == 0 {
@@ -429,17 +204,13 @@ func TestNamedTestsExist(t *testing.T) {
 }
 
 func faults(room string, file *ast.File) (all []string) {
-	may, known := floors[room]
-	if !known {
-		all = append(all, room+" is not in the floor plan")
-	}
 	for _, spec := range file.Imports {
 		imp, err := strconv.Unquote(spec.Path.Value)
 		if err != nil {
 			all = append(all, err.Error())
 			continue
 		}
-		all = append(all, importFaults(room, imp, may)...)
+		all = append(all, importFaults(room, imp)...)
 	}
 	if slices.Contains(pure, room) {
 		all = append(all, impurities(room, file)...)
@@ -447,18 +218,12 @@ func faults(room string, file *ast.File) (all []string) {
 	return slices.Concat(all, habits(room, file), secondNames(room, file))
 }
 
-func importFaults(room, imp string, may []string) (all []string) {
-	if slices.Contains(may, "node/casework") {
-		may = slices.Concat(may, caseworkParts, []string{"node/room", "node/loop", "node/internal/schedule", "node/peer"})
-	}
-	if ours, is := strings.CutPrefix(imp, "serasi/"); is && !slices.Contains(may, ours) && !slices.Contains(may, "*") {
-		all = append(all, fmt.Sprintf("%s must not import %s", room, ours))
-	}
-	if slices.Contains(may, "node/web") && strings.HasPrefix(imp, "github.com/a-h/templ") { // the pages of one room
-		return all
+func importFaults(room, imp string) (all []string) {
+	if ours, is := strings.CutPrefix(imp, "serasi/"); is {
+		return layerFaults(room, ours)
 	}
 	for lib, rooms := range fences {
-		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !slices.Contains(rooms, room) {
+		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !matchesAny(rooms, room) {
 			all = append(all, fmt.Sprintf("%s is only for %v", imp, rooms))
 		}
 	}

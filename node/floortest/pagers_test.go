@@ -18,7 +18,7 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 		"search",  // a promised package, with sort keys of its own
 		"monitor", // its cursor is an event of the ledger
 	}
-	for room := range floors {
+	for room := range importGraph(t) {
 		name, ours := strings.CutPrefix(room, "node/")
 		if !ours || name == "casework/listing" || slices.Contains(exempt, name) {
 			continue
