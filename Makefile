@@ -60,7 +60,7 @@ bin/$(SUM)-$(SUM_VER):
 	$(INSTALL) gotest.tools/gotestsum@$(SUM_VER)
 	mv bin/$(SUM) $@
 
-## proof: every check, before a release; deploy/guide/testing.md describes the parts.
+## proof: every check, before a release; deploy/guide/development/testing.md describes the parts.
 ## PROOF=1 makes a test try all its cases instead of a sample.
 proof: prove-year prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
 	PROOF=1 $(MAKE) prove-guide
@@ -141,7 +141,7 @@ parts:
 axe:
 	AXE=1 $(GO) test -count 1 -timeout 60m -parallel 4 -run 'TestEveryPage' serasi/node/e2e
 
-## bench: the headline figures of deploy/guide/figures.md, with real fsync
+## bench: the headline figures of deploy/guide/reference/performance.md, with real fsync
 bench: build
 	$(PROGRAM) bench ledger
 	$(PROGRAM) bench cases

@@ -15,7 +15,7 @@ func TestEachDisasterHasStepsAndQuotesTheProgram(t *testing.T) {
 	source := messageSource(t)
 	heading := regexp.MustCompile(`(?m)^##+ `)
 	quotation := regexp.MustCompile(`"([^"\n]+)"`)
-	for _, page := range []string{"guide/disasters.md", "guide/gangguan.md"} {
+	for _, page := range []string{"guide/operators/disaster-recovery.md", "guide/operators/disaster-recovery.id.md"} {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)

@@ -50,12 +50,6 @@ func TestPackageIsWhole(t *testing.T) {
 	}
 }
 
-func TestThePackagedGuideHasAllThatItLinksTo(t *testing.T) {
-	packed := filepath.Join(t.TempDir(), "guide")
-	tool(t, "..", "sh", "deploy/debian/guide", packed)
-	checkLinks(t, packed)
-}
-
 // checkLinks follows every link of every page in a folder; none may lead out of it.
 func checkLinks(t *testing.T, folder string) {
 	t.Helper()

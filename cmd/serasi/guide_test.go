@@ -16,11 +16,11 @@ import (
 
 // guidePages pairs each English page for operators with its Indonesian version.
 var guidePages = [][2]string{
-	{"deploy/guide/guide.md", "deploy/guide/panduan.md"},
-	{"deploy/guide/officers.md", "deploy/guide/petugas-federasi.md"},
-	{"deploy/guide/operations.md", "deploy/guide/operasional.md"},
-	{"deploy/guide/disasters.md", "deploy/guide/gangguan.md"},
-	{"deploy/guide/public.md", "deploy/guide/port-publik.md"},
+	{"deploy/guide/operators/setup.md", "deploy/guide/operators/setup.id.md"},
+	{"deploy/guide/operators/federation-officers.md", "deploy/guide/operators/federation-officers.id.md"},
+	{"deploy/guide/operators/operations.md", "deploy/guide/operators/operations.id.md"},
+	{"deploy/guide/operators/disaster-recovery.md", "deploy/guide/operators/disaster-recovery.id.md"},
+	{"deploy/guide/operators/public-port.md", "deploy/guide/operators/public-port.id.md"},
 }
 
 // printed are the command lines of serasi in a text: in blocks and between
@@ -101,7 +101,7 @@ func TestEveryPrintedCommandExists(t *testing.T) {
 
 // The guide's first command in a container makes a node. Here /data is a folder of the test.
 func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
-	guide, err := os.ReadFile("../../deploy/guide/operations.md")
+	guide, err := os.ReadFile("../../deploy/guide/operators/operations.md")
 	if err != nil {
 		t.Fatal(err)
 	}

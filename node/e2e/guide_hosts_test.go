@@ -57,8 +57,8 @@ func newPilot(t *testing.T) *pilot {
 	hosts.Need(t, "certutil", "chasquid")
 	needBrowser(t)
 	w := &pilot{t: t, dist: dist, internet: hosts.NewInternet(t)}
-	for _, page := range []string{"guide.md", "officers.md", "operations.md", "disasters.md"} {
-		w.guide += "\n" + w.read("../../deploy/guide/"+page)
+	for _, page := range []string{"setup.md", "federation-officers.md", "operations.md", "disaster-recovery.md"} {
+		w.guide += "\n" + w.read("../../deploy/guide/operators/"+page)
 	}
 	w.startMailServer()
 	return w

@@ -11,7 +11,7 @@ import (
 
 func TestTheArchitecturePageIsCurrent(t *testing.T) {
 	tree := os.DirFS("../..")
-	page, err := fs.ReadFile(tree, "deploy/guide/house.md")
+	page, err := fs.ReadFile(tree, "deploy/guide/development/architecture.md")
 	if err != nil {
 		t.Fatal(err)
 	}

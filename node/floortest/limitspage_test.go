@@ -14,7 +14,7 @@ import (
 	"serasi/node/nodetest/guidepage"
 )
 
-var update = flag.Bool("update", false, "rewrite deploy/guide/limits.md")
+var update = flag.Bool("update", false, "rewrite deploy/guide/reference/limits.md")
 
 // The values come from the type checker, so that no constant has to be exported for the guide.
 func TestLimitsPageIsCurrent(t *testing.T) {
@@ -37,7 +37,7 @@ func TestLimitsPageIsCurrent(t *testing.T) {
 			return format(value), nil
 		}
 	}
-	guidepage.Check(t, "limits.md", template.FuncMap{
+	guidepage.Check(t, "reference/limits.md", template.FuncMap{
 		"count":    as(withCommas),
 		"size":     as(byteSize),
 		"duration": as(func(n int64) string { return guidepage.Duration(time.Duration(n)) }),

@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-// replacedTerms are words of the code for which deploy/guide/glossary.md has a usual term.
+// replacedTerms are words of the code for which deploy/guide/reference/glossary.md has a usual term.
 // Those that also have an everyday meaning, such as "line", are matched only in phrases.
 var replacedTerms = regexp.MustCompile(`(?i)\b(` + strings.Join([]string{
 	`keepers?`, `carriers?`, `carr(y|ies|ied) (for|by)`, `go-betweens?`, `noes`, `errands?`, `verbs?`, `incarnations?`,
@@ -23,7 +23,7 @@ var replacedTerms = regexp.MustCompile(`(?i)\b(` + strings.Join([]string{
 }, "|") + `)\b`)
 
 // releasedNames are commands, settings and codes, which keep their names.
-var releasedNames = regexp.MustCompile("`[^`\n]+`|serasi keeper|--[a-z-]+|public-carrier|keepers\\.md")
+var releasedNames = regexp.MustCompile("`[^`\n]+`|serasi keeper|--[a-z-]+|public-carrier")
 
 func replacedTermIn(text string) string {
 	return replacedTerms.FindString(releasedNames.ReplaceAllString(text, ""))
@@ -77,7 +77,7 @@ func TestErrorsAndFindingsUseTheUsualTerms(t *testing.T) {
 
 // The page of settings also has their help texts.
 func TestReferencePagesUseTheUsualTerms(t *testing.T) {
-	for _, page := range []string{"settings.md", "health.md", "limits.md"} {
+	for _, page := range []string{"reference/settings.md", "reference/health-codes.md", "reference/limits.md"} {
 		raw, err := os.ReadFile(filepath.Join(top, "deploy", "guide", page))
 		if err != nil {
 			t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 	"serasi/node/nodetest/guidepage"
 )
 
-var update = stdflag.Bool("update", false, "rewrite deploy/guide/health.md")
+var update = stdflag.Bool("update", false, "rewrite deploy/guide/reference/health-codes.md")
 
 // The template gives each code's meaning, and the checks give all other columns. It must list each code exactly once.
 func TestHealthPageIsCurrent(t *testing.T) {
@@ -49,9 +49,9 @@ func TestHealthPageIsCurrent(t *testing.T) {
 	} {
 		periods[name] = guidepage.Duration(period)
 	}
-	guidepage.Check(t, "health.md", template.FuncMap{"code": row}, periods, *update)
+	guidepage.Check(t, "reference/health-codes.md", template.FuncMap{"code": row}, periods, *update)
 	if len(unlisted) > 0 {
-		t.Errorf("add to testdata/health.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
+		t.Errorf("add to testdata/health-codes.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
 	}
 }
 

@@ -3,7 +3,7 @@
 // erased, restored), and has every role read every route. A marker that shows where it should not must stand in
 // testdata/exceptions.txt.
 //
-// The package has no code but its tests. deploy/guide/testing.md says what to do when they fail.
+// The package has no code but its tests. deploy/guide/development/testing.md says what to do when they fail.
 package leaktest
 
 //go:generate go test -run ^TestGuideOfLimits$ . -update

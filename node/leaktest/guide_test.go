@@ -12,15 +12,16 @@ var update = flag.Bool("update", false, "write the guide anew")
 
 // The threat model ends with the limits and the leaks of testdata/exceptions.txt.
 func TestGuideOfLimits(t *testing.T) {
-	const file, mark = "../../deploy/guide/threats.md", "## What the search for leaks finds\n"
+	const file, mark = "../../deploy/guide/privacy/threat-model.md", "## What the search for leaks finds\n"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	head, _, _ := strings.Cut(string(page), mark)
 	want := head + mark + "\nThis table lists the known limits. It is generated from " +
-		"[the leak test's exceptions](../../node/leaktest/testdata/exceptions.txt).\n" +
-		"That file also lists what is visible by design, and to whom. [Testing](testing.md#the-search-for-leaks) describes the test.\n\n" +
+		"[the leak test's exceptions](../../../node/leaktest/testdata/exceptions.txt).\n" +
+		"That file also lists what is visible by design, and to whom. " +
+		"[Testing](../development/testing.md#the-search-for-leaks) describes the test.\n\n" +
 		"| when a case is | what remains visible |\n|---|---|\n"
 	words := strings.NewReplacer("*", "", "restored: ", "", absence, "confidential", "later secret", "made confidential later",
 		"secret with", "confidential", "secret episode", "beside a confidential case of the same person", "secret", "confidential")
@@ -37,6 +38,6 @@ func TestGuideOfLimits(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if string(page) != want {
-		t.Error("threats.md is out of date: run go test ./node/leaktest -run TestGuideOfLimits -update")
+		t.Error("privacy/threat-model.md is out of date: run go test ./node/leaktest -run TestGuideOfLimits -update")
 	}
 }

@@ -4,7 +4,7 @@
 // Under virtual.Test the nodes have the shipped timings, and a network in memory. Otherwise they
 // use TCP on loopback and short timings, so that a browser or another program can reach them.
 //
-// It is for tests only. After a test it checks the promises of deploy/guide/promises.md.
+// It is for tests only. After a test it checks the promises of deploy/guide/reference/guarantees.md.
 package nodetest
 
 import (

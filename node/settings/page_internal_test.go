@@ -12,7 +12,7 @@ import (
 	"serasi/node/nodetest/guidepage"
 )
 
-var update = flag.Bool("update", false, "rewrite deploy/guide/settings.md")
+var update = flag.Bool("update", false, "rewrite deploy/guide/reference/settings.md")
 
 // The template orders the settings and adds notes to their help texts. It must list each exactly once.
 func TestSettingsPageIsCurrent(t *testing.T) {
@@ -28,7 +28,7 @@ func TestSettingsPageIsCurrent(t *testing.T) {
 		delete(unlisted, name)
 		return pageRow(key, notes), nil
 	}
-	guidepage.Check(t, "settings.md", template.FuncMap{"setting": row}, nil, *update)
+	guidepage.Check(t, "reference/settings.md", template.FuncMap{"setting": row}, nil, *update)
 	if len(unlisted) > 0 {
 		t.Errorf("add to testdata/settings.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
 	}

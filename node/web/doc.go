@@ -23,7 +23,7 @@
 //	return v.Finish(f, err, showForm, "/mitra/"+string(p.Code), v.T("partner.saved"))
 //
 // ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check box of a
-// partner needs only a line in partners/partners.templ. deploy/guide/pages.md lists the areas.
+// partner needs only a line in partners/partners.templ. deploy/guide/development/pages.md lists the areas.
 package web
 
 //go:generate go tool templ generate

@@ -17,7 +17,7 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// guideOfPartnerRights is the last part of rights.md.
+// guideOfPartnerRights is the last part of permissions.md.
 func guideOfPartnerRights() string {
 	meanings := map[district.Right]string{
 		district.MayDraft:   "write a referral, follow it, write to the balai about it",
@@ -29,8 +29,9 @@ func guideOfPartnerRights() string {
 		district.MayReply:   "read and answer what the balai referred to the partner",
 		district.MayCount:   "enter the free places, at an LKS",
 	}
-	text := "\n## Partners\n\n[Partners](../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. " +
-		"They have none of the permissions above, and cannot use the staff's REST API. [Their programs](programs.md) have scopes. " +
+	text := "\n## Partners\n\n[Partners](../../../node/web/handbook/en/kiriman-mitra.md) sign in at the public port only. " +
+		"They have none of the permissions above, and cannot use the staff's REST API. " +
+		"[Their programs](../integration/partner-apis.md) have scopes. " +
 		"Their table is `node/district/rights.go`.\nEach permission applies only within their own organisation.\n\n" +
 		"| permission | " + strings.Join(casework.StringsOf(district.Roles...), " | ") + " |\n|---|" + strings.Repeat("---|", len(district.Roles))
 	for _, right := range district.Rights {

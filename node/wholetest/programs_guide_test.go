@@ -30,7 +30,7 @@ func TestTheGuideForProgrammersRuns(t *testing.T) {
 			t.Skipf("not tried, for want of %s: the examples for programmers", tool)
 		}
 	}
-	page, err := os.ReadFile("../../deploy/guide/programs.md")
+	page, err := os.ReadFile("../../deploy/guide/integration/partner-apis.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -123,7 +123,7 @@ func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	guide := okOf[[]byte](t)(os.ReadFile("../../deploy/guide/programs.md"))
+	guide := okOf[[]byte](t)(os.ReadFile("../../deploy/guide/integration/partner-apis.md"))
 	write("receiver.mjs", regexp.MustCompile("(?ms)^```js\n(// receiver.mjs.*?)^```$").FindSubmatch(guide)[1])
 	write("secret.txt", []byte("whsec_"+base64.StdEncoding.EncodeToString([]byte("the secret of somebody else"))))
 	receiver := folder.Command("node", "receiver.mjs")

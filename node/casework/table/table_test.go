@@ -35,7 +35,7 @@ func TestOnlyDeclaredTablesUnderTheirOwners(t *testing.T) {
 
 // The guide's list of what is stored is drawn from the declarations.
 func TestGuideOfWhatIsStored(t *testing.T) {
-	const file, mark = "../../../deploy/guide/stored.md", "## The tables\n"
+	const file, mark = "../../../deploy/guide/privacy/retention.md", "## The tables\n"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -66,7 +66,7 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if string(page) != want {
-		t.Error("stored.md is out of date: run go test ./node/casework/table -update")
+		t.Error("privacy/retention.md is out of date: run go test ./node/casework/table -update")
 	}
 }
 

@@ -11,11 +11,11 @@ import (
 	"time"
 )
 
-// Check renders testdata/NAME.tmpl and compares the result with deploy/guide/NAME. With update it writes the page.
+// Check renders testdata/FILE.tmpl and compares the result with deploy/guide/FOLDER/FILE. With update it writes the page.
 // The calling test's package must be directly below node.
 func Check(t *testing.T, name string, funcs template.FuncMap, data any, update bool) {
 	t.Helper()
-	source := name + ".tmpl"
+	source := filepath.Base(name) + ".tmpl"
 	page, err := template.New(source).Option("missingkey=error").Funcs(funcs).ParseFiles(filepath.Join("testdata", source))
 	if err != nil {
 		t.Fatal(err)

@@ -49,12 +49,12 @@ func TestPromisedNamesStay(t *testing.T) {
 }
 
 func TestTheGuideNamesThePromisedPackages(t *testing.T) {
-	page, err := os.ReadFile(top + "/deploy/guide/client.md")
+	page, err := os.ReadFile(top + "/deploy/guide/integration/go-client.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if list := "`" + strings.Join(promised, "`, `") + "`."; !strings.Contains(string(page), list) {
-		t.Errorf("client.md does not say %s", list)
+		t.Errorf("integration/go-client.md does not say %s", list)
 	}
 }
 
