@@ -19,7 +19,7 @@ func (a Commands) CaseCommand() *cobra.Command {
 		a.caseOpen(), a.caseHere(), a.caseShow(), a.caseFind(), a.caseList(), a.caseNote(), a.caseNotes(), a.caseDocument(), a.caseConsent(), a.caseClaim(),
 		a.caseStage(), a.caseAssign(), a.caseGoal(), a.caseRefer(), a.caseSettle(), a.caseClose(), a.caseDeath(), a.caseCustody(),
 		a.caseReopen(), a.caseEnding(), a.caseUnregister(),
-		a.caseFilter(), a.caseCount(), a.caseExport(), a.caseAttributes(),
+		a.caseFilter(), a.caseCount(), a.caseExport(), a.caseArchive(), a.caseAttributes(),
 		a.caseRetract())
 }
 

@@ -1,0 +1,46 @@
+package main
+
+import (
+	"archive/zip"
+	"bytes"
+	"io/fs"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/node/casework"
+	"serasi/node/nodetest"
+)
+
+var _ = addAsking(map[string]askingVerb{"case archive": {casework.Export, "arsip"}})
+
+func TestTheHeadArchivesAllCasesAndLearnsWhichAreLeftOut(t *testing.T) {
+	inEmptyFolder(t)
+	c := nodetest.Start(t, nil, "TMG")
+	b := c.Of("TMG")
+	open, closed, restricted := b.Open("Rizal", nil), b.Open("Dewi", nil), b.Open("Tumini", nil)
+	terminalAt(t, c, "TMG", "worker")("case settle Dewi --given informasi --destination rumah", "closed")
+	b.Must("head", http.MethodPut, "/cases/"+string(restricted.ID)+"/restriction", map[string]any{"why": "diminta oleh orangnya"}, nil)
+
+	var out bytes.Buffer
+	args := []string{"--url", b.URL(), "--token-file", tokenOf(t, b, "head"), "case", "archive", "arsip"}
+	code := run(t.Context(), args, strings.NewReader(""), &out, &out)
+	if code != exit.Failed || !strings.Contains(out.String(), restricted.Number) {
+		t.Errorf("the restricted case is not reported: exit code %d: %s", code, &out)
+	}
+	if saved, err := os.ReadDir("arsip"); len(saved) != 2 {
+		t.Fatalf("saved %v: %v", saved, err)
+	}
+	for name, file := range map[string]string{"Rizal": open.Number + "-" + string(open.ID), "Dewi": closed.Number + "-" + string(closed.ID)} {
+		archive, err := zip.OpenReader("arsip/kasus-" + file + ".zip")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if page, err := fs.ReadFile(archive, "index.html"); !bytes.Contains(page, []byte(name)) {
+			t.Errorf("the archive lacks %s: %v", name, err)
+		}
+		_ = archive.Close() // only read
+	}
+}

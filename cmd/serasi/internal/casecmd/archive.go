@@ -1,0 +1,97 @@
+package casecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
+	"serasi/node/client"
+)
+
+func (a Commands) caseArchive() *cobra.Command {
+	return a.SignedInCommand("archive FOLDER",
+		a.T("Simpan tiap kasus sebagai ZIP yang terbaca tanpa SERASI", "Save every case as a ZIP that is readable without SERASI"),
+		func(ctx context.Context, c *client.Client, args []string) error {
+			return a.WithStepUp(ctx, c, func(c *client.Client) error { return a.archiveAll(ctx, c, args[0]) })
+		})
+}
+
+// archiveAll goes on after a case that may not be exported, such as a restricted one, and then fails.
+func (a Commands) archiveAll(ctx context.Context, c *client.Client, dir string) error {
+	cards, err := allCards(ctx, c)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	var refusals []error
+	for _, card := range cards {
+		err := saveArchive(ctx, c, card, dir)
+		if refusesOneCase(err) {
+			a.Tell("%s: %v", card.Number, err)
+			refusals = append(refusals, err)
+		} else if err != nil {
+			return err
+		}
+	}
+	saved := len(cards) - len(refusals)
+	if saved == 0 && len(refusals) > 0 {
+		return refusals[0]
+	}
+	a.Tell(a.T("Arsip di %s: %d. Arsip tidak terenkripsi. Kasus rahasia hanya ikut jika Anda punya izinnya.",
+		"Archives in %s: %d. They are not encrypted. Confidential cases are included only if you have their grant."), dir, saved)
+	if len(refusals) > 0 {
+		return exit.New(fmt.Sprintf(a.T("kasus yang tidak diekspor: %d", "cases that were not exported: %d"), len(refusals)))
+	}
+	return nil
+}
+
+func refusesOneCase(err error) bool {
+	if cli.NeedsStepUp(err) {
+		return false
+	}
+	return client.IsStatus(err, http.StatusForbidden) || client.IsStatus(err, http.StatusNotFound) || client.IsStatus(err, http.StatusConflict)
+}
+
+// allCards reads the whole list before the slow downloads begin, because saving a case moves it to the first page.
+func allCards(ctx context.Context, c *client.Client) (cards []client.Card, err error) {
+	fetch := func(cursor string) (client.Page[client.Card], error) {
+		return c.ListCases(ctx, client.ListCasesQuery{Cursor: cursor})
+	}
+	for card, err := range client.All(fetch) {
+		if err != nil {
+			return nil, err
+		}
+		cards = append(cards, card)
+	}
+	return cards, nil
+}
+
+// saveArchive streams to the disk, because a case's documents can be larger than the memory.
+func saveArchive(ctx context.Context, c *client.Client, card client.Card, dir string) error {
+	content, err := c.ArchiveCase(ctx, card.ID, client.ArchiveCaseInput{Kind: "whole"})
+	if err != nil {
+		return err
+	}
+	defer func() { _ = content.Close() }() // only read
+	partial, err := os.CreateTemp(dir, "incomplete-")
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(partial, content)
+	if err := errors.Join(err, partial.Sync(), partial.Close()); err != nil {
+		return errors.Join(err, os.Remove(partial.Name()))
+	}
+	// The id keeps two cases apart if a restore has given them one number.
+	return files.Rename(partial.Name(), filepath.Join(dir, filepath.Base("kasus-"+card.Number+"-"+card.ID+".zip")))
+}
