@@ -76,3 +76,27 @@ func askForOtherPorts(t *testing.T, dir string) {
 		t.Errorf("the second balai stays at %s without a word", at)
 	}
 }
+
+// readStartPage checks that the demo's output ends briefly, and returns the English page to which it points.
+func readStartPage(t *testing.T, printed string) string {
+	t.Helper()
+	ending := regexp.MustCompile(`Five balai are at work.*\n\n.*Start at (\S+)\nCtrl-C stops the demo.*\n?$`).FindStringSubmatch(printed)
+	if ending == nil {
+		t.Fatalf("the demo does not end with its address and how to stop:\n%s", printed)
+	}
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, ending[1], nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Accept-Language", "en")
+	resp, err := demo.FreshConnections.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	page, err := io.ReadAll(resp.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return html.UnescapeString(string(page))
+}

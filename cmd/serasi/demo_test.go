@@ -46,17 +46,18 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demo.Options{Dir: dir})
 	at := readDemo(t, dir)
-	carried := regexp.MustCompile(`Nobody can dial (\w+), .* relayed by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(out.String(), -1)
+	startPage := readStartPage(t, out.String())
+	carried := regexp.MustCompile(`Nobody can dial (\w+), .* relayed by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(startPage, -1)
 	if len(carried) != 1 || carried[0][1] != "BKS" {
 		t.Errorf("BKS alone is carried, and the demo says %q", carried)
 	}
 	lookAround(t, at)
 	readStories(t, at)
 	seeTheExchange(t, at, out.String())
-	openPrintedAddresses(t, out.String(), at.Password)
+	openPrintedAddresses(t, startPage, at.Password)
 	enterByTheFirstPage(t, out.String())
-	_, try, _ := strings.Cut(out.String(), "In a second terminal: ")
-	try, _, _ = strings.Cut(try, "\n")
+	_, try, _ := strings.Cut(startPage, `<pre id="command">`)
+	try, _, _ = strings.Cut(try, "</pre>")
 	var cases screen
 	if code := run(t.Context(), strings.Fields(try)[1:], strings.NewReader(""), &cases, &cases); code != 0 || !strings.Contains(cases.String(), "Paimin") {
 		t.Errorf("%s: code %d, %s", try, code, &cases)

@@ -23,7 +23,7 @@ func TestScreenshots(t *testing.T) {
 	if dir == "" {
 		t.Skip("make screenshots takes them")
 	}
-	demo, anyBalai := startDemo(t), nodetest.Start(t, nil, "SRK").Of("SRK")
+	demo, anyBalai := startDemo(t, "--year"), nodetest.Start(t, nil, "SRK").Of("SRK")
 	paimin := "/kasus/" + demo.Cases["srk-paimin"]
 	for _, s := range []struct {
 		name, as, path, link string
@@ -32,7 +32,7 @@ func TestScreenshots(t *testing.T) {
 	}{
 		{"01-masuk", "", "/masuk", "", 900, "light"},
 		{"02-hari-ini", "peksos", "/", "", 1280, "light"},
-		{"03-kasus", "peksos", "/kasus", "", 1280, "light"},
+		{"03-kasus", "kepala", "/kasus", "", 1280, "light"},
 		{"04-satu-kasus", "peksos", paimin, "", 1280, "light"},
 		{"05-rujuk", "peksos", paimin + "/rujuk", "", 1280, "light"},
 		{"06-rujukan", "kepala", "/", "Jawab rujukan", 1280, "light"},
@@ -68,9 +68,10 @@ type runningDemo struct {
 }
 
 // startDemo runs the demo until the test ends.
-func startDemo(t *testing.T) (demo runningDemo) {
+func startDemo(t *testing.T, flags ...string) (demo runningDemo) {
 	dir := filepath.Join(t.TempDir(), "demo")
 	cmd := exec.CommandContext(t.Context(), os.Getenv("PROGRAM"), "demo", "--dir", dir, "--port", "0", "--lang", "en")
+	cmd.Args = append(cmd.Args, flags...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	out, err := cmd.StdoutPipe()
 	cmd.Stderr = cmd.Stdout
@@ -81,7 +82,7 @@ func startDemo(t *testing.T) (demo runningDemo) {
 		_, _ = io.Copy(io.Discard, out)
 		_ = cmd.Wait() // it was interrupted
 	})
-	for lines := bufio.NewScanner(out); lines.Scan() && !strings.Contains(lines.Text(), "Password of every"); {
+	for lines := bufio.NewScanner(out); lines.Scan() && !strings.Contains(lines.Text(), "Start at"); {
 		t.Log(lines.Text())
 	}
 	for _, name := range []string{"state.json", "demo.json"} {

@@ -13,15 +13,6 @@ import (
 	"serasi/node/client"
 )
 
-// tellOfApps prints the token of the hospital's program, with a call to try.
-func (d *Cluster) tellOfApps() {
-	if public := d.State.Nodes[0].Public; public != "" && d.State.AppToken != "" {
-		d.Tell("%s curl -H 'Authorization: Bearer %s' %s/fhir/Task", d.T("Aplikasi mitra:", "A partner's program:"), d.State.AppToken, public)
-		d.Tell("%s %s/partner/v1/events", d.T("Apa yang berubah, dengan kunci yang sama:", "What has changed, with the same token:"), public)
-		d.Tell("%s %s/hsds/services?search=asrama", d.T("Tempat kosong sebagai data terbuka:", "Free places as open data:"), public)
-	}
-}
-
 // playApps opens the doors of the first balai to a hospital and to a district, unless an earlier start did.
 func (d *Cluster) playApps(ctx context.Context) error {
 	first := d.State.Nodes[0]

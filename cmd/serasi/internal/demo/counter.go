@@ -112,9 +112,3 @@ func (d *Cluster) endEarlierVisits(ctx context.Context, c *client.Client) error 
 	}
 	return err
 }
-
-func (d *Cluster) tellQueueAddress() {
-	url := d.Processes[d.State.Nodes[0].Code].URL
-	d.Tell(d.T("Antrean: %s/loket sebagai loket; layarnya, tanpa akun: %s/layar",
-		"The queue: %s/loket as loket; its screen, without an account: %s/layar"), url, url)
-}

@@ -19,6 +19,7 @@ import (
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/poll"
 	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node/client"
 	"serasi/testdata"
 )
 
@@ -147,10 +148,23 @@ func (d *Cluster) perform(ctx context.Context, w Options) error {
 		return err
 	}
 	d.showTheCountry(ctx)
-	if err := d.welcome(ctx); err != nil || w.Once && !w.Keep {
+	return d.welcome(ctx, w)
+}
+
+// welcome ends the output with where to click and how to stop. The start page says the rest.
+func (d *Cluster) welcome(ctx context.Context, w Options) error {
+	relayed, err := d.RelayedMembers(ctx)
+	if err != nil {
 		return err
 	}
-	address, stop, err := d.openLobby()
+	d.Tell("")
+	d.Tell(d.T("Lima balai bekerja setelah %.1f detik.", "Five balai are at work after %.1f seconds."), time.Since(d.began).Seconds())
+	if w.Once {
+		if err := d.listNodes(relayed); err != nil || !w.Keep {
+			return err
+		}
+	}
+	address, stop, err := d.openLobby(relayed)
 	if err != nil {
 		return err
 	}
@@ -203,44 +217,19 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 	return d.fillQueue(ctx)
 }
 
-// welcome prints where everything is, how to sign in, and what to do first.
-func (d *Cluster) welcome(ctx context.Context) error {
-	carried, err := d.RelayedMembers(ctx)
-	if err != nil {
-		return err
-	}
+// listNodes prints the balai and their addresses, for scripts.
+func (d *Cluster) listNodes(relayed []client.Member) error {
 	var rows [][]string
 	for _, n := range d.State.Nodes {
 		rows = append(rows, []string{n.Code, d.Processes[n.Code].URL, n.Name})
 	}
-	d.Tell("")
-	d.Tell(d.Paint(terminal.Bold, d.T("Lima balai bekerja setelah %.1f detik.", "Five balai are at work after %.1f seconds.")), time.Since(d.began).Seconds())
-	d.Tell("")
 	if err := d.Table([]string{"BALAI", d.T("ALAMAT", "ADDRESS"), d.T("NAMA", "NAME")}, rows); err != nil {
 		return err
 	}
-	for _, m := range carried {
+	for _, m := range relayed {
 		d.Tell(d.T("%s tidak dapat dihubungi langsung, seperti di balik router kantor: sambungannya diteruskan oleh %s.",
 			"Nobody can dial %s, as behind an office router: it is relayed by %s."), m.Code, strings.Join(m.Carriers, d.T(" dan ", " and ")))
 	}
-	rows = nil
-	for _, p := range Accounts {
-		rows = append(rows, []string{p.login, d.T(p.role, p.en), d.T(p.day[0], p.day[1])})
-	}
-	d.Tell("")
-	if err := d.Table([]string{d.T("AKUN", "LOGIN"), d.T("PERAN", "ROLE"), d.T("YANG TERLIHAT", "WHAT THERE IS TO SEE")}, rows); err != nil {
-		return err
-	}
-	d.tellProfessions()
-	first := d.State.Nodes[0]
-	at := filepath.Join(d.typed, first.Code)
-	d.Tell("")
-	d.tellPublicPages()
-	d.Tell("%s %s", d.T("Sandi semua akun, di semua balai:", "Password of every account, at every balai:"), d.Paint(terminal.Bold, d.State.Password))
-	d.tellQueueAddress()
-	d.tellOfDistrict()
-	d.tellOfApps()
-	d.Tell("%s %s --dir %s --token-file %s case list", d.T("Di terminal kedua:", "In a second terminal:"), program(), quoted(at), quoted(filepath.Join(at, "tokens", "worker")))
 	d.Tell(d.T("Untuk program: %s", "For programs: %s"), filepath.Join(d.typed, "demo.json"))
 	return nil
 }

@@ -13,17 +13,10 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
 
 const PartnerLogin, demoDistrictDesk = "mitra", "SLRT Contoh Karanganyar"
-
-func (d *Cluster) tellOfDistrict() {
-	if public := d.State.Nodes[0].Public; public != "" {
-		d.Tell(d.T("Meja SLRT: buka %s sebagai %s.", "The district's desk: open %s as %s."), d.Paint(terminal.Bold, public+"/meja"), PartnerLogin)
-	}
-}
 
 // playDistrict gives the first balai an SLRT that has sent people, unless an earlier start did.
 func (d *Cluster) playDistrict(ctx context.Context) error {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/poll"
-	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
 
@@ -71,11 +70,4 @@ func (d *Cluster) askFromHome(ctx context.Context) error {
 	}
 	d.State.HomeCode = issued.Code
 	return d.save()
-}
-
-func (d *Cluster) tellPublicPages() {
-	if public := d.State.Nodes[0].Public; public != "" {
-		d.Tell(d.T("Keluarga meminta di %s/minta; coba kode %s di %s/status", "Families ask at %s/minta; try the code %s at %s/status"),
-			public, d.Paint(terminal.Bold, d.State.HomeCode), public)
-	}
 }

@@ -10,11 +10,13 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
+	"serasi/node/client"
 	"serasi/node/web/words"
 )
 
@@ -25,13 +27,14 @@ var lobbyHTML string
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
 type lobby struct {
 	*Cluster
-	host  string
-	books words.Books
-	page  *template.Template
+	host    string
+	books   words.Books
+	page    *template.Template
+	relayed []client.Member
 }
 
 // openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
-func (d *Cluster) openLobby() (address string, stop func(), err error) {
+func (d *Cluster) openLobby(relayed []client.Member) (address string, stop func(), err error) {
 	at := Loopback(0)
 	if staff, err := netip.ParseAddrPort(d.State.Nodes[0].People); err == nil && d.Port != 0 && PortIsFree(int(staff.Port())-1) {
 		at = Loopback(int(staff.Port()) - 1)
@@ -45,7 +48,7 @@ func (d *Cluster) openLobby() (address string, stop func(), err error) {
 	if err != nil {
 		return "", nil, fmt.Errorf("the first page: %w", err)
 	}
-	l := &lobby{d, ln.Addr().String(), books, page}
+	l := &lobby{d, ln.Addr().String(), books, page, relayed}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", l.show)
 	mux.HandleFunc("POST /masuk", l.signIn)
@@ -79,6 +82,7 @@ func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 	}
 	return template.FuncMap{
 		"t":    either,
+		"join": strings.Join,
 		"lang": func() string { return string(words.Lang(ctx)) },
 		"role": func(role string) string { return words.Code(ctx, "role", role) },
 		"say": func(text [2]string) template.HTML {
@@ -109,11 +113,17 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
 			"Balai": l.State.Nodes, "Roles": roles, "Professions": professions, "Tours": demoTours,
 			"Password": l.State.Password, "Code": l.State.HomeCode, "Partner": PartnerLogin,
+			"Relayed": l.relayed, "Token": l.State.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})
 	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 	}
+}
+
+func (l *lobby) sampleCommand() string {
+	dir := filepath.Join(l.typed, l.State.Nodes[0].Code)
+	return fmt.Sprintf("%s --dir %s --token-file %s case list", program(), quoted(dir), quoted(filepath.Join(dir, "tokens", "worker")))
 }
 
 // SignIn takes "BALAI LOGIN /path". The login "-" is a visitor of the public pages.

@@ -3,7 +3,6 @@ package demo
 import (
 	"context"
 	"errors"
-	"strings"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
@@ -48,12 +47,4 @@ func (d *Cluster) hireProfessions(ctx context.Context) error {
 		}
 		return d.beginOwnPart(ctx, p.role, u.ID)
 	}))
-}
-
-func (d *Cluster) tellProfessions() {
-	var logins []string
-	for _, p := range demoProfessions {
-		logins = append(logins, p.role)
-	}
-	d.Tell(d.T("Di %s juga: %s", "At %s also: %s"), d.State.Nodes[0].Code, strings.Join(logins, ", "))
 }

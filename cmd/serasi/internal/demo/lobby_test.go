@@ -1,0 +1,54 @@
+package demo
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/node/client"
+)
+
+// A node of release 0.1 has no public port.
+func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
+	for _, public := range []string{"", "http://127.0.0.1:8451"} {
+		nodes := []*Node{{Code: "SRK", Name: "Sentra", People: "127.0.0.1:8441", Public: public}}
+		page := startPageOf(t, &State{Nodes: nodes, AppToken: "serasi_mitra_x"})
+		for text, want := range map[string]bool{
+			`href="http://127.0.0.1:8441/layar"`: true,
+			"diteruskan oleh SRK, MGL.":          true,
+			"demo.json</pre>":                    true,
+			`href="` + public + `/minta"`:        public != "",
+			public + "/fhir/Task":                public != "",
+		} {
+			if strings.Contains(page, text) != want {
+				t.Errorf("with the public port %q, showing %s should be %t", public, text, want)
+			}
+		}
+	}
+}
+
+func startPageOf(t *testing.T, state *State) string {
+	t.Helper()
+	d := &Cluster{App: &cli.App{}, State: state}
+	address, stop, err := d.openLobby([]client.Member{{Code: "BKS", Carriers: []string{"SRK", "MGL"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp, err := FreshConnections.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	page, err := io.ReadAll(resp.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(page)
+}
