@@ -33,9 +33,9 @@ func readPage(t *testing.T, path string) string {
 	return string(read(t, path))
 }
 
-func pagesMatching(t *testing.T, patterns ...string) (pages []string) {
+func manualPages(t *testing.T) (pages []string) {
 	t.Helper()
-	for _, pattern := range patterns {
+	for _, pattern := range []string{"../*.md", "*.md", "guide/*.md", "guide/*/*.md", "../*/DESIGN.md", "../node/*/DESIGN.md"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil || len(found) == 0 {
 			t.Fatalf("no page matches %s: %v", pattern, err)
@@ -46,7 +46,7 @@ func pagesMatching(t *testing.T, patterns ...string) (pages []string) {
 }
 
 func TestEveryLinkOfTheManualLeadsToItsHeading(t *testing.T) {
-	for _, page := range pagesMatching(t, "../*.md", "guide/*.md", "guide/*/*.md", "../*/DESIGN.md", "../node/*/DESIGN.md") {
+	for _, page := range manualPages(t) {
 		for _, link := range markdownLink.FindAllStringSubmatch(readPage(t, page), -1) {
 			target := page
 			if link[1] != "" {
@@ -85,6 +85,43 @@ func TestAddressesThatReleasesPrintLeadToTheirPages(t *testing.T) {
 	for _, address := range []string{"guide/devices.md", "guide/professions.md"} {
 		if !strings.Contains(readPage(t, address), "](integration/offline-notes.md)") {
 			t.Errorf("%s does not lead to the format of offline notes", address)
+		}
+	}
+}
+
+func TestThePilotPageNamesButtonsThatExist(t *testing.T) {
+	for page, language := range map[string]string{"guide/pilot.md": "en", "guide/pilot.id.md": "id"} {
+		files, err := filepath.Glob("../node/web/words/catalogue/*." + language + ".json")
+		must(t, err)
+		var catalogue strings.Builder
+		for _, file := range files {
+			catalogue.Write(read(t, file))
+		}
+		labels := regexp.MustCompile(`\*\*(\w[\w ]*)\*\*`).FindAllStringSubmatch(readPage(t, page), -1)
+		if len(labels) == 0 {
+			t.Errorf("%s names no button", page)
+		}
+		for _, label := range labels {
+			if !strings.Contains(catalogue.String(), `: "`+label[1]+`"`) {
+				t.Errorf("%s names %q, which no page shows", page, label[1])
+			}
+		}
+	}
+}
+
+func TestTheIndexListsEveryPage(t *testing.T) {
+	pages, err := filepath.Glob("guide/*/*.md")
+	must(t, err)
+	for _, page := range pages {
+		index := "guide/README.md"
+		if subject, isIndonesian := strings.CutSuffix(page, ".id.md"); isIndonesian {
+			index = "guide/README.id.md"
+			if !strings.Contains(readPage(t, subject+".md"), "("+filepath.Base(page)+")") {
+				t.Errorf("the English page does not link to %s", page)
+			}
+		}
+		if !strings.Contains(readPage(t, index), "("+strings.TrimPrefix(page, "guide/")+")") {
+			t.Errorf("%s does not list %s", index, page)
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 
 // guidePages pairs each English page for operators with its Indonesian version.
 var guidePages = [][2]string{
+	{"deploy/guide/pilot.md", "deploy/guide/pilot.id.md"},
 	{"deploy/guide/operators/setup.md", "deploy/guide/operators/setup.id.md"},
 	{"deploy/guide/operators/federation-officers.md", "deploy/guide/operators/federation-officers.id.md"},
 	{"deploy/guide/operators/operations.md", "deploy/guide/operators/operations.id.md"},

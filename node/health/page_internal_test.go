@@ -22,10 +22,10 @@ func TestHealthPageIsCurrent(t *testing.T) {
 		if c.after > 0 {
 			severity += ", after " + guidepage.Duration(c.after)
 		}
-		unlisted[c.code] = severity + " | " + adviceColumns(c)
+		unlisted[c.code] = severity + " | " + firstStep(c)
 	}
 	for _, c := range reminders {
-		unlisted[c.code] = adviceColumns(c)
+		unlisted[c.code] = firstStep(c)
 	}
 	for _, item := range requirements {
 		applies := "every node"
@@ -55,8 +55,8 @@ func TestHealthPageIsCurrent(t *testing.T) {
 	}
 }
 
-func adviceColumns(c check) string {
-	columns := c.impact + " | " + c.step
+func firstStep(c check) string {
+	columns := c.step
 	if c.command != "" {
 		columns += " Command: `serasi " + c.command + "`."
 	}

@@ -120,19 +120,12 @@ const guideNarrow = `
 - **Erasure** needs two people, and waits while a court needs the case.
 - **Tokens** are limited to their scopes.
 
-## What each call asks for
-
-A call in several rows needs one of those permissions, depending on the request and the state of the case. The OpenAPI document says the same under ` + "`x-right`" + `.
-
-| permission | REST calls |
-|---|---|
+The OpenAPI document names the permissions of each REST call under ` + "`x-right`" + `. If it names several, the call needs one of them.
 `
 
 // The guide says what the program does.
-func TestGuideOfRights(t *testing.T) { virtual.Test(t, testGuideOfRights) }
-
-func testGuideOfRights(t *testing.T) {
-	acts, calls := meanings(t), sharedBench(t).callRights()
+func TestGuideOfRights(t *testing.T) {
+	acts := meanings(t)
 	roles := access.Roles
 	var b strings.Builder
 	b.WriteString(guideHead + "| permission |")
@@ -149,20 +142,6 @@ func testGuideOfRights(t *testing.T) {
 		b.WriteString("\n")
 	}
 	b.WriteString(guideNarrow)
-	for _, act := range append(names, "") {
-		var asking []string
-		for name, rights := range calls {
-			if slices.Contains(rights, act) {
-				asking = append(asking, name)
-			}
-		}
-		slices.Sort(asking)
-		word := act
-		if act == "" {
-			word = "none: for everybody, or about oneself"
-		}
-		fmt.Fprintf(&b, "| %s | %s |\n", word, strings.Join(asking, ", "))
-	}
 	b.WriteString(guideOfPartnerRights())
 	file := filepath.Join("..", "..", "deploy", "guide", "reference/permissions.md")
 	if *update {

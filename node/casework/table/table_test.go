@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,7 +44,7 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 	}
 	head, _, _ := strings.Cut(string(page), mark)
 	var travel, nothing, staff []string
-	rows := ""
+	groups := map[string][]string{} // the tables that stay, by their other columns
 	for _, d := range table.All() {
 		switch {
 		case d.Travels():
@@ -57,8 +59,13 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 				term = fmt.Sprint(d.Days)
 			}
 			reason := cmp.Or(d.Stays, "it is not part of a case")
-			rows += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", explained(d.Name), d.Holds, d.Owner, term, reason)
+			columns := fmt.Sprintf("%s | %s | %s | %s", d.Holds, d.Owner, term, reason)
+			groups[columns] = append(groups[columns], explained(d.Name))
 		}
+	}
+	rows := ""
+	for _, columns := range slices.Sorted(maps.Keys(groups)) {
+		rows += fmt.Sprintf("| %s | %s |\n", strings.Join(groups[columns], ", "), columns)
 	}
 	want := head + mark + fmt.Sprintf(tablesSection, strings.Join(travel, ", "), rows, strings.Join(staff, ", "), strings.Join(nothing, ", "))
 	if *update {
@@ -77,7 +84,7 @@ It consists of these database tables: %s.
 **The following tables stay at the balai.** A retention period starts when the row's subject, such as a request, is closed.
 A row without such a period can be read until its encryption key is destroyed. An erasure destroys the key of a case.
 
-| table | has data about | encryption key | retention in days | why it stays |
+| tables | have data about | encryption key | retention in days | why each stays |
 |---|---|---|---|---|
 %s
 **Tables about staff**: %s.
