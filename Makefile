@@ -4,7 +4,7 @@ GO          ?= go
 LINT        := golangci-lint
 LINT_VER    := v2.15.0
 NFPM_VER    := v2.44.0
-VERSION     ?= $(shell git describe --tags --always --dirty --abbrev=8 2>/dev/null || echo dev)
+VERSION     ?= $(shell sh deploy/version.sh)
 MADE        := $(shell sh deploy/made.sh)
 LDFLAGS     := -s -w -X main.version=$(VERSION) -X main.committed=$(MADE)
 DEMO        ?= demo-data
@@ -204,8 +204,8 @@ fuzz:
 ## golden: keep a folder that this program wrote, which every later one must open, and the
 ## names of the promised packages, which every later one must have
 golden: build
-	$(GO) test -count 1 -run '^TestFolderOfEachRelease$$' ./cmd/serasi -release $(VERSION)=$(abspath $(PROGRAM))
-	$(GO) test -count 1 -run '^TestPromisedNamesStay$$' ./node/nodetest/release -release $(VERSION)
+	$(GO) test -count 1 -run '^TestFolderOfEachRelease$$' ./cmd/serasi -release $$(git rev-parse --short=8 HEAD)=$(abspath $(PROGRAM))
+	$(GO) test -count 1 -run '^TestPromisedNamesStay$$' ./node/nodetest/release -release $$(git rev-parse --short=8 HEAD)
 
 ## generate: write generated code anew
 generate:
@@ -234,14 +234,15 @@ ARCHES      ?= amd64 arm64
 LAPTOPS     ?= windows-amd64 darwin-arm64 darwin-amd64
 EPOCH       := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 DEB_VERSION  = $(shell sh deploy/debian/version)
+DEB_NAME     = serasi_$(VERSION)
 dist: bin/nfpm-$(NFPM_VER)
 	rm -rf bin/dist && mkdir -p bin/dist
 	@printf 'SERASI release 1\nversion %s\ncommit %s\nmade %s\ngo %s\n' '$(VERSION)' "$$(git rev-parse HEAD)" '$(MADE)' "$$($(GO) env GOVERSION)" >bin/dist/RELEASE
 	@set -e; for arch in $(ARCHES); do \
 	  GOOS=linux GOARCH=$$arch GOAMD64=v1 GOARM64=v8.0 $(GO) build -buildvcs=false -ldflags '$(LDFLAGS) -X main.installed=yes -buildid=' -o bin/dist/serasi-linux-$$arch ./cmd/serasi; \
-	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) sh deploy/debian/pack bin/nfpm-$(NFPM_VER) bin/dist/; \
-	  echo build linux/$$arch $$(wc -c <bin/dist/serasi_$(DEB_VERSION)_$$arch.deb) \
-	    $$(sha256sum bin/dist/serasi_$(DEB_VERSION)_$$arch.deb bin/dist/serasi-linux-$$arch | cut -c-64) >>bin/dist/RELEASE; \
+	  ARCH=$$arch DEB_VERSION=$(DEB_VERSION) SOURCE_DATE_EPOCH=$(EPOCH) sh deploy/debian/pack bin/nfpm-$(NFPM_VER) bin/dist/$(DEB_NAME)_$$arch.deb; \
+	  echo build linux/$$arch $$(wc -c <bin/dist/$(DEB_NAME)_$$arch.deb) \
+	    $$(sha256sum bin/dist/$(DEB_NAME)_$$arch.deb bin/dist/serasi-linux-$$arch | cut -c-64) >>bin/dist/RELEASE; \
 	done
 	@set -e; for laptop in $(LAPTOPS); do \
 	  export GOOS=$${laptop%-*} GOARCH=$${laptop#*-} GOAMD64=v1 GOARM64=v8.0; \

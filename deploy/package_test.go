@@ -84,7 +84,7 @@ func TestPackageKeepsTheData(t *testing.T) {
 		must(t, os.WriteFile(program, []byte("#!/bin/sh\necho "+version+"\n"), 0o755))
 		return pack(t, program, version)
 	}
-	one, two := build("1.0"), build("2.0")
+	one, two := build("0.20261229"), build("1:0.5+1")
 	if one == "" {
 		return
 	}
@@ -116,7 +116,7 @@ func TestPackageKeepsTheData(t *testing.T) {
 		return string(b)
 	}
 	dpkg("-i", one)
-	if !strings.Contains(installed("usr/bin/serasi"), "1.0") || installed("usr/lib/systemd/system/serasi.service") == "" {
+	if !strings.Contains(installed("usr/bin/serasi"), "0.20261229") || installed("usr/lib/systemd/system/serasi.service") == "" {
 		t.Fatal("the first version is not installed")
 	}
 	if installed("etc/serasi/serasi.yaml") != string(read(t, "debian/serasi.yaml")) {
@@ -134,8 +134,8 @@ func TestPackageKeepsTheData(t *testing.T) {
 	must(t, os.MkdirAll(filepath.Join(root, "var/lib/serasi"), 0o700))
 	must(t, os.WriteFile(filepath.Join(root, "var/lib/serasi/node.db"), []byte("cases"), 0o600))
 	must(t, os.WriteFile(filepath.Join(root, "etc/serasi/serasi.yaml"), []byte("listen: 10.0.0.1:7400\n"), 0o644))
-	dpkg("-i", two)
-	if !strings.Contains(installed("usr/bin/serasi"), "2.0") {
+	dpkg("--refuse-downgrade", "-i", two)
+	if !strings.Contains(installed("usr/bin/serasi"), "1:0.5+1") {
 		t.Error("the second version is not installed")
 	}
 	kept := func(after, name, want string) {
@@ -168,7 +168,7 @@ func TestPackageKeepsTheData(t *testing.T) {
 	}
 }
 
-// packWithConffile makes a package that ships the settings as all releases up to fab82646 did.
+// packWithConffile makes a package that ships the settings as all releases up to 0.3 did.
 func packWithConffile(t *testing.T, settings string) string {
 	t.Helper()
 	box := t.TempDir()

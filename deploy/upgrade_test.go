@@ -1,7 +1,6 @@
 package deploy_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -50,19 +49,11 @@ func TestThePackageUpgradesItself(t *testing.T) {
 			t.Errorf("dpkg says %q, want %s", got, want)
 		}
 	}
-	m.Run("apt-get install -y /in/v1/serasi.deb; echo 'rehearsal: true' >>/etc/serasi/serasi.yaml")
-	m.Run("sed -i '/^listen:/d; s/^profile:.*/profile: lan/' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
-	m.Run("echo sandi untuk uji coba >pass; serasi officer new --out A.key --passphrase-file pass; serasi recovery new --out recovery.key")
-	var made struct{ FirstCode string }
-	must(t, json.Unmarshal([]byte(m.Run("serasi init --code SRK --zone WIB --officer A.key.pub -o json 2>/dev/null")), &made))
-	m.up()
-	m.Run("serasi first-admin --code " + made.FirstCode + " --login admin --password-file pass && serasi sign-in --login admin --password-file pass")
-	m.Run("serasi backup first.age --recipient-file recovery.key.pub")
-	m.until(time.Minute, "the ledger", func() bool { _, err := m.Try("serasi release list"); return err == nil })
+	m.Run("apt-get install -y /in/v1/serasi.deb")
+	m.found()
 
 	m.Run("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes")
-	officers := regexp.MustCompile(`[0-9a-f]{4}(-[0-9a-f]{4}){5}`).FindString(m.Run("serasi release list"))
-	out, err := m.Try("umask 077; serasi --lang en upgrade --yes --fingerprint " + officers)
+	out, err := m.Try("umask 077; serasi --lang en upgrade --yes --fingerprint " + m.officersFingerprint())
 	if err == nil || !strings.Contains(out, "back on v1") || !strings.Contains(out, "it is serasi who fails") {
 		t.Fatalf("%v: %s", err, out)
 	}

@@ -10,6 +10,9 @@ import (
 	"time"
 )
 
+// Number is the release that this source is, or will become. deploy/version.sh reads this line.
+const Number = "0.5"
+
 // Package main sets these at the start, from the variables that the linker and the release script fill.
 var (
 	Version   = "dev"
@@ -35,17 +38,20 @@ func MadeAt() time.Time {
 // VersionOf is the version of this program: what the Makefile said, else what the go
 // command noted, written as the Makefile would.
 func VersionOf(made string, info *debug.BuildInfo) string {
-	if made != "dev" || info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
+	if made != "dev" {
 		return made
+	}
+	if info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
+		return Number + "+dev"
 	}
 	v, changed := strings.CutSuffix(info.Main.Version, "+dirty")
 	if m := unnamed.FindStringSubmatch(v); m != nil {
-		v = m[1][:7]
+		v = Number + "+" + m[1][:8]
 	}
 	if changed {
 		v += "-dirty"
 	}
-	return v
+	return strings.TrimPrefix(v, "v")
 }
 
 // unnamed is the version that Go makes up for a commit without a tag.
