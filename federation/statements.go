@@ -89,6 +89,39 @@ func (g *Gossip) Statements(topic string) []Entry {
 	return nil
 }
 
+// StatementOf returns the newest known statement of one member, which the caller must not change.
+func (g *Gossip) StatementOf(topic, id string) (e Entry, known bool) {
+	if b := g.boards.boards[topic]; b != nil {
+		return b.of(id)
+	}
+	return e, false
+}
+
+// IsAlive reports whether gossip considers another member alive.
+func (g *Gossip) IsAlive(id string) bool { return g.view.isAlive(id) }
+
+// Flush gives this node's statements to a few members, which pass them on, and reports whether any has them.
+// Call it before Close, which drops the packets that still wait.
+func (g *Gossip) Flush(ctx context.Context) (delivered bool) {
+	ctx, cancel := context.WithTimeout(ctx, g.timing.ProbeTimeout)
+	defer cancel()
+	peers := slices.DeleteFunc(g.Peers(), func(p Peer) bool { return p.State == Away || p.Older })
+	rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
+	peers = peers[:min(len(peers), 2*comparesAtOnce)]
+	results := make(chan bool, len(peers))
+	for _, p := range peers {
+		g.wg.Go(func() { results <- g.compareWith(p.ID) })
+	}
+	for range peers {
+		select {
+		case done := <-results:
+			delivered = delivered || done
+		case <-ctx.Done():
+		}
+	}
+	return delivered
+}
+
 func (s *statements) prune() {
 	for _, b := range s.boards {
 		b.prune()
@@ -282,10 +315,10 @@ func (g *Gossip) compareStatements() {
 }
 
 // compareWith gives a member the statements that it lacks, and takes those that we lack.
-func (g *Gossip) compareWith(id string) {
+func (g *Gossip) compareWith(id string) (done bool) {
 	c, err := g.wire.dial(g.ctx, id, kindStatements, g.timing.Patience)
 	if err != nil {
-		return
+		return false
 	}
 	defer context.AfterFunc(g.ctx, func() { _ = c.Close() })()
 	defer func() { _ = c.Close() }()
@@ -299,6 +332,7 @@ func (g *Gossip) compareWith(id string) {
 		g.view.sightingOf(id).older = hungUp && !g.conf.Port.Refuses(id)
 		g.view.mu.Unlock()
 	}
+	return err == nil
 }
 
 // compare takes turns: the dialler's digests; the other's, and what the dialler lacks; what

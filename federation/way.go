@@ -27,6 +27,7 @@ const (
 	wayNoCases
 	wayTakesPassed // it knows go-betweens
 	wayReadsRecords
+	wayPartTime
 )
 
 // A Way is what a member states of how it is reached, and of what it does for others.
@@ -37,6 +38,7 @@ type Way struct {
 	Carriers []string // members to which it holds a line
 
 	ReadsRecords bool // it takes the record of a case first, and fetches the documents singly
+	PartTime     bool // it is switched off regularly
 }
 
 func (w Way) encode() []byte {
@@ -48,6 +50,9 @@ func (w Way) encode() []byte {
 	}
 	if w.ReadsRecords {
 		b[1] |= wayReadsRecords
+	}
+	if w.PartTime {
+		b[1] |= wayPartTime
 	}
 	for _, code := range w.Carriers {
 		b = append(append(b, byte(len(code))), code...)
@@ -62,6 +67,7 @@ func ParseWay(b []byte) (Way, error) {
 	version, flags, n := r.Byte(), r.Byte(), r.Byte()
 	w := Way{Closed: flags&wayClosed != 0, Carries: flags&wayCarries != 0, NoCases: flags&wayNoCases != 0}
 	w.ReadsRecords = flags&wayReadsRecords != 0
+	w.PartTime = flags&wayPartTime != 0
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
 	}
@@ -108,12 +114,15 @@ func (g *Gossip) ReadsRecords(id string) (reads, known bool) {
 	return w.ReadsRecords, known
 }
 
-// Carriers returns the members that offer to carry: those that are alive first, and for each
+// Carriers returns the members that offer to carry: those that are alive and stay on first, and for each
 // node in an order of its own, so that not all ask the same two.
 func (g *Gossip) Carriers() (codes []string) {
 	rank := func(p Peer) uint64 {
 		if p.State == Away {
 			return 1<<33 + g.rank(p.ID)
+		}
+		if w, _ := g.wayOf(p.ID); w.PartTime {
+			return 1<<32 + g.rank(p.ID)
 		}
 		return g.rank(p.ID)
 	}

@@ -98,6 +98,7 @@ func (n *Node) openMonitor() error {
 		Lost:     n.house.LostDocuments.Load,
 		Fail:     n.fail,
 	}
+	n.doors.add(api.UptimeCalls(n.monitor))
 	return nil
 }
 
@@ -110,6 +111,7 @@ func (n *Node) openMember() error {
 		CaseStates:   n.cases.States,
 		Keep:         n.keeping.Answer,
 		Relay:        n.doors.gate.Hear,
+		Plan:         n.monitor.CurrentPlan,
 		CannotStore:  n.monitor.CannotStore,
 		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,

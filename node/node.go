@@ -15,6 +15,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	"serasi/federation/link"
 	"serasi/node/backup"
@@ -135,9 +136,26 @@ func (n *Node) Run(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		n.folder.ForgetStart()
+		all.Wait()
+		n.shutDown(ctx)
 		return nil
 	case err := <-n.dead:
 		return withRemedy(err)
+	}
+}
+
+// shutdownLimit is how long a clean stop waits for other balai. The service manager allows a minute.
+const shutdownLimit = 10 * time.Second
+
+// shutDown tells the other members, hands over leadership and sends the last changes to the backup peers.
+func (n *Node) shutDown(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownLimit)
+	defer cancel()
+	var all sync.WaitGroup
+	defer all.Wait()
+	all.Go(func() { n.monitor.ShutDown(ctx) })
+	if !n.member.IsReplaced() {
+		n.keeping.Flush(ctx)
 	}
 }
 

@@ -205,6 +205,9 @@ func (l *Log) readSeenTime() {
 		return
 	}
 	if wall, err := time.Parse(time.RFC3339, string(b[:len(b)-1])); err == nil {
+		if now := l.conf.Clock(); l.conf.PlannedGap != nil && now.After(wall) && l.conf.PlannedGap(wall, now) {
+			wall = now.Round(0) // a declared weekend is no leap
+		}
 		l.seen.wall, l.seen.at = wall, time.Now()
 	}
 }

@@ -134,6 +134,12 @@ type Config struct {
 	// dialled, as leader and as voter. It must not block; nil means that all can.
 	Closed func(ledger.NodeID) bool
 
+	// Hours reports whether a member is switched off regularly, and whether it may be off now by its own plan.
+	// It must not block; nil means that all stay on.
+	Hours func(ledger.NodeID) (partTime, mayBeOff bool)
+	// PlannedGap reports whether this node planned to be off between two times. It may be nil.
+	PlannedGap func(from, until time.Time) bool
+
 	Budget            Budget
 	SnapshotThreshold uint64 // entries between two snapshots; default 20,000
 	TrailingLogs      uint64 // entries kept behind a snapshot; default 50,000, a week of absence
@@ -204,6 +210,9 @@ func (c Config) filled() Config {
 	}
 	if c.Closed == nil {
 		c.Closed = func(ledger.NodeID) bool { return false }
+	}
+	if c.Hours == nil {
+		c.Hours = func(ledger.NodeID) (bool, bool) { return false, false }
 	}
 	c.Budget = c.Budget.filled()
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 20_000)

@@ -96,7 +96,7 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 	case *raft.InstallSnapshotRequest:
 		return g.install(req)
 	case *raft.RequestVoteRequest:
-		if req.LeadershipTransfer {
+		if req.LeadershipTransfer && !g.isSuccessor(peer, req.Term) {
 			return nil, errors.New("leadership is not transferred")
 		}
 		if g.mustNotVote() {

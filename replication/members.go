@@ -112,8 +112,8 @@ func (l *Log) caughtUp(code string) bool {
 	return time.Since(k.obeyed) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
 }
 
-// candidates are the members that have been well for PromoteAfter: those that can be
-// dialled first, and among them the longest.
+// candidates are the members that have been well for PromoteAfter: the best voters
+// first, and among them the longest.
 func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	type steady struct {
 		code  ledger.NodeID
@@ -131,15 +131,30 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	slices.SortFunc(all, func(a, b steady) int {
 		return cmp.Or(a.since.Compare(b.since), cmp.Compare(a.code, b.code))
 	})
-	var closed []ledger.NodeID
 	for _, s := range all {
-		if l.conf.Closed(s.code) {
-			closed = append(closed, s.code)
-		} else {
-			codes = append(codes, s.code)
-		}
+		codes = append(codes, s.code)
 	}
-	return append(codes, closed...)
+	slices.SortStableFunc(codes, l.compareAsVoters)
+	return codes
+}
+
+func (l *Log) isPartTime(code ledger.NodeID) bool {
+	partTime, _ := l.conf.Hours(code)
+	return partTime
+}
+
+// compareAsVoters puts members that stay on first, and among equals those that can be dialled.
+func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
+	rank := func(code ledger.NodeID) (n int) {
+		if l.isPartTime(code) {
+			n += 2
+		}
+		if l.conf.Closed(code) {
+			n++
+		}
+		return n
+	}
+	return rank(a) - rank(b)
 }
 
 // seat proposes who votes: more, while seats are free and there are always an
@@ -150,7 +165,9 @@ func (l *Log) seat(ctx context.Context) error {
 	if !r.members[l.conf.Self].Voter || time.Now().Before(l.housekeeping.seatRest) || len(free) == 0 || l.nextChange() != nil {
 		return nil
 	}
-	next := grown(r.voters(), free, int(r.realm.Seats))
+	// Beyond three voters, one that is off at night only makes a majority harder to reach.
+	seats := min(int(r.realm.Seats), max(3, len(r.voters())+len(slices.DeleteFunc(slices.Clone(free), l.isPartTime))))
+	next := grown(r.voters(), free, seats)
 	if next == nil && l.stamp() >= r.realm.Seated.Add(ledger.SeatCooldown) {
 		next = l.exchanged(r.voters(), free[0])
 	}
@@ -181,14 +198,23 @@ func grown(voters, free []ledger.NodeID, seats int) []ledger.NodeID {
 }
 
 // exchanged returns the voters with by in place of one that has long not followed, or
-// else of one that has long been closed while by is not; or nil.
+// else of one that is a worse voter than by; or nil. A planned absence alone changes nothing.
 func (l *Log) exchanged(voters []ledger.NodeID, by ledger.NodeID) []ledger.NodeID {
 	after := l.conf.Timing.AwayAfter
 	at := slices.IndexFunc(voters, func(code ledger.NodeID) bool {
-		return code != l.conf.Self && l.astray(l.trans.peers.get(string(code))) > after
+		_, mayBeOff := l.conf.Hours(code)
+		return code != l.conf.Self && !mayBeOff && l.astray(l.trans.peers.get(string(code))) > after
 	})
+	if at < 0 && !l.isPartTime(by) {
+		dialable := slices.DeleteFunc(append(slices.Clone(voters), by), l.conf.Closed) // one must remain, to lead
+		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool {
+			return code != l.conf.Self && l.isPartTime(code) && !slices.Equal(dialable, []ledger.NodeID{code})
+		})
+	}
 	if at < 0 && !l.conf.Closed(by) {
-		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool { return l.ways.closedFor(code) > after })
+		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool {
+			return l.ways.closedFor(code) > after && l.compareAsVoters(by, code) < 0
+		})
 	}
 	if at < 0 {
 		return nil

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -195,12 +196,17 @@ func (l *Log) startRaft() error {
 // leadIfOnlyVoter lets a voter that has no other beside it lead at once. Raft would wait for
 // a leader first, in profile wan for more than ten seconds.
 func (l *Log) leadIfOnlyVoter() {
-	if !l.onlyVoter() {
-		return
+	if l.onlyVoter() {
+		l.standNow(l.ctx)
 	}
+}
+
+// standNow starts an election without waiting for a time-out.
+func (l *Log) standNow(ctx context.Context) {
 	stand := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
 	select {
 	case l.trans.calls <- raft.RPC{Command: stand, RespChan: make(chan raft.RPCResponse, 1)}:
+	case <-ctx.Done():
 	case <-l.ctx.Done():
 	}
 }

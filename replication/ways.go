@@ -19,6 +19,7 @@ type ways struct {
 	yields     atomic.Bool                // this node leaves the lead to a voter that can be dialled
 	leadsSince atomic.Pointer[time.Time]  // nil while it does not lead
 	unanswered atomic.Pointer[leadership] // in which the last forwarded command got no answer
+	handover   atomic.Pointer[Handover]   // the last that a leader has announced
 
 	mu     sync.Mutex // guards closed
 	closed map[ledger.NodeID]time.Time

@@ -108,6 +108,8 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		healthcmd.New(a).DoctorCommand(),
 		healthcmd.New(a).WatchCommand(),
 		healthcmd.New(a).WatchingCommand(),
+		healthcmd.New(a).EventsCommand(),
+		healthcmd.New(a).HoursCommand(),
 		healthcmd.New(a).SupportCommand(),
 		systemd.Offline(a, nodecmd.New(a).RestoreCommand(), true),
 		accountcmd.New(a).ReviewCommand(),

@@ -32,9 +32,9 @@ tests:
   - name: 'SerasiVersions fires'
     interval: 4m
     input_series:
-      - series: 'serasi_build_info{instance="a",version="1"}'
+      - series: 'serasi_balai_info{instance="a",balai="TMG",version="1"}'
         values: '1x2800'
-      - series: 'serasi_build_info{instance="b",version="2"}'
+      - series: 'serasi_balai_info{instance="a",balai="KPG",version="2"}'
         values: '1x2800'
     alert_rule_test:
       - eval_time: 10500m
@@ -50,9 +50,9 @@ tests:
   - name: 'SerasiVersions is silent'
     interval: 4m
     input_series:
-      - series: 'serasi_build_info{instance="a",version="1"}'
+      - series: 'serasi_balai_info{instance="a",balai="TMG",version="1"}'
         values: '1x2800'
-      - series: 'serasi_build_info{instance="b",version="1"}'
+      - series: 'serasi_balai_info{instance="a",balai="KPG",version="1"}'
         values: '1x2800'
     alert_rule_test:
       - eval_time: 10500m

@@ -25,7 +25,7 @@ groups:
           langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi.'
           runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi.'
       - alert: SerasiNotReady
-        expr: 'serasi_ready == 0'
+        expr: 'serasi_ready == 0 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
         labels:
           severity: warning
@@ -65,7 +65,7 @@ groups:
           langkah: 'serasi doctor menyebut siapa yang harus bertindak dan langkahnya.'
           runbook: 'serasi doctor says who must act, and the next step.'
       - alert: SerasiNoLeader
-        expr: 'serasi_raft_has_leader == 0'
+        expr: 'serasi_raft_has_leader == 0 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 2m
         labels:
           severity: critical
@@ -75,7 +75,7 @@ groups:
           langkah: 'Kerja lokal jalan terus. serasi status: server inti mana yang hilang? Telepon balai itu; nyalakan servernya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
           runbook: 'Local work goes on. serasi status: which voters are missing? Call them. If a majority is gone for ever: guide, "A majority is lost".'
       - alert: SerasiNoSpareVoter
-        expr: '(serasi_raft_voters_reachable - floor(serasi_raft_voters / 2) - 1) == 0 and serasi_raft_voters >= 3'
+        expr: '(serasi_raft_voters_reachable - floor(serasi_raft_voters / 2) - 1) == 0 and serasi_raft_voters >= 3 unless serasi_raft_voters_reachable + serasi_raft_voters_off >= serasi_raft_voters'
         for: 10m
         labels:
           severity: critical
@@ -85,7 +85,7 @@ groups:
           langkah: 'Jangan matikan server mana pun. serasi member list: hidupkan server inti yang hilang dahulu.'
           runbook: 'Stop no node. serasi member list: bring the missing voters back first.'
       - alert: SerasiVoterAway
-        expr: 'serasi_raft_voters_reachable < serasi_raft_voters'
+        expr: 'serasi_raft_voters_reachable < serasi_raft_voters unless serasi_raft_voters_reachable + serasi_raft_voters_off >= serasi_raft_voters'
         for: 10m
         labels:
           severity: warning
@@ -105,7 +105,7 @@ groups:
           langkah: 'Disk lambat atau jaringan putus-putus di server inti: lihat SerasiSlowDisk dan serasi_peer_round_trip_seconds. Pakai profile: wan.'
           runbook: 'A slow disk or a flapping line at a voter: see SerasiSlowDisk and serasi_peer_round_trip_seconds. Use profile: wan.'
       - alert: SerasiLeaderFar
-        expr: 'serasi_raft_last_contact_seconds > 5'
+        expr: 'serasi_raft_last_contact_seconds > 5 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 2m
         labels:
           severity: warning
@@ -164,7 +164,7 @@ groups:
           langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (panduan, "Disk rusak").'
           runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (guide, "A broken disk").'
       - alert: SerasiOutboxOld
-        expr: 'serasi_outbox_oldest_seconds > 4 * 3600'
+        expr: 'serasi_outbox_oldest_seconds > 4 * 3600 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
         labels:
           severity: warning
@@ -174,7 +174,7 @@ groups:
           langkah: 'serasi outbox; jaringan atau mayoritas? Tidak ada yang hilang.'
           runbook: 'serasi outbox; network or majority? Nothing is lost.'
       - alert: SerasiOutboxStuck
-        expr: 'serasi_outbox_oldest_seconds > 24 * 3600'
+        expr: 'serasi_outbox_oldest_seconds > 24 * 3600 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
         labels:
           severity: critical
@@ -331,7 +331,7 @@ groups:
           langkah: 'journalctl -u serasi -b -n 100 --no-pager'
           runbook: 'journalctl -u serasi -b -n 100 --no-pager'
       - alert: SerasiVersions
-        expr: 'count(count by (version) (serasi_build_info)) > 1'
+        expr: 'count(count by (version) (serasi_balai_info{version!=""})) > 1'
         for: 7d
         labels:
           severity: warning

@@ -796,6 +796,24 @@ tests:
       - eval_time: 20m
         alertname: SerasiVoterAway
         exp_alerts: []
+  - name: 'Voters that are off as planned cause no alert'
+    interval: 1m
+    input_series:
+      - series: 'serasi_raft_voters{instance="a"}'
+        values: '3x30'
+      - series: 'serasi_raft_voters_reachable{instance="a"}'
+        values: '1x30'
+      - series: 'serasi_raft_voters_off{instance="a"}'
+        values: '2x30'
+      - series: 'serasi_raft_has_leader{instance="a"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SerasiVoterAway
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: SerasiNoLeader
+        exp_alerts: []
   - name: 'SerasiSplitView fires'
     interval: 1m
     input_series:

@@ -125,6 +125,8 @@ type account struct {
 	Alerts  AlertAddress `json:"alerts,omitzero"`
 	Arrived AlertWays    `json:"arrived,omitzero"`  // by the person's own word, at the present address
 	Watches *Watching    `json:"watches,omitempty"` // nil: as suits its role
+
+	ArrivedAt time.Time `json:"arrivedAt,omitzero"` // zero: an earlier release noted Arrived
 }
 
 // actor is what a use case may know of a, but for its grants.

@@ -39,6 +39,8 @@ type AlertRecipient struct {
 	Actor    casework.Actor
 	Address  AlertAddress
 	Language casework.Language
+
+	RetestSince time.Time // if set, the yearly test message has been due since then
 }
 
 var (
@@ -71,7 +73,7 @@ func (a *Accounts) Alerts(_ context.Context, by casework.Actor) (Alerts, error) 
 	}
 	row, err := a.account(by.User)
 	return Alerts{
-		Address: row.Alerts, Ways: a.alertWays, Arrived: row.Arrived, Failing: a.failingFor(by.User),
+		Address: row.Alerts, Ways: a.alertWays, Arrived: row.arrivedLately(a.clock()), Failing: a.failingFor(by.User),
 		LastMail: a.lastDelivery(AlertWays{Mail: true}, by.User), LastCall: a.lastDelivery(AlertWays{Phone: true}, by.User),
 	}, err
 }
@@ -107,10 +109,10 @@ func (a *Accounts) ConfirmAlerts(ctx context.Context, by casework.Actor, ways Al
 		if err != nil {
 			return err
 		}
-		if sent := a.sentTo(row); ways.Mail && !sent.Mail || ways.Phone && !sent.Phone {
+		if sent := a.sentLately(row); ways.Mail && !sent.Mail || ways.Phone && !sent.Phone {
 			return casework.Conflict.Because("no message has left for you in that way yet: wait a minute")
 		}
-		row.Arrived = AlertWays{Mail: row.Arrived.Mail || ways.Mail, Phone: row.Arrived.Phone || ways.Phone}
+		a.noteArrival(&row, ways)
 		return putAccount(r, row)
 	})
 	if err != nil {
@@ -135,7 +137,7 @@ func (a *Accounts) AlertRecipients() (list []AlertRecipient, err error) {
 				return err
 			}
 			language := cmp.Or(casework.ReadDisplay(row.Look).Lang, casework.Indonesian)
-			list = append(list, AlertRecipient{Actor: by, Address: row.Alerts, Language: language})
+			list = append(list, AlertRecipient{Actor: by, Address: row.Alerts, Language: language, RetestSince: row.retestSince(a.clock())})
 		}
 		return err
 	})

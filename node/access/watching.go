@@ -3,6 +3,7 @@ package access
 import (
 	"context"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/loop"
@@ -58,6 +59,8 @@ type WatchRecipient struct {
 	Sent      bool // in some way the last message has left
 	Failing   bool // in some way it has not
 	Confirmed bool // the person has said that a message arrived, in a way that does not fail now
+
+	ConfirmedAt time.Time
 }
 
 // WatchRecipients says whether alerts about balai reach anybody. It is for the node itself; usual is as in Watching.
@@ -75,6 +78,8 @@ func (a *Accounts) WatchRecipients(usual []casework.BalaiCode) (list []WatchReci
 				Sent:      working.overlaps(a.sentTo(row)),
 				Failing:   ways.overlaps(failing),
 				Confirmed: working.overlaps(row.Arrived),
+
+				ConfirmedAt: row.confirmedAt(),
 			})
 			return true
 		})

@@ -207,10 +207,12 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 		if urgent, err = s.cfg.Emergency(ctx, p.Actor); err != nil {
 			return err
 		}
-		words, repeats = againWords, was.Repeats+1
+		if urgent {
+			words, repeats = againWords, was.Repeats+1
+		}
 	}
 	switch {
-	case !urgent && was.To == to:
+	case !urgent && was.To == to && !was.At.Before(p.RetestSince):
 		err = s.tellOfIllness(ctx, p, &now)
 	case s.try(ctx, p, to, words):
 		if was.To != to { // the former address may have been nobody's

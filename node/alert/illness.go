@@ -9,14 +9,33 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/health"
 )
 
 // A Ward is something that a person watches: a balai, the line of this node, the ledger.
 type Ward struct {
 	Key        string // stays the same across restarts
 	Name       casework.Label
-	Ill, Known bool // nothing is said of one whose state is not known
-	HandedOut  bool // it is no illness: the copy of this balai was handed out. That is told once, while Ill is set
+	Ill, Known bool   // nothing is said of one whose state is not known
+	HandedOut  bool   // it is no illness: the copy of this balai was handed out. That is told once, while Ill is set
+	Repeated   bool   // it has repeated short outages. That is also told once
+	Cause      string // in English; may be empty
+}
+
+// WardsOf returns the wards for the alarm of one watched thing.
+func WardsOf(key string, name casework.Label, a health.Alarm) []Ward {
+	wards := []Ward{{Key: key, Name: name, Ill: a.Ill, Known: a.Known, Cause: a.Cause.Words()}}
+	if a.Repeated != "" {
+		wards = append(wards, Ward{Key: "outages of " + key, Name: name, Ill: true, Known: true, Repeated: true, Cause: a.Repeated.Words()})
+	}
+	return wards
+}
+
+func (w Ward) nameWithCause(l casework.Language) string {
+	if w.Cause == "" {
+		return w.Name.In(l)
+	}
+	return w.Name.In(l) + " (" + l.Words(w.Cause) + ")"
 }
 
 // namesMost is how many wards a message names; a gateway may take only a short text.
@@ -27,6 +46,10 @@ var (
 	wellWords   = casework.Label{ID: "%s sudah pulih", EN: "well again: %s"}
 	wasIllWords = casework.Label{ID: "%s sempat terganggu dan sudah pulih", EN: "had a critical fault, and is well again: %s"}
 	handedWords = casework.Label{ID: "salinan %s diserahkan untuk pemulihan", EN: "handed out for a restore: the copy of %s"}
+	repeatWords = casework.Label{
+		ID: "gangguan singkat berulang pada %s, selanjutnya hanya dilaporkan bila lebih dari 2 jam",
+		EN: "repeated short outages at %s, from now on reported only after 2 hours",
+	}
 	othersWords = casework.Label{ID: " dan %d lainnya", EN: " and %d more"}
 )
 
@@ -51,12 +74,14 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 			ifTold[w.Key] = told
 		case w.HandedOut:
 			ifTold[w.Key], news[handedWords] = true, append(news[handedWords], name)
+		case w.Repeated:
+			ifTold[w.Key], news[repeatWords] = true, append(news[repeatWords], w.nameWithCause(p.Language))
 		case w.Ill:
-			ifTold[w.Key], news[illWords] = true, append(news[illWords], name)
+			ifTold[w.Key], news[illWords] = true, append(news[illWords], w.nameWithCause(p.Language))
 		case told:
 			news[wellWords] = append(news[wellWords], name)
 		default:
-			news[wasIllWords] = append(news[wasIllWords], name)
+			news[wasIllWords] = append(news[wasIllWords], w.nameWithCause(p.Language))
 		}
 		ifNot[w.Key] = told
 	}
@@ -75,7 +100,7 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 
 func illnessWords(news map[casework.Label][]string, l casework.Language) string {
 	var parts []string
-	for _, words := range []casework.Label{illWords, wellWords, wasIllWords, handedWords} {
+	for _, words := range []casework.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords} {
 		names := slices.Sorted(slices.Values(news[words]))
 		list := strings.Join(names[:min(len(names), namesMost)], ", ")
 		if len(names) > namesMost {

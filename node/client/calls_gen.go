@@ -2155,6 +2155,24 @@ func (c *Client) Log(ctx context.Context) (LogOut, error) {
 	return call[LogOut](ctx, c, Request{Method: "GET", Path: "/api/v1/node/log"})
 }
 
+// GetServerPlan calls GET /api/v1/node/plan.
+// The declared hours and maintenance of this server.
+func (c *Client) GetServerPlan(ctx context.Context) (ServerPlan, error) {
+	return call[ServerPlan](ctx, c, Request{Method: "GET", Path: "/api/v1/node/plan"})
+}
+
+// SetServerHours calls PUT /api/v1/node/plan/hours.
+// Declare the weekly hours of this server; {} means always on.
+func (c *Client) SetServerHours(ctx context.Context, in ServerHours) (ServerPlan, error) {
+	return call[ServerPlan](ctx, c, Request{Method: "PUT", Path: "/api/v1/node/plan/hours", Body: in})
+}
+
+// SetMaintenance calls PUT /api/v1/node/plan/maintenance.
+// Announce maintenance of at most 7 days; without from it begins now, and {} ends it.
+func (c *Client) SetMaintenance(ctx context.Context, in TimeSpan) (ServerPlan, error) {
+	return call[ServerPlan](ctx, c, Request{Method: "PUT", Path: "/api/v1/node/plan/maintenance", Body: in})
+}
+
 // GetRecoveryKey calls GET /api/v1/node/recovery-key.
 // The fingerprint of the recovery key, when it was typed back from paper, and a challenge that only it decrypts.
 func (c *Client) GetRecoveryKey(ctx context.Context) (RecoveryKey, error) {
@@ -3101,6 +3119,12 @@ func (c *Client) VerifyLetter(ctx context.Context, in VerifyLetterInput) (Letter
 // How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger.
 func (c *Client) Watch(ctx context.Context) (Watch, error) {
 	return call[Watch](ctx, c, Request{Method: "GET", Path: "/api/v1/watch"})
+}
+
+// ListHealthEvents calls GET /api/v1/watch/events.
+// The history of cluster health as this node knows it, the newest first; it is kept for 13 months.
+func (c *Client) ListHealthEvents(ctx context.Context, q ListHealthEventsQuery) (Page[HealthEvent], error) {
+	return call[Page[HealthEvent]](ctx, c, Request{Method: "GET", Path: "/api/v1/watch/events", Query: values(q)})
 }
 
 // ListWishes calls GET /api/v1/wishes.

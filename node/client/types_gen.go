@@ -2787,6 +2787,19 @@ type Health struct {
 	OpenItems int      `json:"openItems,omitempty"` // Items of the readiness list that do not hold; ready and lamp ignore them
 }
 
+// HealthEvent is the schema HealthEvent of the OpenAPI document.
+type HealthEvent struct {
+	Balai      string    `json:"balai,omitempty"`  // Absent if it concerns the whole federation
+	Kind       string    `json:"kind"`             // outage, planned, partition, no-majority, fault, warning, backup-failed, leader, restore, upgrade or unknown
+	Cause      string    `json:"cause,omitempty"`  // The likely cause, such as power, shutdown or not-started; or the code of a check
+	Detail     string    `json:"detail,omitempty"` // The finding, the new version, the new instance, or the absent voters
+	Start      time.Time `json:"start"`
+	End        time.Time `json:"end,omitzero"`         // Absent while it lasts; the same as start for a single moment
+	EndUnknown bool      `json:"endUnknown,omitempty"` // It lasted at least until end, when this node lost sight of it
+	Title      string    `json:"title,omitempty"`      // The kind in words
+	Reason     string    `json:"reason,omitempty"`     // The cause in words
+}
+
 // HeardInquiry is the schema HeardInquiry of the OpenAPI document.
 type HeardInquiry struct {
 	ID       string       `json:"id"`
@@ -3704,6 +3717,15 @@ type ListHandoffsQuery struct {
 	Order  string `url:"order"`  // urgency: what is urgent first, then by deadline; without it: newest first
 	Late   bool   `url:"late"`   // Only what is past its deadline
 	Within string `url:"within"` // Only what has its deadline within so many days, or past it
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// ListHealthEventsQuery is the query of [Client.ListHealthEvents].
+type ListHealthEventsQuery struct {
+	Balai  string `url:"balai"`  // Only its events, and those of the whole federation
+	From   string `url:"from"`   // RFC 3339; absent: a week before until
+	Until  string `url:"until"`  // RFC 3339; absent: now
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
 }
@@ -5117,6 +5139,12 @@ type PlanView struct {
 	Old     []RecordPlan `json:"old,omitempty"`
 }
 
+// PlannedAbsence is the schema PlannedAbsence of the OpenAPI document.
+type PlannedAbsence struct {
+	Cause string    `json:"cause"` // hours, maintenance, or relay-hours if all relays are off as planned
+	Until time.Time `json:"until"` // When it should be back
+}
+
 // PlannedVisit is the schema PlannedVisit of the OpenAPI document.
 type PlannedVisit struct {
 	What  string `json:"what"`
@@ -6297,6 +6325,22 @@ type Separation struct {
 	Reason string `json:"reason"`
 }
 
+// ServerHours is the schema ServerHours of the OpenAPI document.
+type ServerHours struct {
+	Days          []int  `json:"days,omitempty"`          // 1 is Monday and 7 is Sunday. Empty: the server is always on
+	From          string `json:"from,omitempty"`          // Such as 07:30
+	Until         string `json:"until,omitempty"`         // Later on the same day; 24:00 is midnight
+	OffOnHolidays bool   `json:"offOnHolidays,omitempty"` // It also stays off on the holidays of the balai's calendar
+}
+
+// ServerPlan is the schema ServerPlan of the OpenAPI document.
+type ServerPlan struct {
+	Hours       ServerHours `json:"hours,omitzero"`
+	Maintenance TimeSpan    `json:"maintenance,omitzero"`
+	UtcOffset   int         `json:"utcOffset,omitempty"` // Hours by which the balai's time zone is ahead of UTC
+	Holidays    []string    `json:"holidays,omitempty"`  // On which it is off, within 30 days of today
+}
+
 // Service is the schema Service of the OpenAPI document.
 type Service struct {
 	Day       string `json:"day"`
@@ -6384,6 +6428,12 @@ type SheetView struct {
 	Domains  int              `json:"domains"`
 	Ready    bool             `json:"ready,omitempty"`
 	Requests []SectionRequest `json:"requests,omitempty"` // Colleagues who were asked for a section, oldest first
+}
+
+// Shutdown is the schema Shutdown of the OpenAPI document.
+type Shutdown struct {
+	Successor string `json:"successor,omitempty"` // The voter that it asks to lead in its place
+	Term      uint64 `json:"term,omitempty"`      // In which it led
 }
 
 // SignInInput is the schema SignInInBody of the OpenAPI document.
@@ -6526,16 +6576,19 @@ type StatedKeeper struct {
 
 // Statement is the schema Statement of the OpenAPI document.
 type Statement struct {
-	V       int             `json:"v,omitempty"`      // 1; fields may be added within a format
-	At      time.Time       `json:"at"`               // When it was made, by the clock of that node
-	Grave   []StatedFinding `json:"grave,omitempty"`  // What that node finds grave
-	Mild    []StatedFinding `json:"mild,omitempty"`   // What else it finds wrong with itself
-	Term    uint64          `json:"term,omitempty"`   // In which that node leads and finds members astray
-	Astray  []string        `json:"astray,omitempty"` // Members that do not follow the ledger, as the leader finds
-	Vitals  *Vitals         `json:"vitals,omitempty"` // Its figures
-	Days    string          `json:"days,omitempty"`   // How it found itself on the last 90 days, a letter a day, ending on the day of at
-	Ready   *bool           `json:"ready,omitempty"`  // Its whole readiness list holds; absent if its program has no such list
-	Watches Watches         `json:"watches,omitzero"` // The other balai whose critical faults reach a person there
+	V        int             `json:"v,omitempty"`        // 1; fields may be added within a format
+	At       time.Time       `json:"at"`                 // When it was made, by the clock of that node
+	Grave    []StatedFinding `json:"grave,omitempty"`    // What that node finds grave
+	Mild     []StatedFinding `json:"mild,omitempty"`     // What else it finds wrong with itself
+	Term     uint64          `json:"term,omitempty"`     // In which that node leads and finds members astray
+	Astray   []string        `json:"astray,omitempty"`   // Members that do not follow the ledger, as the leader finds
+	Vitals   *Vitals         `json:"vitals,omitempty"`   // Its figures
+	Days     string          `json:"days,omitempty"`     // How it found itself on the last 90 days, a letter a day, ending on the day of at
+	Ready    *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if its program has no such list
+	Watches  Watches         `json:"watches,omitzero"`   // The other balai whose critical faults reach a person there
+	Plan     ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off
+	Shutdown *Shutdown       `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
+	Events   []HealthEvent   `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
 }
 
 // Status is the schema Status of the OpenAPI document.
@@ -6818,6 +6871,12 @@ type Ticks struct {
 	Delivered time.Time `json:"delivered,omitzero"`
 	Read      time.Time `json:"read,omitzero"`
 	Answered  time.Time `json:"answered,omitzero"`
+}
+
+// TimeSpan is the schema TimeSpan of the OpenAPI document.
+type TimeSpan struct {
+	From  time.Time `json:"from,omitzero"`
+	Until time.Time `json:"until,omitzero"`
 }
 
 // TimelineQuery is the query of [Client.Timeline].
@@ -7279,31 +7338,35 @@ type Watch struct {
 	Group      *Following      `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
 	Today      string          `json:"today"`                // In western Indonesian time: the last of each balai's days
 	Readiness  []ReadinessItem `json:"readiness,omitempty"`  // Of the balai whose node says this
+	Pauses     []TimeSpan      `json:"pauses,omitempty"`     // When all handoffs will wait in the next week, because most voters plan to be off
 }
 
 // Watched is the schema Watched of the OpenAPI document.
 type Watched struct {
-	Balai     string    `json:"balai"`
-	Name      string    `json:"name"` // Short; its code if it has no other
-	Town      string    `json:"town,omitempty"`
-	Phone     string    `json:"phone,omitempty"` // Of its officer on duty, by the directory
-	Condition string    `json:"condition"`
-	Ailments  []Ailment `json:"ailments"`            // The worst first. Of a balai that is not heard, only that
-	Days      string    `json:"days"`                // The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill
-	Silent    bool      `json:"silent,omitempty"`    // It is not heard now; its figures are the last that it gave
-	Heard     time.Time `json:"heard,omitzero"`      // When it was last heard
-	RoundTrip float64   `json:"roundTrip,omitempty"` // Seconds to its node and back
-	Voter     bool      `json:"voter,omitempty"`
-	Astray    bool      `json:"astray,omitempty"`   // It does not follow the ledger
-	Event     uint64    `json:"event,omitempty"`    // Last event of the ledger that it is known to have
-	Version   string    `json:"version,omitempty"`  // Of its program
-	Address   string    `json:"address,omitempty"`  // Where it says it can be dialled
-	Closed    bool      `json:"closed,omitempty"`   // Nobody can dial it
-	Carriers  []string  `json:"carriers,omitempty"` // Members that pass on its connections
-	Late      int       `json:"late,omitempty"`     // Handoffs to it that are late
-	Stated    time.Time `json:"stated,omitzero"`    // When it signed its figures, by its own clock
-	Vitals    *Vitals   `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
-	Ready     *bool     `json:"ready,omitempty"`    // Its whole readiness list holds; absent if that is not known
+	Balai     string          `json:"balai"`
+	Name      string          `json:"name"` // Short; its code if it has no other
+	Town      string          `json:"town,omitempty"`
+	Phone     string          `json:"phone,omitempty"` // Of its officer on duty, by the directory
+	Condition string          `json:"condition"`
+	Ailments  []Ailment       `json:"ailments"`            // The worst first. Of a balai that is not heard, only that
+	Days      string          `json:"days"`                // The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill
+	Silent    bool            `json:"silent,omitempty"`    // It is not heard now; its figures are the last that it gave
+	Heard     time.Time       `json:"heard,omitzero"`      // When it was last heard
+	RoundTrip float64         `json:"roundTrip,omitempty"` // Seconds to its node and back
+	Voter     bool            `json:"voter,omitempty"`
+	Astray    bool            `json:"astray,omitempty"`   // It does not follow the ledger
+	Event     uint64          `json:"event,omitempty"`    // Last event of the ledger that it is known to have
+	Version   string          `json:"version,omitempty"`  // Of its program
+	Address   string          `json:"address,omitempty"`  // Where it says it can be dialled
+	Closed    bool            `json:"closed,omitempty"`   // Nobody can dial it
+	Carriers  []string        `json:"carriers,omitempty"` // Members that pass on its connections
+	Late      int             `json:"late,omitempty"`     // Handoffs to it that are late
+	Stated    time.Time       `json:"stated,omitzero"`    // When it signed its figures, by its own clock
+	Vitals    *Vitals         `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
+	Ready     *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if that is not known
+	Plan      ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off; handoffs with it wait then
+	Planned   *PlannedAbsence `json:"planned,omitempty"`  // Why it is off, and until when
+	Cause     string          `json:"cause,omitempty"`    // The likely cause, if it is silent and that was not planned
 }
 
 // Watches is the schema Watches of the OpenAPI document.

@@ -94,6 +94,7 @@ type fault struct {
 // Examine judges the facts of one moment.
 func (h *History) Examine(f Facts) Checkup {
 	h.sampleTrends(f)
+	h.Evidence.sampleSpace(f)
 	c := Checkup{
 		Balai:    f.Balai,
 		Version:  f.Version,
@@ -134,7 +135,7 @@ func (h *History) Examine(f Facts) Checkup {
 			all = append(all, &fault{finding: found, check: k})
 		}
 	}
-	all = withoutEchoes(all)
+	all = withoutEchoes(withoutPlanned(f, all))
 	h.recordOnset(all, f.Now)
 	for _, x := range all {
 		x.told = casework.Elapsed(f.Now, x.since) >= h.patience(x.check)

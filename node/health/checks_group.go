@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"serasi/node/internal/releases"
 )
 
 func grouped(f Facts) bool { return f.Group != nil }
@@ -60,12 +62,15 @@ func (f Facts) majorityLost() bool {
 
 // spareVoters is how many more voters may fail before nothing is decided.
 func spareVoters(f Facts) (failed, left int) {
+	excused := 0
 	for _, p := range f.Peers {
-		if p.Voter && (p.Degraded || p.off(f) || p.Astray(f)) {
+		if p.Voter && p.isExcused(f) {
+			excused++
+		} else if p.Voter && (p.Degraded || p.off(f) || p.Astray(f)) {
 			failed++
 		}
 	}
-	return failed, (f.Group.Voters-1)/2 - failed
+	return failed, (f.Group.Voters-1)/2 - failed - excused
 }
 
 var connectionFaults = []string{"network.down", "address.lost", "wan.cut", "member.out"}
@@ -130,7 +135,7 @@ var groupChecks = []check{
 			if f.majorityLost() { // whether the line or the others are down, only people can find out
 				title = "The majority of the voters is lost: no other balai can be reached from here"
 			}
-			return findingIf(cutOff(f) && len(f.Peers) > 1 && !deserted(f), title, fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
+			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), title, fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
 		},
 	},
 	{
@@ -319,7 +324,7 @@ var groupChecks = []check{
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Version != "" && p.Version != f.Version,
 				fmt.Sprintf("%s runs another version of the program", p.Code),
-				fmt.Sprintf("version %s there, and %s here", p.Version, f.Version))
+				fmt.Sprintf("version %s there, and %s here", releases.Numbered(p.Version), f.Version))
 		}),
 	},
 	{

@@ -6,7 +6,8 @@
 // list is open until there is evidence for it. "Everything works" needs both: no fault, and no open item.
 //
 // A node signs a Statement of its checkup for all others. A Watcher joins those of all members with what
-// this node hears of them into a Watch, and keeps their Days.
+// this node hears of them into a Watch, and records an EventLog, from which their Days derive.
+// A ServerPlan says when a server is off on purpose, which is no fault.
 //
 // It knows numbers and short fixed words only. Nothing in it names a person, a case or a
 // handoff; the code of a balai is the finest detail. It asks no room and reads no clock:

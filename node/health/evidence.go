@@ -17,6 +17,9 @@ type Evidence struct {
 	Reached reached               `json:"reached,omitzero"`
 	Items   map[ItemID]storedItem `json:"items,omitempty"`
 	Onsets  map[string]time.Time  `json:"onsets,omitempty"` // when each durable fault began, by onsetName
+
+	Space      map[string][]spaceSample `json:"space,omitempty"`
+	LocalLinks []string                 `json:"localLinks,omitempty"`
 }
 
 type storedItem struct {

@@ -34,6 +34,11 @@ type Facts struct {
 
 	FailingJobs []string // names of the periodic jobs that keep failing
 
+	Plan          ServerPlan
+	Incarnation   uint32 // grows with each restore or rejoin
+	LongShutdowns int    // see EventLog.LongShutdowns
+	Data          *DataVersions
+
 	Setup     SetupFacts
 	Replaced  bool // the balai was restored on another machine
 	Rehearsal bool // the node is for practice, on one machine
@@ -140,6 +145,8 @@ type Peer struct {
 	Carriers  []casework.BalaiCode
 	Carries   bool // it can be dialled, and offers to carry
 	Older     bool // its program knows no carriers
+
+	Incarnation uint32 // 0: not known
 }
 
 // Group is the node's part in the replicated ledger.

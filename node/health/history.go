@@ -43,7 +43,10 @@ func (h *History) perDay(f Facts) float64 {
 	}
 	first := h.free[0]
 	took := casework.Since(f.Now, first.at)
-	if took < 24*time.Hour || f.Disk.Free >= first.n {
+	if took < 24*time.Hour { // a server that is off at night never runs that long
+		return h.Evidence.dailyGrowth(ownDisk)
+	}
+	if f.Disk.Free >= first.n {
 		return 0
 	}
 	return float64(first.n-f.Disk.Free) / took.Hours() * 24

@@ -67,6 +67,7 @@ type KeepingFacts struct {
 	Keepers        []Keeper
 	Keeps          []casework.BalaiCode          // the balai that this node backs up
 	Returned       map[casework.BalaiCode]uint64 // balai whose copy was handed out lately, with the event that allowed it
+	QuotaLeft      map[casework.BalaiCode]uint64 // bytes, at the backup peers that state it
 }
 
 // keeperPatience is how many batches may wait before the node says so.
@@ -107,7 +108,7 @@ var keepingChecks = []check{
 		find: func(f Facts, _ *History) (all []finding) {
 			k := f.Backup.Keeping
 			for _, keeper := range k.Keepers {
-				if evidence := k.behind(keeper, f.Now); evidence != "" {
+				if evidence := k.behind(keeper, f.Now); evidence != "" && !f.copyMayWait(keeper) {
 					all = append(all, finding{title: fmt.Sprintf("The copy at %s is behind", keeper.Balai), evidence: evidence})
 				}
 			}
@@ -125,7 +126,7 @@ var keepingChecks = []check{
 		find: func(f Facts, _ *History) (all []finding) {
 			k := f.Backup.Keeping
 			for _, keeper := range k.Keepers {
-				if k.lacksDocuments(keeper, f.Now) && k.behind(keeper, f.Now) == "" {
+				if k.lacksDocuments(keeper, f.Now) && k.behind(keeper, f.Now) == "" && !f.copyMayWait(keeper) {
 					title := fmt.Sprintf("The copy at %s lacks documents", keeper.Balai)
 					all = append(all, finding{title: title, evidence: lackingWords(keeper)})
 				}

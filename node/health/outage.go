@@ -30,7 +30,7 @@ func (f Facts) isOffline() bool {
 	if f.Machine != nil && f.Machine.NoNetwork {
 		return true
 	}
-	return len(f.Peers) > 1 && !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.off(f) || p.Deserted })
+	return f.expectedPeers() > 1 && !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.off(f) || p.Deserted })
 }
 
 func (f Facts) lastContact() (last time.Time) {

@@ -23,6 +23,7 @@ const (
 	ItemPhone       ItemID = "phone"
 	ItemWatched     ItemID = "watched"
 	ItemHolidays    ItemID = "holidays"
+	ItemHead        ItemID = "head"
 )
 
 // An ItemState says what the evidence shows about an item.
@@ -88,6 +89,9 @@ type SetupFacts struct {
 	Alerting     *Alerting
 	HasPhone     *bool // the directory has the duty phone number of this balai
 	Holidays     *YearsHolidays
+	HasHead      *bool // a head of the balai can sign in
+	HadHead      bool
+	TokenEnds    time.Time // when the first long-lived token in use expires; zero: there is none
 }
 
 // Alerting says how far alerts reach those who look after this node, and what they watch.
@@ -99,6 +103,8 @@ type Alerting struct {
 	Confirmed  bool // one of them has said that a message arrived, and messages still leave
 	Muted      bool // nobody who has said so watches this balai
 	Watches    Watches
+
+	ConfirmedAt time.Time // of the newest confirmation by somebody who watches this balai
 }
 
 // Watches are the other balai whose critical faults reach a person at this one.
@@ -133,7 +139,17 @@ type Link struct {
 	Host   string
 	Public bool // of the public port
 	Fit    LinkFit
+	Place  LinkPlace
 }
+
+// LinkPlace says whether the host of a link is an IP address of this machine. It is 0 for a name.
+type LinkPlace int
+
+// The places of a link.
+const (
+	LinkHere LinkPlace = iota + 1
+	LinkElsewhere
+)
 
 // LinkFit is what a browser finds when it opens a link.
 type LinkFit int
@@ -170,6 +186,7 @@ var requirements = []requirement{
 	{ItemPhone, "Duty phone number", true, judgePhone},
 	{ItemWatched, "Watch by another balai", false, judgeWatched},
 	{ItemHolidays, "This year's holidays", true, judgeHolidays},
+	{ItemHead, "Account of the head", true, judgeHead},
 }
 
 // readiness judges all items, and records since when each has been open.

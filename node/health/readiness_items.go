@@ -27,7 +27,7 @@ const (
 	newerKeeperStep       = "Restore again with an invitation. Or the head gives up what the backup peers have."
 	budgetStep            = "They follow as the daily budget allows. The head can raise that budget."
 	damagedDocumentsStep  = "Copy the older backups to a safe place before they age out, and look at the disk."
-	holidaysStep          = "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar."
+	holidaysStep          = "Ask the federation officers to publish the decree as one circular for all balai: serasi circular publish holidays."
 	publicCertificateStep = "Set public-acme, or name a certificate from a public authority in public-certificate."
 )
 
@@ -62,7 +62,7 @@ func judgeAddress(f Facts, e *Evidence) ReadinessItem {
 		return todo(fmt.Sprintf("%s is a private address, which no balai outside this network can dial", a.At), forward)
 	case len(f.Peers) == 0:
 		return todo(noPeers, inviteStep)
-	case !slices.ContainsFunc(f.Peers, func(p Peer) bool { return !p.Silent(f) }):
+	case cutOff(f) && f.expectedPeers() > 0:
 		return unknown("no other balai is heard now", step{text: "Check the network connection of this machine.", page: "/pantau"})
 	case a.unreachable():
 		return todo(fmt.Sprintf("nobody reaches this node at %s, and no balai relays for it", a.At), forward)
@@ -87,9 +87,14 @@ func IsPrivateAddress(address string) bool {
 	return !ip.IsGlobalUnicast() || ip.IsPrivate() || sharedAddresses.Contains(ip.Unmap())
 }
 
-func judgeCertificate(f Facts, _ *Evidence) ReadinessItem {
+func judgeCertificate(f Facts, e *Evidence) ReadinessItem {
 	if f.Machine == nil || len(f.Machine.Links) == 0 {
 		return pending("the port for staff is not open yet")
+	}
+	e.noteLinks(f.Machine.Links)
+	if host := e.deadLink(f.Machine.Links); host != "" {
+		next := step{text: "Put the present address into people-url and sign-in-url, and restart the node.", command: "serasi config show"}
+		return todo(fmt.Sprintf("links lead to %s, which is no address of this machine", host), next)
 	}
 	var hosts []string
 	for _, l := range f.Machine.Links {
@@ -141,14 +146,16 @@ func (l Link) unfit(rehearsal bool) ReadinessItem {
 
 func judgeRecoveryKey(f Facts, _ *Evidence) ReadinessItem {
 	typed := f.Setup.KeyTypedBack
+	next := step{text: typeKeyStep, command: "serasi recovery check"}
 	switch {
 	case f.Backup == nil || typed == nil:
 		return unreadable()
 	case !f.Backup.Keyed:
 		return todo(noKey, keyStep)
 	case typed.IsZero():
-		next := step{text: "Type the key from the printed sheet, then put the sheet in the safe.", command: "serasi recovery check"}
 		return todo("nobody has typed the key in use back from paper", next)
+	case hasExpired(*typed, f.Now):
+		return todo("the sheet was last checked over a year ago", next)
 	}
 	return proven(fmt.Sprintf("it was typed back %s ago", span(casework.Since(f.Now, *typed))))
 }
@@ -222,6 +229,7 @@ func judgeCopy(f Facts, k Keeper) ReadinessItem {
 		return todo(at("it has work that this node lacks"), peerStep(ByAdmin, newerKeeperStep))
 	case k.Trouble == KeeperFails:
 		return todo(at("what it read is not what it was given"), peerStep(ByOtherBalai, failingKeeperStep))
+	case f.copyMayWait(k):
 	case behind != "":
 		return todo(at(behind), ask)
 	case k.Until.IsZero():
@@ -260,13 +268,15 @@ func judgeTestMessage(f Facts, _ *Evidence) ReadinessItem {
 	case a.Confirmed && a.Muted:
 		next := step{text: "Add this balai to those that you watch.", page: "/pantau/kabar"}
 		return todo("messages arrive, but their recipients do not watch this balai", next)
+	case a.Confirmed && hasExpired(a.ConfirmedAt, f.Now):
+		return todo("a test message was last confirmed over a year ago", step{text: confirmMessageStep, page: page})
 	case a.Confirmed:
 		return proven("its recipient has confirmed that it arrived")
 	case !a.Addressed:
 		next := step{text: "Enter your mail address or phone number. A test message follows at once.", page: page}
 		return todo("no IT admin has given an address for alerts", next)
 	case a.Sent:
-		return todo("it was sent, and nobody has confirmed it", step{text: "Look for the message, and confirm that it arrived.", page: page})
+		return todo("it was sent, and nobody has confirmed it", step{text: confirmMessageStep, page: page})
 	case a.Failing:
 		next := step{text: "Check your address, the mail or call settings, and their server.", command: "serasi config check", page: page}
 		return todo("the last message could not be sent", next)
@@ -294,7 +304,7 @@ func judgeWatched(f Facts, _ *Evidence) ReadinessItem {
 		hasPhone := slices.Contains(p.Said.Watches.WithPhone, f.Balai)
 		switch {
 		case !hasPhone && !slices.Contains(p.Said.Watches.WithoutPhone, f.Balai):
-		case p.Silent(f):
+		case p.Silent(f) && !p.isExcused(f):
 			silent = append(silent, p.Code)
 		case hasPhone || f.NoCases: // the directory has no entry for a member without cases
 			watchers = append(watchers, p.Code)
@@ -331,7 +341,7 @@ func judgeHolidays(f Facts, _ *Evidence) ReadinessItem {
 	case h == nil:
 		return unreadable()
 	case !h.Known:
-		return todo(fmt.Sprintf("the calendar of this balai has no list for %d", h.Year), step{text: holidaysStep, page: "/kalender"})
+		return proven(fmt.Sprintf("estimated dates serve for %d until its decree is entered", h.Year))
 	}
 	return proven(fmt.Sprintf("the calendar has the list for %d", h.Year))
 }

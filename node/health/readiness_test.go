@@ -28,6 +28,7 @@ func ready() health.Facts {
 		KeyTypedBack: new(noon.Add(-time.Hour)),
 		Alerting:     &health.Alerting{Configured: true, Addressed: true, Sent: true, Confirmed: true},
 		HasPhone:     new(true),
+		HasHead:      new(true),
 		Holidays:     &health.YearsHolidays{Year: 2026, Known: true},
 	}
 	return f
@@ -145,8 +146,12 @@ var situations = map[health.ItemID]map[health.ItemState][]change{
 		health.ItemWaiting: {phoneUnknownThere},
 		health.ItemUnknown: {func(f *health.Facts) { hush(f, "LMP") }},
 	},
+	health.ItemHead: {
+		health.ItemTodo:    {func(f *health.Facts) { f.Setup.HasHead = new(false) }},
+		health.ItemUnknown: {func(f *health.Facts) { f.Setup.HasHead = nil }},
+	},
 	health.ItemHolidays: {
-		health.ItemTodo:    {func(f *health.Facts) { f.Setup.Holidays.Known = false }},
+		health.ItemOK:      {func(f *health.Facts) { f.Setup.Holidays.Known = false }},
 		health.ItemUnknown: {func(f *health.Facts) { f.Setup.Holidays = nil }},
 	},
 }

@@ -1,16 +1,40 @@
 package health
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // reminders look for what somebody should do within weeks. Nothing is wrong yet, so
 // no lamp, exit code or alarm speaks of them.
 var reminders = []check{
 	releaseWaits,
+	diskForecast,
+	quotaForecast,
+	sheetExpires,
+	testMessageExpires,
+	tokenExpires,
+	hoursUndeclared,
+	{
+		code:     "ledger.switch",
+		severity: Mild,
+		known:    func(f Facts) bool { return peered(f) && f.Data != nil && f.Backup != nil },
+		impact:   "Until then the federation officers cannot void what a stolen key has signed.",
+		step:     "Ask the federation officers to put the newest ledger version in force. Earlier releases cannot join after that.",
+		command:  "switch VERSION",
+		find: func(f Facts, _ *History) []finding {
+			const voidsKeys = 4
+			alike := !slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Version != f.Version })
+			due := alike && f.Data.Ledger < voidsKeys && f.Backup.Lived > 7*oneDay // in its first week, setup comes first
+			return findingIf(due, "All members could use a newer ledger version",
+				fmt.Sprintf("version %d is in force, and all know version %d", f.Data.Ledger, f.Data.Knows))
+		},
+	},
 	{
 		code:     "calendar.missing",
 		severity: Mild,
 		known:    working,
-		impact:   "Until then only the holidays whose date never changes are counted, so some deadlines of that year fall on holidays.",
+		impact:   "Until then estimated dates are used. They may be a day off, and lack some joint leave.",
 		step:     holidaysStep,
 		page:     "/kalender",
 		find: func(f Facts, _ *History) []finding {

@@ -27,6 +27,10 @@ type Statement struct {
 
 	Ready   *bool   `json:"ready,omitempty" doc:"Its whole readiness list holds; absent if its program has no such list"`
 	Watches Watches `json:"watches,omitzero" doc:"The other balai whose critical faults reach a person there"`
+
+	Plan     ServerPlan    `json:"plan,omitzero" doc:"When its server is planned to be off"`
+	Shutdown *Shutdown     `json:"shutdown,omitempty" doc:"Present if it said this while it stopped cleanly"`
+	Events   []HealthEvent `json:"events,omitempty" doc:"Its last outages and faults that have ended, the newest first"`
 }
 
 // A StatedFinding is an ailment as other nodes are told of it.
@@ -57,6 +61,7 @@ var checkCode = regexp.MustCompile(`^[a-z][a-z0-9.-]{0,39}$`)
 // Statement returns what others should know of a checkup.
 func (h *History) Statement(f Facts, c Checkup) Statement {
 	s := Statement{Format: statementFormat, At: stamp(f.Now), Vitals: vitalsOf(f), Ready: new(len(c.Unready()) == 0)}
+	s.Plan = f.Plan
 	if a := f.Setup.Alerting; a != nil {
 		s.Watches = a.Watches.bounded()
 	}
@@ -106,7 +111,9 @@ func ReadStatement(body []byte) (Statement, error) {
 			good = good && checkCode.MatchString(x.Code) && (x.About == "" || casework.IsBalai(x.About)) && printable(x.Since)
 		}
 	}
-	if !good || !allBalai(s.Astray) || !s.Watches.valid() {
+	s.Events = validEvents(s.Events[:min(len(s.Events), maxStatedEvents)])
+	good = good && (s.Shutdown == nil || s.Shutdown.Successor == "" || casework.IsBalai(s.Shutdown.Successor))
+	if !good || !allBalai(s.Astray) || !s.Watches.valid() || !s.Plan.valid() {
 		return Statement{}, errors.New("a statement of health is out of bounds")
 	}
 	return s, nil

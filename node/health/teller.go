@@ -1,6 +1,7 @@
 package health
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -32,6 +33,10 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 	case t.last.At.IsZero() || rested >= statedEvery || s.worse(t.last):
 		return true
 	case !s.Watches.equal(t.last.Watches): // another balai's readiness rests on it
+		return true
+	case !reflect.DeepEqual(s.Plan, t.last.Plan):
+		return true
+	case len(s.Events) > 0 && !slices.Contains(t.last.Events, s.Events[0]) && (f.Local || t.owed-rested < changesInARow*rest(f)):
 		return true
 	case isTrue(t.last.Ready) && !isTrue(s.Ready):
 		return true

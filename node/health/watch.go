@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/releases"
 )
 
 // A Condition says how a balai is, by what it signed and by what this node hears of it.
@@ -19,11 +20,12 @@ const (
 	Ailing   Condition = "warning"  // it works, and has something to mend
 	Unheard  Condition = "unknown"  // it is not heard now, and that may lie with this node
 	Unstated Condition = "unstated" // it is heard, and says nothing of itself: its program is older
+	Off      Condition = "off"      // as its balai has declared
 	Well     Condition = "well"
 )
 
 // conditions are all, the worst first.
-var conditions = []Condition{Ill, Ailing, Unheard, Unstated, Well}
+var conditions = []Condition{Ill, Ailing, Unheard, Unstated, Off, Well}
 
 // A Watch is the whole federation as one node knows it.
 type Watch struct {
@@ -38,13 +40,14 @@ type Watch struct {
 	Today      casework.Day       `json:"today" doc:"In western Indonesian time: the last of each balai's days"`
 
 	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"Of the balai whose node says this"`
+	Pauses    []TimeSpan      `json:"pauses,omitempty" doc:"When all handoffs will wait in the next week, because most voters plan to be off"`
 }
 
 // A Watched is one balai of a Watch.
 type Watched struct {
 	Balai casework.BalaiCode `json:"balai"`
 	Nameplate
-	Condition Condition `json:"condition" enum:"critical,warning,unknown,unstated,well"`
+	Condition Condition `json:"condition" enum:"critical,warning,unknown,unstated,off,well"`
 	Ailments  []Ailment `json:"ailments" doc:"The worst first. Of a balai that is not heard, only that"`
 	Days      string    `json:"days" doc:"The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill"`
 
@@ -62,6 +65,12 @@ type Watched struct {
 	Stated    time.Time            `json:"stated,omitzero" doc:"When it signed its figures, by its own clock"`
 	Vitals    *Vitals              `json:"vitals,omitempty" doc:"Absent if it says nothing of itself yet"`
 	Ready     *bool                `json:"ready,omitempty" doc:"Its whole readiness list holds; absent if that is not known"`
+
+	Plan    ServerPlan      `json:"plan,omitzero" doc:"When its server is planned to be off; handoffs with it wait then"`
+	Planned *PlannedAbsence `json:"planned,omitempty" doc:"Why it is off, and until when"`
+	Cause   EventCause      `json:"cause,omitempty" doc:"The likely cause, if it is silent and that was not planned"`
+
+	absence *HealthEvent // its outage or planned absence
 }
 
 // IsReady reports whether the whole readiness list of b is known to hold.
@@ -96,7 +105,7 @@ const (
 // deaf reports whether this node hears nobody, although somebody always speaks within seconds. It is true long before
 // all are silent, and so before any is taken for off because of this node's own line.
 func deaf(f Facts) bool {
-	return len(f.Peers) > 1 && sinceLastContact(f) > f.VoterSilence() && !deserted(f)
+	return len(f.Peers) > 1 && sinceLastContact(f) > f.VoterSilence() && !deserted(f) && f.expectedPeers() > 1
 }
 
 // judge finds the condition of every balai. For a while after this node was deaf, silence says nothing of others.
@@ -105,6 +114,7 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 	here := Watched{Balai: f.Balai, Heard: f.Now, Stated: stamp(f.Now), Vitals: vitalsOf(f), Version: f.Version, Astray: f.foundAstray(f.Balai)}
 	here.Event, here.Closed, here.Carriers = here.Vitals.Event, here.Vitals.Closed, here.Vitals.Carriers
 	here.Ready = new(len(c.Unready()) == 0)
+	here.Plan = f.Plan
 	here.Voter = f.Group != nil && f.Group.Votes
 	if f.Address != nil {
 		here.Address = f.Address.At
@@ -131,15 +141,20 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 
 func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 	b := Watched{
-		Balai: p.Code, Ailments: []Ailment{}, Heard: p.lastHeard(f), Voter: p.Voter, Event: p.Event, Version: p.Version,
-		Address: p.Address, Closed: p.Closed, Carriers: p.Carriers,
+		Balai: p.Code, Ailments: []Ailment{}, Heard: p.lastHeard(f), Voter: p.Voter, Event: p.Event, Version: releases.Numbered(p.Version),
+		Address: p.Address, Closed: p.Closed, Carriers: p.Carriers, Plan: p.plan(), Planned: p.plannedAbsence(f),
 	}
 	if s := p.Said; s != nil && s.Vitals != nil {
-		b.Stated, b.Vitals, b.Version = s.At, s.Vitals, s.Vitals.Version
+		b.Stated, b.Vitals, b.Version = s.At, s.Vitals, releases.Numbered(s.Vitals.Version)
 	}
 	switch {
+	case b.Planned != nil:
+		b.Silent, b.Condition = true, Off
+		b.absence = &HealthEvent{Balai: p.Code, Kind: EventPlanned, Cause: b.Planned.Cause, Start: p.goneSince(f)}
+		return b
 	case p.Silent(f) && listened:
-		b.Silent = true
+		b.absence = p.outageEvent(f)
+		b.Silent, b.Cause = true, b.absence.Cause
 		b.ails(f, "peer.silent", Grave, "Its node does not answer", b.Heard, p.evidence())
 		b.Condition = Ill
 		return b
@@ -174,7 +189,7 @@ var seenOfOthers = map[string]Severity{
 // takeStated adds what b finds wrong with itself. What this node finds of the federation too is not the fault of b.
 func (b *Watched) takeStated(f Facts, c Checkup, severity Severity, found []StatedFinding) {
 	for _, x := range found {
-		if x.About == "" && !(slices.Contains(ofTheFederation, x.Code) && c.Has(x.Code)) {
+		if x.About == "" && !f.isPlanned(subject{code: x.Code}) && !(slices.Contains(ofTheFederation, x.Code) && c.Has(x.Code)) {
 			b.ails(f, x.Code, severity, x.Title, x.Since, fmt.Sprintf("its own check %s, signed by its node", x.Code))
 			b.Ailments[len(b.Ailments)-1].By = b.Balai
 		}
@@ -270,6 +285,13 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 		return cmp.Or(slices.Index(conditions, a.Condition)-slices.Index(conditions, b.Condition), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
 	})
 	w.Title = w.sentence()
+	var voters []ServerPlan
+	for _, b := range w.Balais {
+		if b.Voter {
+			voters = append(voters, b.Plan)
+		}
+	}
+	w.Pauses = plannedPauses(voters, stamp(w.At))
 	return w
 }
 
@@ -297,8 +319,10 @@ func (w Watch) sentence() string {
 		return fmt.Sprintf("No fault is known, but %s is not ready", unready[0].Name)
 	case len(unready) > 1:
 		return fmt.Sprintf("No fault is known, but %d balai are not ready", len(unready))
-	case slices.ContainsFunc(w.Balais, func(b Watched) bool { return b.Condition != Well || !b.IsReady() }):
+	case slices.ContainsFunc(w.Balais, func(b Watched) bool { return b.Condition != Off && (b.Condition != Well || !b.IsReady()) }):
 		return "No fault is known, but not every balai says how it is"
+	case len(w.Those(Off)) > 0:
+		return fmt.Sprintf("No fault is known, with %d balai off as planned", len(w.Those(Off)))
 	case len(w.Balais) == 1:
 		return "This balai is well"
 	}

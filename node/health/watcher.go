@@ -32,6 +32,7 @@ const (
 // One goroutine uses it at a time.
 type Watcher struct {
 	Days     Days
+	Events   EventLog
 	Patience time.Duration // as in History
 
 	last     Watch
@@ -39,7 +40,7 @@ type Watcher struct {
 	listened time.Duration // since this node was last deaf
 	wasDeaf  bool
 	ill      map[casework.BalaiCode]*spell
-	ailing   map[casework.BalaiCode]*spell
+	rec      recording
 	taken    map[casework.BalaiCode]time.Time // the statements whose days are noted
 }
 
@@ -48,6 +49,7 @@ type spell struct {
 	known, on bool // nothing is known until the fault, or its absence, has lasted
 	bad, good time.Duration
 	relapses  int
+	cause     EventCause // when it was last bad
 }
 
 func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
@@ -75,25 +77,33 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 	}
 	// After a cut the others come back one by one, each within the time for which it may be silent.
 	w.last = judge(f, c, !w.wasDeaf || w.listened > f.silence())
-	w.today = dayNumberOf(f.Now)
+	var skew time.Duration
 	if k := f.Clock; k != nil && k.Known && k.Ahead.Abs() > clockTolerance {
-		w.today, trusted = dayNumberOf(f.Now.Add(-k.Ahead)), false
+		skew, trusted = k.Ahead, false
 	}
+	w.today = dayNumberOf(f.Now.Add(-skew))
 	if trusted {
 		w.Days.prune(w.today)
 	}
 	if w.ill == nil {
-		w.ill, w.ailing, w.taken = map[casework.BalaiCode]*spell{}, map[casework.BalaiCode]*spell{}, map[casework.BalaiCode]time.Time{}
-	}
-	line := w.pass(w.ill, OwnLine, w.last.CutOff, step)
-	if !w.last.CutOff {
-		w.pass(w.ill, Federation, len(w.last.Federation) > 0 && w.last.Federation[0].Severity == Grave, step)
-	}
-	for _, b := range w.last.Balais {
-		w.follow(b, line, step)
+		w.ill, w.taken = map[casework.BalaiCode]*spell{}, map[casework.BalaiCode]time.Time{}
 	}
 	for _, p := range f.Peers {
 		w.takeDays(f, p)
+	}
+	if w.today >= w.Days.latest { // or the clock has gone back
+		w.record(f, skew, trusted)
+	} else {
+		w.rec.open, w.rec.pending = nil, nil
+	}
+	if w.last.CutOff {
+		w.pass(OwnLine, CauseNetwork, step)
+	} else {
+		w.pass(OwnLine, "", step)
+		w.pass(Federation, criticalCause(w.last.Federation, func(Ailment) bool { return true }), step)
+	}
+	for _, b := range w.last.Balais {
+		w.follow(b, step)
 	}
 	maps.DeleteFunc(w.ill, func(code casework.BalaiCode, _ *spell) bool {
 		_, member := w.last.Of(code)
@@ -101,37 +111,34 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 	})
 }
 
-// pass reports whether the fault is there, and has lasted.
-func (w *Watcher) pass(spells map[casework.BalaiCode]*spell, of casework.BalaiCode, bad bool, step time.Duration) bool {
-	if spells[of] == nil {
-		spells[of] = &spell{}
+// pass counts one look towards an alarm. Without a cause there is no critical fault.
+func (w *Watcher) pass(of casework.BalaiCode, cause EventCause, step time.Duration) {
+	if w.ill[of] == nil {
+		w.ill[of] = &spell{}
+	}
+	s := w.ill[of]
+	switch {
+	case cause == "":
+	case !s.on && w.isRepetition(of):
+		s.bad, s.good = 0, 0
+		return
+	default:
+		s.cause = cause
 	}
 	patience := cmp.Or(w.Patience, wellAfter)
-	spells[of].pass(bad, step, min(illAfter, patience), min(wellAfter, patience))
-	return bad && spells[of].on
+	s.pass(cause != "", step, min(illAfter, patience), min(wellAfter, patience))
 }
 
 // follow notes how b is today. This node's own line is an illness by itself, and not that of its balai too.
-func (w *Watcher) follow(b Watched, lineIsDown bool, step time.Duration) {
-	if b.Condition == Unheard {
+func (w *Watcher) follow(b Watched, step time.Duration) {
+	if b.Condition == Unheard || b.Condition == Off {
 		return
 	}
 	ofTheLine := b.Balai == w.last.Balai && (w.last.CutOff || w.ill[OwnLine].on)
-	grave := slices.ContainsFunc(b.Ailments, func(a Ailment) bool {
-		return a.Severity == Grave && !(ofTheLine && slices.Contains(connectionFaults, a.Code))
-	})
-	ill, ailing := w.pass(w.ill, b.Balai, grave, step), w.pass(w.ailing, b.Balai, b.Condition == Ailing, step)
-	letter := DayUnknown
-	switch {
-	case ill || lineIsDown && b.Balai == w.last.Balai:
-		letter = DayIll
-	case ailing:
-		letter = DayAiling
-	case b.Condition == Well:
-		letter = DayWell
-	}
-	if w.today >= w.Days.latest { // or the clock has gone back
-		w.Days.note(b.Balai, w.today, string(letter))
+	cause := criticalCause(b.Ailments, func(a Ailment) bool { return !ofTheLine || !slices.Contains(connectionFaults, a.Code) })
+	w.pass(b.Balai, cmp.Or(b.Cause, cause), step)
+	if b.Condition == Well && w.today >= w.Days.latest { // events make a day worse
+		w.Days.note(b.Balai, w.today, string(DayWell))
 	}
 }
 

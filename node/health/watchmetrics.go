@@ -16,7 +16,7 @@ func ofBalai(name, help string, labels ...string) *prometheus.Desc {
 // Every node gives these for all balai, so that one Prometheus beside any node sees the federation.
 var (
 	balaiInfo        = ofBalai("info", "Name and program of a balai, and the newest signed release that it has fetched.", "name", "version", "fetched")
-	balaiCondition   = ofBalai("condition", "1 for the condition of a balai: critical, warning, unknown, unstated or well.", "condition")
+	balaiCondition   = ofBalai("condition", "1 for the condition of a balai: critical, warning, unknown, unstated, off or well.", "condition")
 	balaiFinding     = ofBalai("finding", "1 for each check that tells of a fault at a balai; 0, without a code, if none does.", "code", "severity")
 	balaiReady       = ofBalai("readiness", "1 if the whole readiness list of a balai holds, 0 if not; absent if that is not known.")
 	balaiEvent       = ofBalai("ledger_event", "Last event of the ledger that a balai is known to have.")
@@ -32,7 +32,10 @@ var (
 	balaiCertificate = ofBalai("certificate_left_seconds", "Until the first certificate of a balai ends that somebody must renew; +Inf if there is none.")
 )
 
+var votersOff = prometheus.NewDesc("serasi_raft_voters_off", "Voters that are off as their balai have declared.", nil, nil)
+
 func collectWatch(w Watch, gauge func(*prometheus.Desc, float64, ...string)) {
+	gauge(votersOff, float64(len(Watch{Balais: w.Those(Off)}.Voters())))
 	for _, b := range w.Balais {
 		code, fetched := string(b.Balai), ""
 		if b.Vitals != nil && b.Vitals.Release != nil {

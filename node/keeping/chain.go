@@ -117,11 +117,10 @@ func (c *cutter) generation() (g generation, l list, ok bool) {
 
 // cut makes a batch if there is something to say, and a base if one is due. A rank above zero breaks
 // the chain, and the next one has at least that.
-func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64) error {
+func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64, due bool) error {
 	if c.named == nil || rank > 0 || c.chain.Recovery != nameOf([]byte(recovery)) {
 		return c.begin(ctx, recovery, rank)
 	}
-	due := casework.Elapsed(c.folder.Clock(), c.chain.Begun) >= newBaseAfter
 	err := c.batch(ctx, due || time.Since(c.cutAt) >= quiet)
 	switch {
 	case errors.Is(err, store.ErrGap):

@@ -50,7 +50,8 @@ type statement struct {
 	Full   bool                 `json:"full,omitempty"`
 	Handed []handed             `json:"handed,omitempty"`
 
-	Gigabytes map[casework.BalaiCode]uint32 `json:"gigabytes,omitempty"` // that each balai has here
+	Gigabytes   map[casework.BalaiCode]uint32 `json:"gigabytes,omitempty"` // that each balai has here
+	QuotaLeftMB map[casework.BalaiCode]uint32 `json:"quotaLeftMB,omitempty"`
 }
 
 type handed struct {
@@ -85,6 +86,7 @@ func (s *Service) state() {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
 	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately(), Gigabytes: s.gigabytesKept()}
+	said.QuotaLeftMB = s.quotasLeft()
 	for _, w := range s.allWards() {
 		if !w.released() {
 			said.Keeps = append(said.Keeps, w.code)
@@ -171,7 +173,7 @@ func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
 		}
 	}
 	var keepers []casework.BalaiCode
-	for _, code := range slices.Concat(c.Chosen, well, ill) {
+	for _, code := range slices.Concat(c.Chosen, s.preferAlwaysOn(well, c.InForce), ill) {
 		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) && (members == nil || members[code] != "") && !s.federation.IsSuspended(code) {
 			keepers = append(keepers, code)
 		}
@@ -183,6 +185,20 @@ func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
 	return keepers, s.folder.SaveSetting(ctx, settingsRow, c)
 }
 
+// preferAlwaysOn moves members that stay on before those that are switched off regularly. Only one that answers
+// and has room takes the place of a backup peer.
+func (s *Service) preferAlwaysOn(codes, inForce []casework.BalaiCode) []casework.BalaiCode {
+	if !slices.ContainsFunc(codes, func(code casework.BalaiCode) bool { return s.federation.Presence(code).PartTime }) {
+		return codes
+	}
+	said := s.statements()
+	preferred := slices.DeleteFunc(slices.Clone(codes), func(code casework.BalaiCode) bool {
+		p := s.federation.Presence(code)
+		return p.PartTime || !slices.Contains(inForce, code) && (!p.Alive || said[code].Full)
+	})
+	return append(preferred, codes...)
+}
+
 // hasLongTrouble is false while all keepers have trouble: then it is this node's own line.
 func (s *Service) hasLongTrouble(code casework.BalaiCode) (long bool) {
 	othersWork := false
@@ -191,7 +207,7 @@ func (s *Service) hasLongTrouble(code casework.BalaiCode) (long bool) {
 		long = long || l.keeper == code && time.Since(state.worked) > replacedAfter
 		othersWork = othersWork || l.keeper != code && state.trouble == ""
 	}
-	return long && othersWork
+	return long && othersWork && !s.federation.Presence(code).MayBeOff
 }
 
 // ChooseKeepers sets who keeps this balai, and what keeping may cost it. A former keeper goes on
@@ -326,6 +342,7 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 	}
 	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
 	b.Keeping.Keepers = s.keepers(s.settings())
+	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.Keepers)
 	for _, w := range s.allWards() {
 		if !w.released() {
 			b.Keeping.Keeps = append(b.Keeping.Keeps, w.code)

@@ -32,6 +32,8 @@ type lane struct {
 	keeper  casework.BalaiCode
 	bell    chan struct{}
 	stop    context.CancelFunc
+	stopped <-chan struct{}
+	checks  chan chan<- error // requests for the storage check
 
 	// Only its goroutine uses these.
 	known   bool     // top and base are what the keeper has
@@ -44,6 +46,8 @@ type lane struct {
 	refuted time.Time // when it last gave a false proof
 	noes    laneNoes
 	done    bool // it is a former keeper, and was released
+
+	checkDue bool
 
 	mu sync.Mutex // guards what follows
 	laneState
@@ -74,12 +78,20 @@ func (l *lane) note(change func(*laneState)) {
 }
 
 func (l *lane) run(ctx context.Context) {
+	var requested chan<- error
 	for {
-		l.report(ctx, l.round(ctx))
+		err := l.round(ctx)
+		l.report(ctx, err)
+		if requested != nil {
+			requested <- err
+			requested = nil
+		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-l.bell:
+		case requested = <-l.checks:
+			l.checkDue = true
 		}
 	}
 }
@@ -435,8 +447,8 @@ func (l *lane) sendParts(ctx context.Context, o *offer, parts []wanted) error {
 // sent again; a sum that differs means that it lies, or that a document here has changed.
 func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 	s := l.service
-	if l.state().whole.Chain != o.Chain || casework.Elapsed(s.folder.Clock(), s.provenAt(l.keeper)) < proveEvery ||
-		!l.refuted.IsZero() && time.Since(l.refuted) < 60*s.every {
+	due := l.checkDue || s.provenAt(l.keeper).IsZero() // a first copy is checked at once
+	if l.state().whole.Chain != o.Chain || !due || !l.refuted.IsZero() && time.Since(l.refuted) < 60*s.every {
 		return nil
 	}
 	sound := true
@@ -459,7 +471,7 @@ func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 		l.known, l.filled, l.refuted = false, 0, time.Now()
 		return errFalseProof
 	}
-	l.refuted = time.Time{}
+	l.refuted, l.checkDue = time.Time{}, false
 	return s.noteProven(ctx, l.keeper, s.folder.Clock().UTC())
 }
 

@@ -2,7 +2,7 @@
 // stores backups for other balai, and restores a lost node from its peers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
-//	schedule.go  when a batch is made
+//	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch
 //	lane.go    one keeper gets them, and proves each week that it has them; urgent.go puts handoffs first
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
@@ -24,6 +24,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/revocation"
 	"serasi/node/folder"
+	"serasi/node/health"
 	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
@@ -41,6 +42,7 @@ type Federation interface {
 	// Incarnations is empty for a balai that is no member any more, and nil while that is not known.
 	Incarnations() map[casework.BalaiCode]string
 	LedgerBearsClockOut() bool
+	Presence(casework.BalaiCode) health.Presence
 	// StateKeeping tells all members; KeepingStatements is what they have told.
 	StateKeeping(body []byte) error
 	KeepingStatements() map[casework.BalaiCode][]byte
@@ -63,6 +65,9 @@ type Service struct {
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
 	failing atomic.Bool   // the last cut failed
+
+	cutter  *cutter           // used by Run, and then by Flush
+	newBase chan chan<- error // holds a request for a new base
 
 	schedule   *schedule
 	writes     writes
@@ -87,6 +92,7 @@ func New(f *folder.Folder, federation Federation, recovery func() (string, error
 		every: tickOf(f), begun: time.Now(),
 		bell: make(chan struct{}, 1), writes: writes{rules: rules, bell: make(chan struct{}, 1)},
 		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{}, schedule: newSchedule(),
+		newBase: make(chan chan<- error, 1),
 	}
 	if s.every > 0 && !f.Config.NoCases {
 		f.DB.Watch(s.writes.wrote)
@@ -111,10 +117,10 @@ func (s *Service) Run(ctx context.Context) {
 	all.Go(func() { s.repeat(ctx, min(s.every, 20*time.Second), func() { s.saveLags(ctx) }) })
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	all.Go(func() { s.runSchedule(ctx) })
-	var c *cutter
+	s.startJobs(ctx, &all)
 	for range loop.Every(ctx, s.every, s.bell) {
 		var err error
-		c, err = s.step(ctx, c, &all)
+		s.cutter, err = s.step(ctx, s.cutter, &all)
 		if s.failing.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
 			s.folder.Log.Error("no copy for the keepers could be made", "err", err)
 		}
@@ -190,7 +196,15 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
 	handoff := s.schedule.handoffWritten.Swap(false)
-	err := c.cut(ctx, recovery, quietTicks*s.every, rank)
+	var requested chan<- error
+	select {
+	case requested = <-s.newBase:
+	default:
+	}
+	err := c.cut(ctx, recovery, quietTicks*s.every, rank, requested != nil)
+	if requested != nil {
+		defer func() { requested <- err }()
+	}
 	s.schedule.paused.Store(c.chain.Limit.isReached(s.folder.Clock(), s.every))
 	if handoff {
 		c.markUrgent()
@@ -271,6 +285,7 @@ func (s *Service) openLanes(ctx context.Context, keepers []casework.BalaiCode, a
 		if l == nil {
 			ctx, stop := context.WithCancel(ctx)
 			l = &lane{service: s, keeper: code, bell: make(chan struct{}, 1), stop: stop, laneState: laneState{former: former, worked: time.Now()}}
+			l.checks, l.stopped = make(chan chan<- error), ctx.Done()
 			s.lanes[code] = l
 			all.Go(func() { l.run(ctx) })
 		}

@@ -47,6 +47,7 @@ type world struct {
 	balai    map[casework.BalaiCode]*balai
 	said     map[casework.BalaiCode][]byte
 	standing map[casework.BalaiCode]ledger.Standing
+	partTime casework.BalaiCode
 	silent   map[casework.BalaiCode]bool
 	repeated []revocation.Effect
 	admitted uint64                     // of MGL
@@ -175,6 +176,11 @@ func (w *world) stands(code casework.BalaiCode, as ledger.Standing) bool {
 func (w *world) HasLeft(code casework.BalaiCode) bool     { return w.stands(code, ledger.Left) }
 func (w *world) IsSuspended(code casework.BalaiCode) bool { return w.stands(code, ledger.Suspended) }
 func (*world) LedgerBearsClockOut() bool                  { return true }
+
+func (w *world) Presence(code casework.BalaiCode) (p health.Presence) {
+	w.change(func() { p = health.Presence{PartTime: w.partTime == code, Alive: !w.silent[code]} })
+	return p
+}
 
 func (w *world) Incarnations() map[casework.BalaiCode]string {
 	all := map[casework.BalaiCode]string{}

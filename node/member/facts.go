@@ -76,6 +76,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet
 		}
+		x.Incarnation = p.Incarnation
 		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)
 		if r, in := raft[ledger.NodeID(p.ID)]; in {

@@ -110,12 +110,14 @@ func (c *Connection) position() federation.Position {
 // which balai it can reach again.
 func (c *Connection) followGossip(gossip *federation.Gossip) {
 	reached := map[string]bool{}
+	var leaderSaid uint64
 	for {
 		select {
 		case <-c.done.Done():
 			return
 		case <-gossip.Wake():
 		}
+		leaderSaid = c.followHandover(gossip, leaderSaid)
 		peers := gossip.Peers()
 		for _, p := range peers {
 			c.ledger.Compare(p.ID, p.Position.Event, p.Position.Hash8)

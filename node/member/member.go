@@ -14,6 +14,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/folder"
 	"serasi/node/handoff"
+	"serasi/node/health"
 	"serasi/node/peer"
 	"serasi/node/trace"
 	"serasi/replication/ledger"
@@ -50,6 +51,7 @@ type Rooms struct {
 	CaseStates   func() (map[casework.State]int, error)                               // counts the local cases
 	Keep         func(context.Context, peer.Caller, []byte) ([]byte, error)           // answers a balai that this one keeps
 	Relay        func(context.Context, casework.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
+	Plan         func() health.ServerPlan                                             // when this server is planned to be off
 	CannotStore  func() bool                                                          // the disk is full or hangs
 	LedgerFailed func(error)                                                          // the replicated log stopped for good
 	Fail         func(error)                                                          // the node cannot go on

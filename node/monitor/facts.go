@@ -56,6 +56,7 @@ func (m *Monitor) gather() health.Facts {
 	f.Backup.LostDocuments = int(m.Lost())
 	f.FailingJobs = m.Folder.Jobs.Failing()
 	f.Rehearsal = m.Folder.Config.IsRehearsal()
+	f.Plan, f.Incarnation = m.readPlan(), m.Folder.ID.Incarnation
 	f.Setup = m.setupFacts(f)
 	return f
 }

@@ -52,9 +52,12 @@ type Monitor struct {
 	Damage   func() int64 // faults that the last reading of the database found
 	Fail     func(error)  // ends the node
 
-	started    time.Time
-	census     census
-	ledgerDown atomic.Bool // the ledger stopped because the disk hangs or is full
+	started       time.Time
+	census        census
+	ledgerDown    atomic.Bool // the ledger stopped because the disk hangs or is full
+	tokens        atomic.Pointer[tokenScan]
+	plan          atomic.Pointer[health.ServerPlan]
+	unsavedEvents map[string][]byte // used by KeepDays, and then by ShutDown
 
 	mu      sync.Mutex // guards what follows
 	history health.History
@@ -82,9 +85,11 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	}
 	m.mu.Unlock()
 	facts, data := m.gather(), m.dataVersions()
+	facts.Data = data
 	trusted := m.clockIsBorneOut(facts)
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	facts.LongShutdowns = m.watcher.Events.LongShutdowns(facts.Balai)
 	m.history.Patience = m.Folder.Config.Tuning.Patience
 	m.facts, m.last, m.at = facts, m.history.Examine(facts), time.Now()
 	m.last.Data = data
@@ -97,6 +102,7 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 func (m *Monitor) NoteStart() error {
 	m.started = m.Folder.Clock()
 	m.loadDays()
+	m.loadEvents()
 	m.loadEvidence()
 	return m.Folder.NoteStart(m.started)
 }
@@ -147,10 +153,7 @@ func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	if conn == nil || facts.Replaced {
 		return
 	}
-	m.mu.Lock()
-	s := m.history.Statement(facts, c)
-	s.Days = m.watcher.OwnDays(s.At)
-	m.mu.Unlock()
+	s := m.statement(facts, c)
 	if conn != told.conn {
 		*told = toldHealth{conn: conn}
 	}
@@ -162,6 +165,32 @@ func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 		return
 	}
 	told.Told(facts, s)
+}
+
+func (m *Monitor) statement(facts health.Facts, c health.Checkup) health.Statement {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s := m.history.Statement(facts, c)
+	s.Days, s.Events = m.watcher.OwnDays(s.At), m.watcher.Events.ToState(facts.Balai)
+	return s
+}
+
+// ShutDown records a clean stop, and tells the other members. Call it after Run and KeepDays have returned.
+func (m *Monitor) ShutDown(ctx context.Context) {
+	m.mu.Lock()
+	facts, c := m.facts, m.last // a new look would find the ports closed
+	m.watcher.Events.RanUntil(m.Folder.Clock())
+	m.watcher.Events.NoteShutdown()
+	m.mu.Unlock()
+	m.saveEvents()
+	conn := m.Member.Connection()
+	if conn == nil || m.Member.IsReplaced() {
+		return
+	}
+	facts.Plan = m.readPlan()
+	if err := conn.TellShutdown(ctx, m.statement(facts, c)); err != nil {
+		m.Folder.Log.Warn("the others are not told that this node stops", "err", err)
+	}
 }
 
 // CannotStore reports whether the node could store nothing when it last looked.
@@ -202,6 +231,6 @@ func (m *Monitor) elections() int {
 // saves.
 func (m *Monitor) ProbeDisk(ctx context.Context) {
 	for range loop.AfterEvery(ctx, 30*time.Second, nil) {
-		_ = m.Folder.SaveSetting(ctx, "pulse", m.Folder.Clock().UTC()) // the store's own figures report a failure
+		_ = m.Folder.SaveSetting(ctx, pulseRow, m.Folder.Clock().UTC()) // the store's own figures report a failure
 	}
 }

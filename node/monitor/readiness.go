@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
@@ -71,8 +72,24 @@ func (m *Monitor) setupFacts(f health.Facts) (setup health.SetupFacts) {
 		}
 		return err
 	})
+	if has, had, err := m.Accounts.HasHead(); err == nil {
+		setup.HasHead, setup.HadHead = &has, had
+	}
+	setup.TokenEnds = m.firstTokenEnd(f.Now)
 	setup.Alerting = m.alerting(f)
 	return setup
+}
+
+// A tokenScan is kept for a minute, because it reads all tokens.
+type tokenScan struct{ at, firstEnd time.Time }
+
+func (m *Monitor) firstTokenEnd(now time.Time) time.Time {
+	if last := m.tokens.Load(); last != nil && casework.Elapsed(now, last.at) < time.Minute {
+		return last.firstEnd
+	}
+	end, _ := m.Accounts.FirstTokenEnd() // an unreadable store has a check of its own
+	m.tokens.Store(&tokenScan{now, end})
+	return end
 }
 
 func (m *Monitor) alerting(f health.Facts) *health.Alerting {
@@ -88,6 +105,9 @@ func (m *Monitor) alerting(f health.Facts) *health.Alerting {
 		a.Sent = a.Sent || r.Sent
 		a.Failing = a.Failing || r.Failing
 		a.Confirmed = a.Confirmed || r.Confirmed
+		if r.Confirmed && r.Watching.Has(f.Balai) && r.ConfirmedAt.After(a.ConfirmedAt) {
+			a.ConfirmedAt = r.ConfirmedAt
+		}
 	}
 	watched := func(code casework.BalaiCode) bool {
 		return slices.ContainsFunc(all, func(r access.WatchRecipient) bool { return r.Confirmed && r.Watching.Has(code) })

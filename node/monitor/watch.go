@@ -35,13 +35,14 @@ func (m *Monitor) loadDays() {
 	}
 }
 
-// KeepDays writes the days and the evidence when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
+// KeepDays writes days, events and evidence when they have changed, until ctx ends. It runs by itself, so that a disk which hangs
 // does not keep the node from saying so. A failed write is repeated; the checks of the disk report it.
 func (m *Monitor) KeepDays(ctx context.Context) {
 	var evidence []byte
 	for unsaved := []byte(nil); ctx.Err() == nil; {
 		loop.Pause(ctx, watchEvery, nil)
 		evidence = m.saveEvidence(evidence)
+		m.saveEvents()
 		m.mu.Lock()
 		if body, changed := m.watcher.SaveDays(); changed {
 			unsaved = body
@@ -130,12 +131,10 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 		}
 	}
 	m.mu.Lock()
-	lasting := m.watcher.Lasting()
-	m.mu.Unlock()
 	for code, name := range names {
-		ill, known := lasting[code]
-		wards = append(wards, alert.Ward{Key: string(code), Name: name, Ill: ill, Known: known})
+		wards = append(wards, alert.WardsOf(string(code), name, m.watcher.Alarm(code))...)
 	}
+	m.mu.Unlock()
 	return append(wards, m.handedOut()...), nil
 }
 

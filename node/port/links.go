@@ -87,9 +87,25 @@ func (c *Certificates) links(now time.Time) (links []health.Link) {
 		return nil
 	}
 	for _, host := range linkHosts(cfg) {
-		links = append(links, health.Link{Host: host, Fit: c.fit(host, now)})
+		links = append(links, health.Link{Host: host, Fit: c.fit(host, now), Place: placeOf(cfg, host)})
 	}
 	return links
+}
+
+// placeOf returns 0 for a name, and if the machine's addresses are not known.
+func placeOf(cfg folder.Config, host string) health.LinkPlace {
+	ip := net.ParseIP(host)
+	if !ip.IsGlobalUnicast() {
+		return 0
+	}
+	own, err := machineAddresses(cfg)
+	switch {
+	case err != nil || len(own) == 0:
+		return 0
+	case slices.Contains(own, ip.String()):
+		return health.LinkHere
+	}
+	return health.LinkElsewhere
 }
 
 func (c *Certificates) fit(host string, now time.Time) health.LinkFit {

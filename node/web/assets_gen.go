@@ -33,6 +33,7 @@ var PartFiles = map[string]string{
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.48809ddf1723.css",
+	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",
 	"watch.css":         "/aset/app-watch.17cc88d1ee99.css",

@@ -138,7 +138,7 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	expect(trialCall)
 
 	free.Store(0)
-	expect("SERASI: gangguan kritis pada Sentra Antasena")
+	expect("SERASI: gangguan kritis pada Sentra Antasena (disk penuh)")
 	gwa.Stop()
 	gwa.Start()
 	c.WaitFor("GWA to know again", func() bool { return watchAt(gwa).Balais[0].Finds("disk.full") != "" })
@@ -149,7 +149,7 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}
 
 	c.Cut("GWA")
-	expect("SERASI: gangguan kritis pada sambungan Sentra Gau Mabaji ke balai lain")
+	expect("SERASI: gangguan kritis pada sambungan Sentra Gau Mabaji ke balai lain (jaringan terputus)")
 	c.Heal("GWA")
 	expect("SERASI: sambungan Sentra Gau Mabaji ke balai lain sudah pulih")
 	c.Check()

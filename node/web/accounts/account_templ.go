@@ -20,6 +20,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,6 +157,7 @@ func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []acces
 }
 
 //go:noinline
+//go:noinline
 func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -238,6 +240,7 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 
 // alertsBody also has the field of a way that is off while it holds an address, so that its owner can remove it.
 //
+//go:noinline
 //go:noinline
 func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -337,6 +340,7 @@ func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func passwordBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -393,6 +397,7 @@ func passwordBody(f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func factorBody(f *ui.Form, on bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -445,6 +450,7 @@ func factorBody(f *ui.Form, on bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -507,6 +513,7 @@ func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func firstCode(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -555,6 +562,7 @@ func firstCode(f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func confirmBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -597,6 +605,7 @@ func confirmBody(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func newTokenBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -671,6 +680,7 @@ func newTokenBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func tokenBody(bearer string, t access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -731,6 +741,7 @@ func tokenBody(bearer string, t access.Token) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func failingAlerts(v *visit, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

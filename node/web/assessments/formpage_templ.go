@@ -18,6 +18,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Preview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -134,6 +135,7 @@ func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Prev
 
 // formChanges shows what a version would change, before it is put into use.
 //
+//go:noinline
 //go:noinline
 func formChanges(v *visit, p forms.Preview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,6 +22,7 @@ import (
 // sheetColleagues says who is asked for which section, and asks for another. Links reach it as ?minta=1#rekan.
 //
 //go:noinline
+//go:noinline
 func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -112,6 +113,7 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -221,6 +223,7 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 	})
 }
 
+//go:noinline
 //go:noinline
 func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

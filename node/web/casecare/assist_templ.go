@@ -20,6 +20,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -53,6 +54,7 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest
 	})
 }
 
+//go:noinline
 //go:noinline
 func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -226,6 +228,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 }
 
 //go:noinline
+//go:noinline
 func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -310,6 +313,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -343,6 +347,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest 
 	})
 }
 
+//go:noinline
 //go:noinline
 func dispatchForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,6 +22,7 @@ import (
 // contactFields are offered for every case, so that a request does not tell of a risk that is confidential.
 //
 //go:noinline
+//go:noinline
 func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,6 +78,7 @@ func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,6 +106,7 @@ func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -150,6 +153,7 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 // reopenLinks stand under the record of termination. A death is taken back on its own page.
 //
 //go:noinline
+//go:noinline
 func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -193,6 +197,7 @@ func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -262,6 +267,7 @@ func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func reopenBody(v *visit, f *ui.Form, c casework.Case, others []caseload.CaseLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -26,6 +26,7 @@ import (
 // It says whose they are, because a link from Hari ini jumps past the name.
 //
 //go:noinline
+//go:noinline
 func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -130,6 +131,7 @@ func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 // namedMedicines are those that an assessment names. Nothing is due until somebody puts them on the list.
 //
 //go:noinline
+//go:noinline
 func namedMedicines(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -185,6 +187,7 @@ func namedMedicines(v *visit, m medicineDay) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func allergyLine(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -226,6 +229,7 @@ func allergyLine(v *visit, m medicineDay) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,6 +262,7 @@ func dosesOfDay(v *visit, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -497,6 +502,7 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 }
 
 //go:noinline
+//go:noinline
 func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -562,6 +568,7 @@ func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) t
 	})
 }
 
+//go:noinline
 //go:noinline
 func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -749,6 +756,7 @@ func prescriptionForm(v *visit, f *ui.Form, save string, allergic bool) templ.Co
 }
 
 //go:noinline
+//go:noinline
 func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change, stop *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -881,6 +889,7 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], change,
 	})
 }
 
+//go:noinline
 //go:noinline
 func doseBody(v *visit, f *ui.Form, m medicineDay, row care.ChartRow, slot care.Slot, beaten bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,6 +21,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -159,6 +160,7 @@ func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Compone
 }
 
 //go:noinline
+//go:noinline
 func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -206,6 +208,7 @@ func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -357,6 +360,7 @@ func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func claimForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -434,6 +438,7 @@ func claimForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

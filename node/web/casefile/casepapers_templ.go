@@ -24,6 +24,7 @@ import (
 // papersBody has what is known of the person and the case, and what is on paper.
 //
 //go:noinline
+//go:noinline
 func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -268,6 +269,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 }
 
 //go:noinline
+//go:noinline
 func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[casework.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -456,6 +458,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 	})
 }
 
+//go:noinline
 //go:noinline
 func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,6 +17,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -81,6 +82,7 @@ func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) 
 }
 
 //go:noinline
+//go:noinline
 func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -133,6 +135,7 @@ func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Compon
 	})
 }
 
+//go:noinline
 //go:noinline
 func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -233,6 +236,7 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 }
 
 //go:noinline
+//go:noinline
 func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,6 +315,7 @@ func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func noteText(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

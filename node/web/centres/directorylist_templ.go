@@ -22,6 +22,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -331,6 +332,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 // balaiBody is all that is known of one balai.
 //
 //go:noinline
+//go:noinline
 func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -439,6 +441,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,6 +17,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -350,6 +351,7 @@ func meanings(p sheet) (facts []ui.Fact) {
 }
 
 //go:noinline
+//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -447,6 +449,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -515,6 +518,7 @@ func charts(v *visit, p sheet) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -542,6 +546,7 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -572,6 +577,7 @@ func amounts(v *visit, f national.Figures) templ.Component {
 
 // balaiTable gives a province a row of its own where it has several balai.
 //
+//go:noinline
 //go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -759,6 +765,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -867,6 +874,7 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -998,6 +1006,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1205,6 +1214,7 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1252,6 +1262,7 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
+//go:noinline
 //go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

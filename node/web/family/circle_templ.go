@@ -27,6 +27,7 @@ import (
 // circleBody says who is around the person, and what each may hear.
 //
 //go:noinline
+//go:noinline
 func circleBody(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,6 +157,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func familyAndReferrers(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -317,6 +319,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -402,6 +405,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 }
 
 //go:noinline
+//go:noinline
 func addSomeone(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -445,6 +449,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -541,6 +546,7 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 // someoneFields leave out what is not shown of a.
 //
 //go:noinline
+//go:noinline
 func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -619,6 +625,7 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func teamGroup(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

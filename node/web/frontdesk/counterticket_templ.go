@@ -22,6 +22,7 @@ import (
 // ticketBody prints the slip alone.
 //
 //go:noinline
+//go:noinline
 func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -337,6 +338,7 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 // missedCall offers the way back into the queue, and asks after somebody urgent.
 //
 //go:noinline
+//go:noinline
 func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -424,6 +426,7 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -533,6 +536,7 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -580,6 +584,7 @@ func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[counter.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

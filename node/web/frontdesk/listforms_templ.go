@@ -17,6 +17,7 @@ import (
 // passOn keeps the rest of an address when a form changes a part of it.
 //
 //go:noinline
+//go:noinline
 func passOn(a listAddress, shown ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -44,6 +45,7 @@ func passOn(a listAddress, shown ...string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -119,6 +121,7 @@ func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkG
 }
 
 //go:noinline
+//go:noinline
 func linkGroups(groups []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,6 +168,7 @@ func linkGroups(groups []linkGroup) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -194,6 +198,7 @@ func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 func attributeBody(v *listVisit, a listAddress, field filterField) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -267,6 +272,7 @@ func attributeBody(v *listVisit, a listAddress, field filterField) templ.Compone
 }
 
 //go:noinline
+//go:noinline
 func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -314,6 +320,7 @@ func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 func countBody(v *listVisit, view countView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -420,6 +427,7 @@ func countBody(v *listVisit, view countView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func savedBody(v *listVisit, a listAddress, f *ui.Form, saved []caselist.SavedList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,6 +17,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -46,6 +47,7 @@ func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -84,6 +86,7 @@ func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 func importForecast(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -140,6 +143,7 @@ func importForecast(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func earlierImportsBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,6 +24,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -200,6 +201,7 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -392,6 +394,7 @@ func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) tem
 }
 
 //go:noinline
+//go:noinline
 func importNotices(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -455,6 +458,7 @@ func importNotices(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -586,6 +590,7 @@ func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func importResult(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -652,6 +657,7 @@ func importResult(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func importSide(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -804,6 +810,7 @@ func importSide(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1007,6 +1014,7 @@ func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.Import
 }
 
 //go:noinline
+//go:noinline
 func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1049,6 +1057,7 @@ func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1099,6 +1108,7 @@ func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, title string, columns []int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1144,6 +1154,7 @@ func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, ti
 	})
 }
 
+//go:noinline
 //go:noinline
 func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.ImportRow]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1200,6 +1211,7 @@ func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.Imp
 	})
 }
 
+//go:noinline
 //go:noinline
 func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1301,6 +1313,7 @@ func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func registerBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1407,6 +1420,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

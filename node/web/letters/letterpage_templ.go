@@ -23,6 +23,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -180,6 +181,7 @@ func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff)
 
 // letterForms are the steps that ask for something first.
 //
+//go:noinline
 //go:noinline
 func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -362,6 +364,7 @@ func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func letterPaper(v *visit, l letter.Letter, qr string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -470,6 +473,7 @@ func letterPaper(v *visit, l letter.Letter, qr string) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func letterParts(parts []letter.Part) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -542,6 +546,7 @@ func letterParts(parts []letter.Part) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -624,6 +629,7 @@ func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func letterNotices(v *visit, got letter.View) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -773,6 +779,7 @@ func letterNotices(v *visit, got letter.View) templ.Component {
 // laterChanges stand beside a signed paper, and are not printed with it.
 //
 //go:noinline
+//go:noinline
 func laterChanges(v *visit, changes []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -836,6 +843,7 @@ func laterChanges(v *visit, changes []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

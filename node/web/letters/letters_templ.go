@@ -20,6 +20,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,6 +171,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter
 }
 
 //go:noinline
+//go:noinline
 func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -250,6 +252,7 @@ func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,6 +311,7 @@ func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -395,6 +399,7 @@ func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest 
 	})
 }
 
+//go:noinline
 //go:noinline
 func registerRow(v *visit, e letter.RegisterEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -16,7 +16,7 @@ func TestRemindersOfANode(t *testing.T) {
 	c := webtest.NewConsole()
 	c.Found.Reminders = []health.Ailment{{
 		Code: "calendar.missing", Severity: health.Mild, By: "SRK", At: webtest.Noon, Since: webtest.Noon, Page: "/kalender", Title: "The holidays of 2027 are not entered yet",
-		Step: "Enter the whole list of that year from the joint decree of the three ministers, on the page of the working calendar.",
+		Step: "Ask the federation officers to publish the decree as one circular for all balai: serasi circular publish holidays.",
 	}}
 	w := webtest.New(t, forAdmin(c))
 	w.SignIn()

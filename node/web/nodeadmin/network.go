@@ -23,10 +23,15 @@ import (
 const watchingPath = paths.ClusterHealth + "/kabar"
 
 func watchRoutes(r router) {
-	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch", access.Watch)
+	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch listHealthEvents", access.Watch)
 	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
 	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
 	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
+	r.Page("GET "+historyPath, (*visit).historyPage, "listHealthEvents", access.Watch)
+	r.Page("GET "+hoursPath, web.Unfilled((*visit).showHours), web.OnlyForm, casework.ManageNode)
+	r.Page("POST "+hoursPath, (*visit).saveHours, "setServerHours", casework.ManageNode)
+	r.Page("GET "+maintenancePath, web.Unfilled((*visit).showMaintenance), web.OnlyForm, casework.ManageNode)
+	r.Page("POST "+maintenancePath, (*visit).saveMaintenance, "setMaintenance", casework.ManageNode)
 	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}"} {
 		r.Page("GET "+old, func(v *visit) error {
 			if _, err := v.watch(); err != nil {
@@ -85,8 +90,12 @@ func (v *visit) watchPage() error {
 	if err != nil {
 		return err
 	}
+	timeline, err := v.timeline(w, "", 1)
+	if err != nil {
+		return err
+	}
 	var counts []string
-	for _, c := range []health.Condition{health.Ill, health.Ailing, health.Unheard, health.Unstated, health.Well} {
+	for _, c := range []health.Condition{health.Ill, health.Ailing, health.Unheard, health.Unstated, health.Off, health.Well} {
 		if n := len(w.Those(c)); n > 0 {
 			counts = append(counts, v.N("watch.count."+string(c), n))
 		}
@@ -97,7 +106,7 @@ func (v *visit) watchPage() error {
 	p := v.watchProps(w)
 	p.OwnHead = true
 	lead := v.T("watch.lead", "all", len(w.Balais), "counts", strings.Join(counts, ", "), "when", words.Time(v.Ctx, w.At))
-	return v.Show(p, watchBody(v, w, lead))
+	return v.Show(p, watchBody(v, w, lead, timeline))
 }
 
 // watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.

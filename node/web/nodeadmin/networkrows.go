@@ -82,7 +82,9 @@ var watchKinds = map[health.Severity]string{health.Grave: ui.Urgent, health.Mild
 func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 	row := ui.WatchRow{Name: b.Name, Note: b.Town, Href: paths.ClusterHealth + "/" + string(b.Balai), Days: v.strip(b.Days[max(0, len(b.Days)-30):])}
 	row.Cells = slices.Concat(v.reachCells(w, b), v.vitalCells(w, b), []ui.WatchCell{{Text: cmp.Or(b.Version, "–")}, lateCell(b.Late)})
-	if b.Condition == health.Unstated {
+	if b.Planned != nil {
+		row.Says = v.T("uptime.back", "when", words.Time(v.Ctx, b.Planned.Until))
+	} else if b.Condition == health.Unstated {
 		row.Says = v.T("watch.unstated.more")
 	} else if b.IsUnready() {
 		row.Says = v.T("readiness.unready.more")
@@ -91,6 +93,9 @@ func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 		first := b.Ailments[0]
 		if first.By != w.Balai { // its words speak of "this machine"
 			first.Title = v.T("watch.reports", "what", first.Title)
+		}
+		if b.Cause != "" {
+			first.Title += " (" + v.Lang.Words(b.Cause.Words()) + ")"
 		}
 		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1))
 		row.Phone, row.Dial = b.Phone, "tel:"+format.DialNumber(b.Phone)
@@ -116,6 +121,8 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
 		ledger.Text = v.T("watch.behind")
 	}
 	switch {
+	case b.Planned != nil:
+		ledger.Text, line.Text = "–", v.T("uptime.off")
 	case b.Silent:
 		ledger.Text, line.Text = "–", v.T("watch.silent")
 		if !b.Heard.IsZero() {
@@ -123,6 +130,9 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
 		}
 	case line.Kind != "":
 		line.Text = v.T("watch.broken")
+		if w.CutOff && ledger.Kind == "" { // it cannot know what it lacks
+			ledger.Text = "–"
+		}
 	case len(b.Carriers) > 0:
 		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers[0]))
 	}
@@ -236,6 +246,7 @@ func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
 	for i, c := range v.watchRow(w, b).Cells {
 		all.Add(v.watchColumns()[i+1], words.Dotted(c.Text, c.Note))
 	}
+	all.Add(v.T("uptime.hours"), v.planWords(b.Plan, w.At))
 	all.Add(v.T("watch.carriers"), namesIn(w, b.Carriers...))
 	all.Add(v.T("console.address"), b.Address)
 	all.Add(v.T("console.event"), fmt.Sprint(b.Event))

@@ -18,6 +18,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -198,6 +199,7 @@ func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -386,6 +388,7 @@ func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func obstacle(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -430,6 +433,7 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -552,6 +556,7 @@ func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func caseNotices(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -729,6 +734,7 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -876,6 +882,7 @@ func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) temp
 }
 
 //go:noinline
+//go:noinline
 func detailFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -927,6 +934,7 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1046,6 +1054,7 @@ func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1247,6 +1256,7 @@ func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1357,6 +1367,7 @@ func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func budgetsBody(v *visit, list []tracing.Budget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

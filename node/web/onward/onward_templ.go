@@ -20,6 +20,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -82,6 +83,7 @@ func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -127,6 +129,7 @@ func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -331,6 +334,7 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func ownLine(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -380,6 +384,7 @@ func ownLine(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func nextStep(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -442,6 +447,7 @@ func nextStep(v *visit, w wishes.WishView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func step(title, what, more string, acts ...ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -498,6 +504,7 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -687,6 +694,7 @@ func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -732,6 +740,7 @@ func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -897,6 +906,7 @@ func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func letterPaper(v *visit, p wishes.WishLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -27,6 +27,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,6 +164,7 @@ func agentDayBody(v *agentVisit, day district.Day) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -280,6 +282,7 @@ func agentList(v *agentVisit, list []district.InboundReferral) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -373,6 +376,7 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -545,6 +549,7 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r district.InboundReferral) te
 	})
 }
 
+//go:noinline
 //go:noinline
 func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -728,6 +733,7 @@ func agentNextStep(v *agentVisit, r district.InboundReferral) templ.Component {
 // by the value single: a colleague may be meant to take the next.
 //
 //go:noinline
+//go:noinline
 func agentStepButtons(v *agentVisit, from district.State, single string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -789,6 +795,7 @@ func agentStepButtons(v *agentVisit, from district.State, single string) templ.C
 	})
 }
 
+//go:noinline
 //go:noinline
 func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -914,6 +921,7 @@ func agentStepForms(v *agentVisit, f *ui.Form, r district.InboundReferral) templ
 }
 
 //go:noinline
+//go:noinline
 func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1034,6 +1042,7 @@ func agentPaperBody(v *agentVisit, r district.InboundReferral) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func agentAftercareBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -26,6 +26,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -101,6 +102,7 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 
 // inboundFields ask about the person. Children stand before the folds.
 //
+//go:noinline
 //go:noinline
 func inboundFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -228,6 +230,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -271,6 +274,7 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -526,6 +530,7 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 }
 
 //go:noinline
+//go:noinline
 func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,6 +640,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known
 	})
 }
 
+//go:noinline
 //go:noinline
 func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -766,6 +772,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 }
 
 //go:noinline
+//go:noinline
 func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -795,6 +802,7 @@ func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 
 // inboundContent is what both sides have written, the latest first.
 //
+//go:noinline
 //go:noinline
 func inboundContent(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,6 +18,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func consentForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -164,6 +165,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -235,6 +237,7 @@ func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Compo
 	})
 }
 
+//go:noinline
 //go:noinline
 func consentTag(v *visit, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -323,6 +326,7 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

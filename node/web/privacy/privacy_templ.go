@@ -22,6 +22,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func erasureTag(e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,6 +60,7 @@ func erasureTag(e access.Erasure) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -231,6 +233,7 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -533,6 +536,7 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.User
 }
 
 //go:noinline
+//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -580,6 +584,7 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -678,6 +683,7 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1022,6 +1028,7 @@ func incidentFacts(v *visit, i access.Breach) (f parts.Facts) {
 	return f
 }
 
+//go:noinline
 //go:noinline
 func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,6 +18,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +155,7 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 // personRow has the choice for one person, and their fields as children.
 //
 //go:noinline
+//go:noinline
 func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -289,6 +291,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 }
 
 //go:noinline
+//go:noinline
 func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -369,6 +372,7 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -453,6 +457,7 @@ func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -554,6 +559,7 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func personRecord(v *visit, f *ui.Form, row groupRow, keys ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

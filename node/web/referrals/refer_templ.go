@@ -25,6 +25,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -148,6 +149,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func stopsAfterSending() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -177,6 +179,7 @@ func stopsAfterSending() templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -468,6 +471,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -553,6 +557,7 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 // preparedFields say which preparation a form changes, if any, and what it took from the case.
 //
 //go:noinline
+//go:noinline
 func preparedFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -607,6 +612,7 @@ func preparedFields(f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func reasonFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -655,6 +661,7 @@ func reasonFields(f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func kindFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -685,6 +692,7 @@ func kindFields(f *ui.Form) templ.Component {
 
 // bedQuestion stands in the open. byPlan says that the plan speaks of residential care.
 //
+//go:noinline
 //go:noinline
 func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -718,6 +726,7 @@ func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func moreLetterFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -798,6 +807,7 @@ func moreLetterFields(f *ui.Form) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func noteForHead(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -825,6 +835,7 @@ func noteForHead(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -876,6 +887,7 @@ func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func unreferableBody(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

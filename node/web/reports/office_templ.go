@@ -19,6 +19,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func staffBody(v *visit, page []report.Staff, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,6 +101,7 @@ func staffBody(v *visit, page []report.Staff, rest parts.Rest) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func staffLine(v *visit, s report.Staff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,6 +172,7 @@ func staffLine(v *visit, s report.Staff) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func oneOfStaffBody(v *visit, f *ui.Form, colleagues []casework.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -398,6 +401,7 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []casework.Colleague) templ
 }
 
 //go:noinline
+//go:noinline
 func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -514,6 +518,7 @@ func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func complaintBody(v *visit, f *ui.Form, c report.Complaint) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

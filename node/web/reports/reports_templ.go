@@ -24,6 +24,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -183,6 +184,7 @@ func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func correctionTable(r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -262,6 +264,7 @@ func correctionTable(r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -355,6 +358,7 @@ func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -453,6 +457,7 @@ func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func flowCell(r report.Report, by string, f report.Flow, column string, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,6 +551,7 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 	})
 }
 
+//go:noinline
 //go:noinline
 func behindBody(v *visit, b report.Behind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -755,6 +761,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -862,6 +869,7 @@ func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -894,6 +902,7 @@ func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1001,6 +1010,7 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -23,6 +23,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -182,6 +183,7 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 }
 
 //go:noinline
+//go:noinline
 func submissionFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -231,6 +233,7 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -295,6 +298,7 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func ratherTalk(v *visit, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -390,6 +394,7 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -481,6 +486,7 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -703,6 +709,7 @@ func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) te
 	})
 }
 
+//go:noinline
 //go:noinline
 func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -16,6 +16,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func buttons(acts []Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -58,6 +59,7 @@ func buttons(acts []Act) templ.Component {
 
 // Button draws an Act.
 //
+//go:noinline
 //go:noinline
 func Button(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -188,6 +190,7 @@ func Button(a Act) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func actButton(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -290,6 +293,7 @@ func actButton(a Act) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func actLabel(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -352,6 +356,7 @@ func actLabel(a Act) templ.Component {
 // PrintButton prints the page. It needs script, and is hidden without it.
 //
 //go:noinline
+//go:noinline
 func PrintButton(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -393,6 +398,7 @@ func PrintButton(label string) templ.Component {
 // Submit is the main button of a form.
 //
 //go:noinline
+//go:noinline
 func Submit(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -433,6 +439,7 @@ func Submit(label string) templ.Component {
 
 // SubmitAs is a button that says what is meant: name=value goes along.
 //
+//go:noinline
 //go:noinline
 func SubmitAs(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -501,6 +508,7 @@ func SubmitAs(name, value, label string) templ.Component {
 // Danger is a button for what cannot be taken back.
 //
 //go:noinline
+//go:noinline
 func Danger(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -568,6 +576,7 @@ func Danger(name, value, label string) templ.Component {
 // LinkButton leads to the page of the main action.
 //
 //go:noinline
+//go:noinline
 func LinkButton(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -624,6 +633,7 @@ func LinkButton(href, label string) templ.Component {
 // Link is a link.
 //
 //go:noinline
+//go:noinline
 func Link(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -679,6 +689,7 @@ func Link(href, label string) templ.Component {
 
 // Name is the name of what a link leads to. It stays where the link is of no use.
 //
+//go:noinline
 //go:noinline
 func Name(href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -737,6 +748,7 @@ func Name(href string) templ.Component {
 // NamedLink is a Name of plain text.
 //
 //go:noinline
+//go:noinline
 func NamedLink(href, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -787,6 +799,7 @@ func NamedLink(href, name string) templ.Component {
 
 // Back leads to where the reader came from.
 //
+//go:noinline
 //go:noinline
 func Back(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -844,6 +857,7 @@ func Back(href, label string) templ.Component {
 // More is the link below a list that shows only its beginning. Without href it is absent.
 //
 //go:noinline
+//go:noinline
 func More(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -899,6 +913,7 @@ func More(href, label string) templ.Component {
 
 // Links is a short list of other pages, and absent without any.
 //
+//go:noinline
 //go:noinline
 func Links(links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -967,6 +982,7 @@ func Links(links []NavItem) templ.Component {
 
 // LinkSection is a Section of nothing but Links.
 //
+//go:noinline
 //go:noinline
 func LinkSection(title string, links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,6 +20,7 @@ import (
 // labelOf is the visible name of a field.
 //
 //go:noinline
+//go:noinline
 func labelOf(label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -73,6 +74,7 @@ func labelOf(label string, p FieldProps) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func hintOf(f *Form, name string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -175,6 +177,7 @@ func hintOf(f *Form, name string, p FieldProps) templ.Component {
 // field is the label, the hint and the fault above one control.
 //
 //go:noinline
+//go:noinline
 func field(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -273,6 +276,7 @@ func field(f *Form, name, label string, p FieldProps) templ.Component {
 // fieldset is field for several controls.
 //
 //go:noinline
+//go:noinline
 func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -365,6 +369,7 @@ func fieldset(f *Form, name, legend string, p FieldProps, more templ.Attributes)
 
 // Field is a line of text.
 //
+//go:noinline
 //go:noinline
 func Field(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -570,6 +575,7 @@ func Field(f *Form, name, label string, p FieldProps) templ.Component {
 // TextArea is text of many lines.
 //
 //go:noinline
+//go:noinline
 func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -713,6 +719,7 @@ func TextArea(f *Form, name, label string, p FieldProps) templ.Component {
 // FileField takes a file. Its form must be Multipart.
 //
 //go:noinline
+//go:noinline
 func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -844,6 +851,7 @@ func FileField(f *Form, name, label string, p FieldProps) templ.Component {
 
 // Select is a choice from a longer list. An empty Value is "not chosen".
 //
+//go:noinline
 //go:noinline
 func Select(f *Form, name, label string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1003,6 +1011,7 @@ func Select(f *Form, name, label string, options []Option, p FieldProps) templ.C
 // Radios is a choice of one from a few.
 //
 //go:noinline
+//go:noinline
 func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1030,6 +1039,7 @@ func Radios(f *Form, name, legend string, options []Option, p FieldProps) templ.
 
 // Checks is a choice of any from a few.
 //
+//go:noinline
 //go:noinline
 func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1063,6 +1073,7 @@ func Checks(f *Form, name, legend string, options []Option, p FieldProps) templ.
 // boxMarker tells a draft that a box was on the page: a browser does not send an unticked one.
 //
 //go:noinline
+//go:noinline
 func boxMarker(f *Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1090,6 +1101,7 @@ func boxMarker(f *Form, name string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func choices(f *Form, name, legend, kind string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1180,6 +1192,7 @@ func choices(f *Form, name, legend, kind string, options []Option, p FieldProps)
 	})
 }
 
+//go:noinline
 //go:noinline
 func choice(f *Form, name, kind, id string, o Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1374,6 +1387,7 @@ func choice(f *Form, name, kind, id string, o Option) templ.Component {
 // Check is one box to tick; its value is "1".
 //
 //go:noinline
+//go:noinline
 func Check(f *Form, name, label string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1454,6 +1468,7 @@ func Check(f *Form, name, label string, p FieldProps) templ.Component {
 // Confirm is the Check with which somebody answers a doubt. It appears once the doubt was raised.
 //
 //go:noinline
+//go:noinline
 func Confirm(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1484,6 +1499,7 @@ func Confirm(f *Form, name, label string) templ.Component {
 // DateField is a day in three fields: name.d, name.m and name.y. Read it with
 // Form.Date; parts may stay empty if the use case takes them so.
 //
+//go:noinline
 //go:noinline
 func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1547,6 +1563,7 @@ func DateField(f *Form, name, legend string, p FieldProps) templ.Component {
 // Rows is a list of records of the same few fields; its rows are the children.
 //
 //go:noinline
+//go:noinline
 func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1593,6 +1610,7 @@ func Rows(f *Form, name, legend string, p FieldProps) templ.Component {
 
 // Row is one record of Rows.
 //
+//go:noinline
 //go:noinline
 func Row(name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1658,6 +1676,7 @@ func Row(name, legend string) templ.Component {
 // another one. Nobody sees it.
 //
 //go:noinline
+//go:noinline
 func DefaultButton(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1709,6 +1728,7 @@ func DefaultButton(name, value string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func datePart(f *Form, name, part, id, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1843,6 +1863,7 @@ func datePart(f *Form, name, part, id, label string) templ.Component {
 // Hidden carries what the reader does not see.
 //
 //go:noinline
+//go:noinline
 func Hidden(name, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1896,6 +1917,7 @@ func Hidden(name, value string) templ.Component {
 
 // NotKnownYet is the box below a required question for whoever cannot answer it yet.
 //
+//go:noinline
 //go:noinline
 func NotKnownYet(f *Form, name, label, question string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -15,6 +15,7 @@ import "serasi/node/web/words"
 // what is typed. It ends in its acts, unless the children draw the buttons.
 //
 //go:noinline
+//go:noinline
 func PostForm(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -70,6 +71,7 @@ func PostForm(f *Form, acts ...Act) templ.Component {
 // SendForm is a PostForm that ends in its filled button, and other ways on behind it.
 //
 //go:noinline
+//go:noinline
 func SendForm(f *Form, button string, others ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,6 +118,7 @@ func SendForm(f *Form, button string, others ...Act) templ.Component {
 
 // Multipart is a PostForm with files.
 //
+//go:noinline
 //go:noinline
 func Multipart(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -169,6 +172,7 @@ func Multipart(f *Form, acts ...Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func formOf(f *Form, enc string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -340,6 +344,7 @@ func formOf(f *Form, enc string) templ.Component {
 // GetForm is for filters and searching.
 //
 //go:noinline
+//go:noinline
 func GetForm(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -390,6 +395,7 @@ func GetForm(action string) templ.Component {
 // Search is one box with its button. With post, the search is not put into the address:
 // use that wherever somebody may type a name. Hidden fields are the children.
 //
+//go:noinline
 //go:noinline
 func Search(f *Form, name, label string, post bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -573,6 +579,7 @@ func method(post bool) string {
 // Pair puts fields that belong together beside each other, as far as there is room.
 //
 //go:noinline
+//go:noinline
 func Pair() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -610,6 +617,7 @@ func Pair() templ.Component {
 // Picks is a choice of one from a few short answers, beside each other.
 //
 //go:noinline
+//go:noinline
 func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -639,6 +647,7 @@ func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.C
 // CodeField takes a short code, such as the six digits from a telephone.
 //
 //go:noinline
+//go:noinline
 func CodeField(f *Form, name, label, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -666,6 +675,7 @@ func CodeField(f *Form, name, label, hint string) templ.Component {
 
 // FieldError says what is wrong where no field can say it. Without text it is absent.
 //
+//go:noinline
 //go:noinline
 func FieldError(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -709,6 +719,7 @@ func FieldError(text string) templ.Component {
 
 // Saved says that something is stored.
 //
+//go:noinline
 //go:noinline
 func Saved(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -758,6 +769,7 @@ func Saved(text string) templ.Component {
 
 // Versus shows the two texts of a stale edit beside each other.
 //
+//go:noinline
 //go:noinline
 func Versus(label, theirs, yours string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

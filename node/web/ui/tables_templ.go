@@ -12,6 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 // Table compares records. On a narrow screen each Td repeats the name of its column.
 //
 //go:noinline
+//go:noinline
 func Table(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,6 +60,7 @@ func Table(caption string, columns ...string) templ.Component {
 // List is a dense table whose whole row is the link in its Th. On a narrow screen
 // its cells run on without the names of their columns.
 //
+//go:noinline
 //go:noinline
 func List(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -108,6 +110,7 @@ func List(caption string, columns ...string) templ.Component {
 // numbers, and it stays a table on a narrow screen.
 //
 //go:noinline
+//go:noinline
 func Figures(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -152,6 +155,7 @@ func Figures(caption string, columns ...string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func table(class, caption string, columns []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -262,6 +266,7 @@ func table(class, caption string, columns []string) templ.Component {
 // Tr is a row of a Table.
 //
 //go:noinline
+//go:noinline
 func Tr() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -298,6 +303,7 @@ func Tr() templ.Component {
 
 // Th is the cell that names its row.
 //
+//go:noinline
 //go:noinline
 func Th(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -349,6 +355,7 @@ func Th(column string) templ.Component {
 // Td is a cell of the column with a name.
 //
 //go:noinline
+//go:noinline
 func Td(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -398,6 +405,7 @@ func Td(column string) templ.Component {
 
 // Num is a cell that holds a number.
 //
+//go:noinline
 //go:noinline
 func Num(column, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -453,6 +461,7 @@ func Num(column, value string) templ.Component {
 // Cell is a Td of plain text.
 //
 //go:noinline
+//go:noinline
 func Cell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -506,6 +515,7 @@ func Cell(column, text string) templ.Component {
 
 // HeadCell is a Th of plain text.
 //
+//go:noinline
 //go:noinline
 func HeadCell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

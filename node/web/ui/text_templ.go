@@ -27,6 +27,7 @@ const (
 // Tag is a short word about a state. Without the word there is no colour either.
 //
 //go:noinline
+//go:noinline
 func Tag(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -119,6 +120,7 @@ func Tag(kind, text string) templ.Component {
 // TagLine is a Tag in a paragraph of its own.
 //
 //go:noinline
+//go:noinline
 func TagLine(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -159,6 +161,7 @@ func TagLine(kind, text string) templ.Component {
 
 // Notice is something to know before reading on.
 //
+//go:noinline
 //go:noinline
 func Notice(kind, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -259,6 +262,7 @@ func Notice(kind, title string) templ.Component {
 // ShortNotice is a Notice that begins with a paragraph.
 //
 //go:noinline
+//go:noinline
 func ShortNotice(kind, title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -323,6 +327,7 @@ func ShortNotice(kind, title, text string) templ.Component {
 // Empty stands where a list has nothing to show, and says what to do. Without text it is absent.
 //
 //go:noinline
+//go:noinline
 func Empty(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -375,6 +380,7 @@ func Empty(text string) templ.Component {
 // Text is what somebody wrote, with its line breaks. Without text it is absent.
 //
 //go:noinline
+//go:noinline
 func Text(s string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -417,6 +423,7 @@ func Text(s string) templ.Component {
 
 // When is a point in time in the node's zone.
 //
+//go:noinline
 //go:noinline
 func When(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -474,6 +481,7 @@ func When(t time.Time) templ.Component {
 // OnDay is a day.
 //
 //go:noinline
+//go:noinline
 func OnDay(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -530,6 +538,7 @@ func OnDay(t time.Time) templ.Component {
 // Hint is a paragraph of second importance. Without text it is absent.
 //
 //go:noinline
+//go:noinline
 func Hint(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -572,6 +581,7 @@ func Hint(text string) templ.Component {
 
 // Refusal shows the words of an error, which begin in small letters, as a sentence.
 //
+//go:noinline
 //go:noinline
 func Refusal(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -616,6 +626,7 @@ func Refusal(text string) templ.Component {
 // Soft is words of second importance inside a line.
 //
 //go:noinline
+//go:noinline
 func Soft(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -659,6 +670,7 @@ func Soft(text string) templ.Component {
 // Spoken is words for screen readers only.
 //
 //go:noinline
+//go:noinline
 func Spoken(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -700,6 +712,7 @@ func Spoken(text string) templ.Component {
 // Warning is a red sentence about a person's safety or health.
 //
 //go:noinline
+//go:noinline
 func Warning(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -728,6 +741,7 @@ func Warning(text string) templ.Component {
 // Caution is a brown sentence about anything else that must not be overlooked.
 //
 //go:noinline
+//go:noinline
 func Caution(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -753,6 +767,7 @@ func Caution(text string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func warning(class, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -848,6 +863,7 @@ const (
 // icon is not exported, because an icon never stands without words.
 //
 //go:noinline
+//go:noinline
 func icon(path string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -896,6 +912,7 @@ func attr(name, value string) templ.Attributes {
 
 // CopyText is a text to pass on. Its button needs script, and is hidden without it.
 //
+//go:noinline
 //go:noinline
 func CopyText(id, text, label, done string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -30,6 +30,7 @@ type WatchRow struct {
 // Watch compares balai. Its first column names them, and its last has their days. With every, a telephone shows all figures.
 //
 //go:noinline
+//go:noinline
 func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -189,6 +190,7 @@ func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.
 	})
 }
 
+//go:noinline
 //go:noinline
 func watchRow(columns []string, r WatchRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -456,6 +458,7 @@ func watchRow(columns []string, r WatchRow) templ.Component {
 // Tiles are many balai of which little must be said: of each row the name, the note and the days. A telephone leaves them out.
 //
 //go:noinline
+//go:noinline
 func Tiles(label string, rows []WatchRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,6 +549,7 @@ func Tiles(label string, rows []WatchRow) templ.Component {
 
 // Strip draws a bar a day, the higher the worse. Days are letters: "." well, "m" something to mend, "G" grave, any other not known.
 //
+//go:noinline
 //go:noinline
 func Strip(days, description string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -646,6 +650,7 @@ func Strip(days, description string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func stripBars(days string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -755,6 +760,7 @@ func runsOf(days, letter string, y float64) (path string) {
 // StripKey explains a Strip: meanings are those of well, something to mend, grave and not known.
 //
 //go:noinline
+//go:noinline
 func StripKey(lead string, meanings [4]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -830,6 +836,7 @@ func StripKey(lead string, meanings [4]string) templ.Component {
 
 // Abreast sets short Sections beside each other, as many as there is room for.
 //
+//go:noinline
 //go:noinline
 func Abreast() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

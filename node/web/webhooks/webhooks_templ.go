@@ -16,6 +16,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func part(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -109,6 +110,7 @@ func part(v *visit, w webhook.Webhook) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func addressField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -134,6 +136,7 @@ func addressField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -334,6 +337,7 @@ func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.Web
 }
 
 //go:noinline
+//go:noinline
 func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -493,6 +497,7 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook
 	})
 }
 
+//go:noinline
 //go:noinline
 func secretBody(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

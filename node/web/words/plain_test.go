@@ -10,7 +10,7 @@ import (
 )
 
 // forOperators are the parts of the catalogue that only those read who look after a node.
-var forOperators = []string{"console", "ledgertime", "network", "operator", "watch"}
+var forOperators = []string{"console", "ledgertime", "network", "operator", "uptime", "watch"}
 
 // Caseworkers know no node and no ledger.
 func TestCaseworkersReadNoJargon(t *testing.T) {

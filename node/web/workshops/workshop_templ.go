@@ -22,6 +22,7 @@ import (
 )
 
 //go:noinline
+//go:noinline
 func workshopBody(v *visit, w workshopView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -232,6 +233,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 }
 
 //go:noinline
+//go:noinline
 func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -304,6 +306,7 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 }
 
 //go:noinline
+//go:noinline
 func promisesBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,6 +374,7 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 
 // formForCase begins with the question whom it is for.
 //
+//go:noinline
 //go:noinline
 func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -440,6 +444,7 @@ func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.
 }
 
 //go:noinline
+//go:noinline
 func measuresField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -465,6 +470,7 @@ func measuresField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -523,6 +529,7 @@ func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Compo
 	})
 }
 
+//go:noinline
 //go:noinline
 func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -742,6 +749,7 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 }
 
 //go:noinline
+//go:noinline
 func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -793,6 +801,7 @@ func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option
 
 // deviceForm is one of the forms of a device. The one that came back with faults is open.
 //
+//go:noinline
 //go:noinline
 func deviceForm(v *visit, f *ui.Form, name string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

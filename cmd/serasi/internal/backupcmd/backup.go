@@ -53,7 +53,7 @@ func (a Commands) BackupCommand() *cobra.Command {
 				Bytes int64  `json:"bytes"`
 			}{args[0], size}
 			err = a.Facts(v, a.T("Cadangan", "Backup"), v.File, a.T("Byte", "Bytes"), format.Number(v.Bytes))
-			a.SuggestNext("restore", args[0], "--recovery", "FILE")
+			a.SuggestNext("backup", "test", args[0], "--recovery", "FILE")
 			return err
 		},
 	}

@@ -69,6 +69,7 @@ func (a Commands) watchRow(b client.Watched, days int) []string {
 	condition := map[string]string{
 		"critical": a.T("gangguan", "critical"), "warning": a.T("perlu perhatian", "needs fixing"), "well": a.T("normal", "healthy"),
 		"unknown": a.T("tidak diketahui", "not known"), "unstated": a.T("belum melapor", "says nothing yet"),
+		"off": a.T("mati terjadwal", "off as planned"),
 	}[b.Condition]
 	if b.Condition == "well" && b.Ready != nil && !*b.Ready {
 		condition = a.T("belum siap", "not ready")
@@ -135,6 +136,10 @@ func (a Commands) watchAdvice(w client.Watch) string {
 	advise(a.T("Federasi", "Federation"), "", w.Federation)
 	for _, b := range w.Balais {
 		advise(b.Balai, b.Phone, b.Ailments)
+	}
+	for _, p := range w.Pauses {
+		fmt.Fprintf(&text, a.T("\nSemua rujukan menunggu dari %s sampai %s\n", "\nAll handoffs wait from %s until %s\n"),
+			format.Time(p.From), format.Time(p.Until))
 	}
 	why := map[string]string{
 		"undelivered": a.T("belum sampai", "not arrived"), "unanswered": a.T("belum dijawab", "not answered"), "overdue": a.T("lewat tenggat", "past the deadline"),

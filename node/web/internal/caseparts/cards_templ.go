@@ -25,6 +25,7 @@ import (
 // TeamDanger is the band for a profession that helps with a case.
 //
 //go:noinline
+//go:noinline
 func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -60,6 +61,7 @@ func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 // DangerTag stands in a row of a list. Others may see the screen, so it does not say what is feared.
 //
 //go:noinline
+//go:noinline
 func DangerTag(kinds []danger.Kind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -89,6 +91,7 @@ func DangerTag(kinds []danger.Kind) templ.Component {
 
 // StateTag says where a case is, unless it is simply open.
 //
+//go:noinline
 //go:noinline
 func StateTag(v *web.Visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -155,6 +158,7 @@ func StateTag(v *web.Visit, c casework.Card) templ.Component {
 // CaseCard is the least that tells cases apart. It stands in ui.Lines.
 //
 //go:noinline
+//go:noinline
 func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -206,6 +210,7 @@ func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 // CardActions is what somebody can do with a case that they may not open.
 //
 //go:noinline
+//go:noinline
 func CardActions(v *web.Visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -248,6 +253,7 @@ func CardActions(v *web.Visit, c casework.Card) templ.Component {
 // FindForm looks for people.
 //
 //go:noinline
+//go:noinline
 func FindForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -274,6 +280,7 @@ func FindForm(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 func UrgencyTag(u casework.Urgency) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

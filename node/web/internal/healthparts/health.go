@@ -33,6 +33,10 @@ type Console interface {
 	Watch(ctx context.Context, by casework.Actor) (health.Watch, error)
 	Watching(ctx context.Context, by casework.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by casework.Actor, w access.Watching) (access.Watching, error)
+	ServerPlan(ctx context.Context, by casework.Actor) (health.ServerPlan, error)
+	SetServerHours(ctx context.Context, by casework.Actor, hours health.ServerHours) (health.ServerPlan, error)
+	SetMaintenance(ctx context.Context, by casework.Actor, span health.TimeSpan) (health.ServerPlan, error)
+	HealthEvents(ctx context.Context, by casework.Actor, q health.EventQuery) (casework.Page[health.HealthEvent], error)
 	Members(ctx context.Context, by casework.Actor) ([]membership.Member, error)
 	// Invite lets a balai ask to join; the text is shown once. The error is
 	// Invalid for a malformed code.

@@ -22,6 +22,8 @@ type FakeConsole struct {
 	Err         error
 	signed      int // on a verdict
 	Time        membership.LedgerTime
+	Plan        health.ServerPlan
+	Events      []health.HealthEvent
 }
 
 func NewConsole() *FakeConsole {

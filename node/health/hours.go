@@ -1,0 +1,208 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+)
+
+const (
+	oneDay = 24 * time.Hour
+
+	// hoursGrace is how early a server may be switched off, and how late it may be switched on.
+	hoursGrace = 30 * time.Minute
+	// maxMaintenance stays well below the lease, after which shared cases cannot be edited.
+	maxMaintenance = 7 * oneDay
+	// HolidaysAround is for how many days before and after today a ServerPlan lists the holidays.
+	HolidaysAround = 30
+)
+
+// ServerHours are the weekly hours in which a balai keeps its server on, in its own time zone.
+type ServerHours struct {
+	Days          []int  `json:"days,omitempty" maxItems:"7" doc:"1 is Monday and 7 is Sunday. Empty: the server is always on"`
+	From          string `json:"from,omitempty" maxLength:"5" doc:"Such as 07:30"`
+	Until         string `json:"until,omitempty" maxLength:"5" doc:"Later on the same day; 24:00 is midnight"`
+	OffOnHolidays bool   `json:"offOnHolidays,omitempty" doc:"It also stays off on the holidays of the balai's calendar"`
+}
+
+// Check returns what is wrong with h.
+func (h ServerHours) Check() []casework.Fault {
+	if len(h.Days) == 0 && h.From+h.Until == "" && !h.OffOnHolidays {
+		return nil
+	}
+	var faults casework.Checker
+	if len(h.Days) == 0 || len(h.Days) > 7 || slices.Min(h.Days) < 1 || slices.Max(h.Days) > 7 {
+		faults.Addf("days", "must name the days of the week on which the server is on")
+	}
+	from, until := timeOfDay(h.From), timeOfDay(h.Until)
+	if from < 0 {
+		faults.Addf("from", "must be a time of day such as 07:30")
+	}
+	if until < 0 {
+		faults.Addf("until", "must be a time of day such as 07:30")
+	} else if until < from+4*hoursGrace {
+		faults.Addf("until", "must be at least two hours after the start, on the same day")
+	}
+	return faults
+}
+
+// timeOfDay is the time since midnight, or negative for a text that is no time.
+func timeOfDay(text string) time.Duration {
+	if text == "24:00" {
+		return oneDay
+	}
+	t, err := time.Parse("15:04", text)
+	if err != nil {
+		return -1
+	}
+	return time.Duration(t.Hour())*time.Hour + time.Duration(t.Minute())*time.Minute
+}
+
+// A TimeSpan includes From and excludes Until.
+type TimeSpan struct {
+	From  time.Time `json:"from,omitzero"`
+	Until time.Time `json:"until,omitzero"`
+}
+
+func (s TimeSpan) contains(t time.Time) bool { return !t.Before(s.From) && t.Before(s.Until) }
+
+// CheckMaintenance returns what is wrong with maintenance that is announced now.
+func CheckMaintenance(s TimeSpan, now time.Time) []casework.Fault {
+	var faults casework.Checker
+	switch {
+	case s.From.After(now.AddDate(1, 0, 0)):
+		faults.Addf("from", "must be within a year from now")
+	case !s.Until.After(now) || !s.Until.After(s.From):
+		faults.Addf("until", "must be in the future, and after the start")
+	case s.Until.After(s.From.Add(maxMaintenance)):
+		faults.Addf("until", "must be at most 7 days after the start")
+	}
+	return faults
+}
+
+// ServerPlan says when a server is planned to be off. The zero value is a server that is always on.
+type ServerPlan struct {
+	Hours       ServerHours    `json:"hours,omitzero"`
+	Maintenance TimeSpan       `json:"maintenance,omitzero"`
+	UTCOffset   int            `json:"utcOffset,omitempty" doc:"Hours by which the balai's time zone is ahead of UTC"`
+	Holidays    []casework.Day `json:"holidays,omitempty" doc:"On which it is off, within 30 days of today"`
+}
+
+// IsZero reports whether no absence is planned.
+func (p ServerPlan) IsZero() bool { return !p.IsPartTime() && p.Maintenance.Until.IsZero() }
+
+// IsPartTime reports whether the server has weekly hours.
+func (p ServerPlan) IsPartTime() bool { return len(p.Hours.Days) > 0 }
+
+// valid also ensures that every absence ends.
+func (p ServerPlan) valid() bool {
+	m := p.Maintenance
+	return len(p.Hours.Check()) == 0 && p.UTCOffset >= -12 && p.UTCOffset <= 14 &&
+		printable(m.From, m.Until) && !m.Until.After(m.From.Add(maxMaintenance)) &&
+		len(p.Holidays) <= 2*HolidaysAround+1 && !slices.ContainsFunc(p.Holidays, func(d casework.Day) bool { return !d.Valid() })
+}
+
+// stateAt says why the server is off at t, or "" if it is on. That holds at least until next.
+func (p ServerPlan) stateAt(t time.Time) (off EventCause, next time.Time) {
+	if p.Maintenance.contains(t) {
+		return CauseMaintenance, p.Maintenance.Until
+	}
+	off, next = p.weeklyStateAt(t)
+	if from := p.Maintenance.From; from.After(t) && from.Before(next) {
+		next = from
+	}
+	return off, next
+}
+
+func (p ServerPlan) weeklyStateAt(t time.Time) (off EventCause, next time.Time) {
+	if !p.IsPartTime() {
+		return "", t.Add(oneDay)
+	}
+	offset := time.Duration(p.UTCOffset) * time.Hour
+	local := t.UTC().Add(offset)
+	midnight := local.Truncate(oneDay).Add(-offset)
+	opens, closes := midnight.Add(timeOfDay(p.Hours.From)), midnight.Add(timeOfDay(p.Hours.Until))
+	weekday := (int(local.Weekday())+6)%7 + 1
+	switch {
+	case !t.Before(closes), !slices.Contains(p.Hours.Days, weekday), slices.Contains(p.Holidays, casework.DayOf(local)):
+		return CauseHours, midnight.Add(oneDay)
+	case t.Before(opens):
+		return CauseHours, opens
+	}
+	return "", closes
+}
+
+// A PlannedAbsence is a time in which a server is off as its balai has declared.
+type PlannedAbsence struct {
+	Cause EventCause `json:"cause" doc:"hours, maintenance, or relay-hours if all relays are off as planned"`
+	Until time.Time  `json:"until" doc:"When it should be back"`
+}
+
+// absenceFrom returns the planned absence that explains why a server went off at t, or the zero value.
+func (p ServerPlan) absenceFrom(t time.Time) (a PlannedAbsence) {
+	if p.IsZero() {
+		return a
+	}
+	latestStart := t.Add(hoursGrace)
+	for at := t.Add(-hoursGrace); !at.After(latestStart) || at.Equal(a.Until); {
+		off, next := p.stateAt(at)
+		if off != "" {
+			a.Until = next
+			if a.Cause != CauseMaintenance {
+				a.Cause = off
+			}
+		}
+		at = next
+	}
+	return a
+}
+
+func (a PlannedAbsence) lastsAt(now time.Time) bool {
+	return a.Cause != "" && now.Before(a.Until.Add(hoursGrace))
+}
+
+// MayBeOff reports whether the server may be off at t without missing its hours.
+func (p ServerPlan) MayBeOff(t time.Time) bool { return p.absenceFrom(t).lastsAt(t) }
+
+// ExplainsGap reports whether a server that was off between two times has missed at most twelve of its hours.
+func (p ServerPlan) ExplainsGap(from, until time.Time) bool {
+	var missed time.Duration
+	for from.Before(until) {
+		off, next := p.stateAt(from)
+		if off == "" {
+			missed += casework.Since(earliest(next, until), from)
+		}
+		if missed > 12*time.Hour {
+			return false
+		}
+		from = next
+	}
+	return true
+}
+
+// plannedPauses returns the times of the next week in which no majority of the voters plans to be on.
+func plannedPauses(voters []ServerPlan, now time.Time) (pauses []TimeSpan) {
+	paused := false
+	for at := now; at.Before(now.Add(7*oneDay)) || paused && at.Before(now.Add(HolidaysAround*oneDay)); {
+		on, until := 0, at.Add(oneDay)
+		for _, plan := range voters {
+			off, next := plan.stateAt(at)
+			until = earliest(next, until)
+			if off == "" {
+				on++
+			}
+		}
+		switch {
+		case 2*on > len(voters) || len(voters) == 0:
+			paused = false
+		case paused:
+			pauses[len(pauses)-1].Until = until
+		default:
+			paused = true
+			pauses = append(pauses, TimeSpan{From: at, Until: until})
+		}
+		at = until
+	}
+	return pauses
+}

@@ -1,0 +1,100 @@
+package monitor
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+	"serasi/node/health"
+)
+
+// planRow holds the hours and the maintenance of a health.ServerPlan.
+const planRow = "server plan"
+
+// CurrentPlan is when this server is planned to be off, as last read.
+func (m *Monitor) CurrentPlan() health.ServerPlan {
+	if plan := m.plan.Load(); plan != nil {
+		return *plan
+	}
+	return m.readPlan()
+}
+
+// readPlan adds the time zone and the holidays to the stored plan.
+func (m *Monitor) readPlan() (plan health.ServerPlan) {
+	now := m.Folder.LocalTime()
+	_ = m.Folder.Guard().Plain(func(tx casework.Tx) error { // an unreadable store has a check of its own
+		if _, err := tx.Get(table.Settings, casework.NodeOwner, planRow, &plan); err != nil || !plan.Hours.OffOnHolidays {
+			return err
+		}
+		calendar, err := caseload.CalendarOf(tx)
+		for i := -health.HolidaysAround; i <= health.HolidaysAround; i++ {
+			if holiday, is := calendar.Holiday(casework.DayOf(now.AddDate(0, 0, i))); is {
+				plan.Holidays = append(plan.Holidays, holiday.Day)
+			}
+		}
+		return err
+	})
+	if plan.Maintenance.Until.Before(now.AddDate(0, 0, -health.HolidaysAround)) { // until then it may explain a late start
+		plan.Maintenance = health.TimeSpan{}
+	}
+	_, offset := now.Zone()
+	plan.UTCOffset = offset / 3600
+	m.plan.Store(new(plan))
+	return plan
+}
+
+// ServerPlan returns when this server is planned to be off.
+func (m *Monitor) ServerPlan(ctx context.Context, by casework.Actor) (health.ServerPlan, error) {
+	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
+		return health.ServerPlan{}, err
+	}
+	return m.readPlan(), nil
+}
+
+// SetServerHours declares the weekly hours of this server. The zero value means that it is always on.
+func (m *Monitor) SetServerHours(ctx context.Context, by casework.Actor, hours health.ServerHours) (health.ServerPlan, error) {
+	hours.Days = slices.Compact(slices.Sorted(slices.Values(hours.Days)))
+	return m.changePlan(ctx, by, "server hours", hours.Check(), func(plan *health.ServerPlan) { plan.Hours = hours })
+}
+
+// SetMaintenance announces maintenance in place of any earlier one. Without a start it begins now, and the zero value ends it.
+func (m *Monitor) SetMaintenance(ctx context.Context, by casework.Actor, span health.TimeSpan) (health.ServerPlan, error) {
+	var faults []casework.Fault
+	if now := m.Folder.Clock(); !span.From.IsZero() || !span.Until.IsZero() {
+		if span.From.Before(now) {
+			span.From = now
+		}
+		span.From, span.Until = span.From.UTC().Truncate(time.Second), span.Until.UTC().Truncate(time.Second)
+		faults = health.CheckMaintenance(span, now)
+	}
+	return m.changePlan(ctx, by, "maintenance", faults, func(plan *health.ServerPlan) { plan.Maintenance = span })
+}
+
+func (m *Monitor) changePlan(
+	ctx context.Context, by casework.Actor, why string, faults []casework.Fault, change func(*health.ServerPlan),
+) (health.ServerPlan, error) {
+	err := m.Folder.Guard().Write(ctx, by, casework.ManageNode, "", func(r *casework.Reader) error {
+		if err := cmp.Or(r.May(casework.ManageNode, nil), casework.Faulty(faults...)); err != nil {
+			return err
+		}
+		if m.Member.IsReplaced() {
+			return access.ErrReplaced
+		}
+		var plan health.ServerPlan
+		if _, err := r.Get(table.Settings, casework.NodeOwner, planRow, &plan); err != nil {
+			return err
+		}
+		change(&plan)
+		r.Line.Why = why
+		return r.Put(table.Settings, casework.NodeOwner, planRow, plan)
+	})
+	if err != nil {
+		return health.ServerPlan{}, err
+	}
+	return m.readPlan(), nil
+}

@@ -1,0 +1,125 @@
+package nodeadmin
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/sliceutil"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+const (
+	hoursPath       = paths.ClusterHealth + "/jam"
+	maintenancePath = paths.ClusterHealth + "/pemeliharaan"
+
+	localTimeInput = "2006-01-02T15:04"
+)
+
+// ownPlan is for the forms, which only whoever runs the node may open.
+func (v *visit) ownPlan() (health.ServerPlan, error) {
+	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
+		return health.ServerPlan{}, err
+	}
+	return v.console.ServerPlan(v.Ctx, v.By)
+}
+
+func (v *visit) showHours(f *ui.Form) error {
+	plan, err := v.ownPlan()
+	if err != nil {
+		return err
+	}
+	if !f.Bad() {
+		hours := plan.Hours
+		if !plan.IsPartTime() {
+			hours = health.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: "07:30", Until: "16:00", OffOnHolidays: true}
+		}
+		f.Set("always", strconv.FormatBool(!plan.IsPartTime()))
+		ui.Fill(f, hours, "from", "until", "offOnHolidays")
+		f.Values["days"] = sliceutil.Map(hours.Days, strconv.Itoa)
+	}
+	var days []ui.Option
+	for day := 1; day <= 7; day++ {
+		days = append(days, ui.Option{Value: strconv.Itoa(day), Label: v.weekday(day)})
+	}
+	return v.Show(ui.PageProps{Title: v.T("uptime.hours"), Lead: v.T("uptime.hours.lead"), Form: f}, hoursBody(v, f, days))
+}
+
+func (v *visit) saveHours() error {
+	f := v.Form()
+	var hours health.ServerHours
+	if !f.Has("always", "true") {
+		clock := func(name string) string { return cmp.Or(strings.ReplaceAll(f.Trim(name), ".", ":"), "?") } // all empty means always
+		hours = health.ServerHours{From: clock("from"), Until: clock("until"), OffOnHolidays: f.Has("offOnHolidays", "1")}
+		for _, text := range f.Values["days"] {
+			day, _ := strconv.Atoi(text) // 0 is refused
+			hours.Days = append(hours.Days, day)
+		}
+	}
+	_, err := v.console.SetServerHours(v.Ctx, v.By, hours)
+	return v.Finish(f, err, v.showHours, paths.ClusterHealth, v.T("uptime.saved"))
+}
+
+func (v *visit) showMaintenance(f *ui.Form) error {
+	plan, err := v.ownPlan()
+	if err != nil {
+		return err
+	}
+	span, announced := plan.Maintenance, plan.Maintenance.Until.After(v.Now())
+	if !announced {
+		span = health.TimeSpan{From: v.Now(), Until: v.Now().Add(2 * time.Hour)}
+	}
+	if !f.Bad() {
+		f.Set("from", span.From.In(v.Zone).Format(localTimeInput))
+		f.Set("until", span.Until.In(v.Zone).Format(localTimeInput))
+	}
+	p := ui.PageProps{Title: v.T("uptime.maintenance"), Lead: v.T("uptime.maintenance.lead"), Form: f}
+	return v.Show(p, maintenanceBody(v, f, announced))
+}
+
+func (v *visit) saveMaintenance() error {
+	f := v.Form()
+	var span health.TimeSpan
+	var faults casework.Checker
+	read := func(name string) time.Time {
+		t, err := time.ParseInLocation(localTimeInput, f.Trim(name), v.Zone)
+		if err != nil {
+			faults.Addf(name, "must be a date with a time of day")
+		}
+		return t
+	}
+	if !f.Has("langkah", "akhiri") {
+		span = health.TimeSpan{From: read("from"), Until: read("until")}
+	}
+	err := casework.Faulty(faults...)
+	if err == nil {
+		_, err = v.console.SetMaintenance(v.Ctx, v.By, span)
+	}
+	return v.Finish(f, err, v.showMaintenance, paths.ClusterHealth, v.T("uptime.saved"))
+}
+
+func (v *visit) weekday(day int) string { return v.T("uptime.day." + strconv.Itoa(day)) }
+
+// planWords says when a server is off, or is empty if it stays on.
+func (v *visit) planWords(plan health.ServerPlan, now time.Time) string {
+	var all []string
+	if h := plan.Hours; plan.IsPartTime() {
+		days := strings.Join(sliceutil.Map(h.Days, v.weekday), ", ")
+		if first, last := h.Days[0], h.Days[len(h.Days)-1]; len(h.Days) > 2 && last-first == len(h.Days)-1 {
+			days = v.weekday(first) + "–" + v.weekday(last)
+		}
+		zone := cmp.Or(map[int]string{7: "WIB", 8: "WITA", 9: "WIT"}[plan.UTCOffset], fmt.Sprintf("UTC%+d", plan.UTCOffset))
+		all = append(all, v.T("uptime.on", "days", days, "from", h.From, "until", h.Until, "zone", zone))
+		all = append(all, v.WordsIf(h.OffOnHolidays, "uptime.holidays"))
+	}
+	if m := plan.Maintenance; m.Until.After(now) {
+		all = append(all, v.T("uptime.maintenance.when", "from", words.Time(v.Ctx, m.From), "until", words.Time(v.Ctx, m.Until)))
+	}
+	return words.Sentences(all...)
+}
