@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/casefile"
 	"serasi/node/web/centres"
 	"serasi/node/web/family"
+	"serasi/node/web/formeditor"
 	"serasi/node/web/frontdesk"
 	"serasi/node/web/help"
 	"serasi/node/web/imports"
@@ -88,6 +89,7 @@ func (n *Node) addAreas(ops operations) {
 		casefile.Pages(n.cases, forms, care, n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports))
 	n.doors.add(api.CaseListCalls(n.lists), frontdesk.ListPages(n.lists, n.cases, n.waits, n.directory, n.requests))
 	n.doors.add(api.FormCalls(forms), assessments.Pages(n.cases, forms, care, n.privacy))
+	n.doors.add(api.FormDraftCalls(n.editor), formeditor.Pages(n.editor, forms))
 	n.doors.add(api.CounterCalls(n.counter),
 		frontdesk.Pages(n.cases, forms, n.waits, n.directory, n.partners, n.requests, n.counter, n.reports))
 	n.doors.add(api.CareCalls(n.cases, forms, care, n.letters, n.waits),

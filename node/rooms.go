@@ -25,6 +25,8 @@ import (
 	"serasi/node/handoff"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/caselist"
+	"serasi/node/internal/formedit"
+	"serasi/node/internal/merger"
 	"serasi/node/letter"
 	"serasi/node/national"
 	"serasi/node/once"
@@ -75,6 +77,8 @@ type rooms struct {
 	privacy   *access.Privacy
 	tracing   *tracing.Service
 	batches   *batch.Service
+	editor    *formedit.Service
+	mergers   *merger.Service
 	once      *once.Book
 	releases  *upgrade.Service
 	custody   *custody.Service
@@ -89,7 +93,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.lists,
+		r.mergers, r.editor, r.lists,
 	}
 }
 
@@ -120,6 +124,7 @@ func (n *Node) openRooms() error {
 		n.openPrivacy,
 		n.openRequests,
 		n.openCounter,
+		n.openMergers,
 		n.openCustody,
 		n.openCirculars,
 		n.openBatches,
@@ -199,6 +204,7 @@ func (n *Node) openCases() (err error) {
 	if n.cases, err = caseload.New(conf); err != nil {
 		return fmt.Errorf("cases: %w", err)
 	}
+	n.editor = formedit.New(f.Base(), n.cases.Forms(), n.accounts.Tell)
 	n.waits = waits.Over(n.cases)
 	f.DB.Watch(n.waits.Wrote)
 	return nil

@@ -16,6 +16,7 @@ import (
 // pathSchemas says what a parameter of a path looks like. One that is not listed looks like "id".
 var pathSchemas = map[string]*huma.Schema{
 	"id":        matching(`^[0-9a-f]{32}$`, "an id of 32 hex digits"),
+	"form":      matching(`^[A-Z][A-Z0-9-]{0,19}$`, "the code of a form, such as F3"),
 	"code":      matching(`^[A-Z][A-Z0-9]{2,7}$`, "the code of a balai: 3 to 8 capital letters and digits"),
 	"command":   matching(`^[0-9a-f]{16,32}$`, "the id of a command in the outbox"),
 	"complaint": matching(`^[0-9]{4}-[0-9]{5}$`, "a number such as 2026-00001"),

@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"slices"
 
 	"serasi/node/casework"
@@ -28,6 +29,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 		func() error { return m.care(a.Care) },
 		func() error { return m.letters(a.Letters) },
 		func() error { return m.retractions(a.Retractions) },
+		func() error { return m.succession(a.Handoff, a.Succession) },
 	} {
 		if err := part(); err != nil {
 			return err
@@ -74,6 +76,11 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if err := m.keepChanges(b, a.Handoff); err != nil {
 		return f.c, err
 	}
+	if b.Succession != nil {
+		if err := f.noteSuccession(a.Handoff, b.Succession); err != nil {
+			return f.c, err
+		}
+	}
 	t := custodyMove{
 		handoff: a.Handoff,
 		from:    linkNone,
@@ -87,7 +94,8 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 		return f.c, err
 	}
 	if done {
-		return f.c, cs.recordCustody(tx, f.c, t)
+		err = m.succession(a.Handoff, b.Succession)
+		return f.c, cmp.Or(err, cs.recordCustody(tx, f.c, t))
 	}
 	if m.added {
 		err = f.save(true)

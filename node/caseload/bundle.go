@@ -28,6 +28,8 @@ type Bundle struct {
 
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 
+	Succession *Succession `json:"succession,omitempty"`
+
 	// KeepsAlert is false if the sender's program drops Case.Alert: an empty one then deletes nothing.
 	KeepsAlert bool `json:"keepsAlert,omitempty"`
 }
@@ -87,12 +89,13 @@ type Addenda struct {
 	Claims  []casework.Claim  `json:"claims,omitempty"`  // what the person said meanwhile, if the transfer was forgotten
 
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
+	Succession  *Succession             `json:"succession,omitempty"`
 }
 
 // Empty reports whether there is nothing to send.
 func (a Addenda) Empty() bool {
 	rows := len(a.Notes) + len(a.Documents) + len(a.Consents) + len(a.Letters) + len(a.Filled.Sheets) + len(a.Claims) + len(a.Retractions)
-	return rows == 0 && a.Care.IsZero()
+	return rows == 0 && a.Care.IsZero() && a.Succession == nil
 }
 
 // Check returns what is wrong with b, which another balai made: ids, sizes and
@@ -131,7 +134,7 @@ func (b Bundle) Check() []casework.Fault {
 	}
 	return append(f, Addenda{
 		Notes: b.Notes, Documents: b.Documents, Consents: b.Consents, Filled: b.Filled, Care: b.Care, Letters: b.Letters,
-		Retractions: b.Retractions,
+		Retractions: b.Retractions, Succession: b.Succession,
 	}.rows()...)
 }
 
@@ -169,6 +172,7 @@ func (a Addenda) rows() []casework.Fault {
 	}
 	f = append(f, a.Filled.Check()...)
 	f = append(f, a.Care.Check()...)
+	f.Within("succession", a.Succession.check())
 	f = append(f, checkRetractions(a.Retractions)...)
 	if len(a.Letters) > casework.MaxRows {
 		f.Addf("letters", "are %d; at most %d are possible", len(a.Letters), casework.MaxRows)

@@ -26,6 +26,8 @@ type HandoffLink struct {
 	Handoff casework.HandoffID `json:"handoff"`
 	Stage   string             `json:"stage,omitempty"`
 	At      time.Time          `json:"at"`
+
+	Succession *Succession `json:"succession,omitempty"` // the transfer is part of a merger
 }
 
 func (f *caseTx) linkOf(h casework.HandoffID) (HandoffLink, error) {
@@ -37,7 +39,12 @@ func (f *caseTx) linkOf(h casework.HandoffID) (HandoffLink, error) {
 }
 
 func (f *caseTx) setLink(h casework.HandoffID, stage string) error {
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), HandoffLink{Handoff: h, Stage: stage, At: f.now})
+	l, err := f.linkOf(h)
+	if err != nil {
+		return err
+	}
+	l.Stage, l.At = stage, f.now
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), l)
 }
 
 // custodyMove is one move of custody at this balai: it applies if the transfer stands
@@ -61,10 +68,17 @@ func (f *caseTx) applyMove(t custodyMove) (bool, error) {
 	if err := f.setLedgerTime(t.at); err != nil {
 		return false, err
 	}
+	if l.movesClosedCase() && t.to == linkOffered { // nobody reopens it: it only passes through that state
+		f.c.State = casework.Open
+	}
 	if f.c, err = f.c.Move(t.state); err != nil {
 		return false, err
 	}
-	t.set(&f.c)
+	if l.movesClosedCase() {
+		f.moveClosedCase(&t, *l.Succession)
+	} else {
+		t.set(&f.c)
+	}
 	if err := f.setLink(t.handoff, t.to); err != nil {
 		return false, err
 	}
@@ -110,10 +124,12 @@ func (cs *Cases) Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, 
 	if err != nil {
 		return casework.Case{}, err
 	}
-	if l, err := f.linkOf(h); err != nil || l.Stage != linkNone {
+	l, err := f.linkOf(h)
+	if err != nil || l.Stage != linkNone {
 		return f.c, err
 	}
-	if err := f.c.Editable(); err != nil {
+	isArchive := l.movesClosedCase() && f.c.State == casework.Closed
+	if err := f.c.Editable(); err != nil && !isArchive {
 		return f.c, err
 	}
 	now, err := cs.MarkOf(tx, id)

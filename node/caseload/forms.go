@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -70,12 +71,22 @@ func (fs *Forms) PutForm(ctx context.Context, by casework.Actor, form forms.Form
 		return forms.Form{}, err
 	}
 	err := fs.cs.cfg.Write(ctx, by, casework.SetUp, ofForms, func(tx *casework.Reader) error {
-		if err := numberForm(tx, &form); err != nil {
-			return err
-		}
-		return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), form)
+		return fs.PutFormIn(tx, by, &form)
 	})
 	return stored.UnlessFailed(form, err)
+}
+
+// PutFormIn is PutForm for a checked form of this balai, inside a transaction that has asked the gate.
+func (fs *Forms) PutFormIn(tx casework.Tx, by casework.Actor, form *forms.Form) error {
+	all, err := library(tx)
+	if err := cmp.Or(err, numberForm(tx, form)); err != nil {
+		return err
+	}
+	was, _ := forms.Current(all, form.Code, fs.cs.cfg.Now())
+	if len(form.Weakens(was)) > 0 && !slices.Contains(by.Roles, casework.Head) {
+		return casework.Forbidden.Because("this weakens a built-in danger rule or the confidentiality of a section; only the head may publish it")
+	}
+	return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), *form)
 }
 
 // Preview returns what PutForm would change today, and refuses what it would

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/room"
 )
 
 // maxDoubles is the most possible doubles that one intake reports.
@@ -265,6 +266,9 @@ func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.
 
 // saveNew gives a new case its numbers and writes it.
 func (f *caseTx) saveNew() error {
+	if err := room.CheckIntake(f.tx); err != nil {
+		return err
+	}
 	all, err := f.episodes()
 	if err := cmp.Or(err, casework.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
 		return err

@@ -104,7 +104,8 @@ func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, 
 		a.Notes = append(a.Notes, changes...)
 	}
 	a.Letters = b.Letters // all of them: that of an offer is signed when the packet is packed already
-	return a, nil
+	a.Succession, err = lateSuccession(tx, b.Case, of.Handoff)
+	return a, err
 }
 
 // Place returns the case here that has a handle, if it ever travelled. Whoever

@@ -76,7 +76,7 @@ func (c Case) ReachedBy(steps []Step) bool {
 	}
 	steps = slices.Clone(steps)
 	slices.SortStableFunc(steps, func(a, b Step) int { return a.At.Compare(b.At) })
-	here := true
+	here := c.From == "" || steps[0].What != WasReopened // the case of a merged balai may have come closed
 	for i, s := range steps {
 		switch s.What {
 		case WasReceived:

@@ -1483,6 +1483,42 @@ func (c *Client) FirstLink(ctx context.Context, in FirstLinkInput) (AccountLink,
 	return call[AccountLink](ctx, c, Request{Method: "POST", Path: "/api/v1/first-link", Body: in})
 }
 
+// ListFormDrafts calls GET /api/v1/form-drafts.
+// The forms that are being edited.
+func (c *Client) ListFormDrafts(ctx context.Context) (Page[FormDraft], error) {
+	return call[Page[FormDraft]](ctx, c, Request{Method: "GET", Path: "/api/v1/form-drafts"})
+}
+
+// CreateFormDraft calls POST /api/v1/form-drafts.
+// Draft a new form from pasted questions.
+func (c *Client) CreateFormDraft(ctx context.Context, in PastedSection) (FormDraft, error) {
+	return call[FormDraft](ctx, c, Request{Method: "POST", Path: "/api/v1/form-drafts", Body: in})
+}
+
+// GetFormDraft calls GET /api/v1/form-drafts/{form}.
+// The draft of a form, or else the form in use, and what publishing would change.
+func (c *Client) GetFormDraft(ctx context.Context, form string) (FormDraft, error) {
+	return call[FormDraft](ctx, c, Request{Method: "GET", Path: "/api/v1/form-drafts/" + segment(form)})
+}
+
+// SaveFormDraft calls PUT /api/v1/form-drafts/{form}.
+// Replace the draft of a form; an empty English text becomes the Indonesian.
+func (c *Client) SaveFormDraft(ctx context.Context, form string, version uint64, in Form) (FormDraft, error) {
+	return call[FormDraft](ctx, c, Request{Method: "PUT", Path: "/api/v1/form-drafts/" + segment(form), IfMatch: ETag(version), Body: in})
+}
+
+// DiscardFormDraft calls DELETE /api/v1/form-drafts/{form}.
+// Discard a draft.
+func (c *Client) DiscardFormDraft(ctx context.Context, form string, version uint64) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/form-drafts/" + segment(form), IfMatch: ETag(version)}, nil)
+}
+
+// PublishFormDraft calls POST /api/v1/form-drafts/{form}/publish.
+// Put a draft into use. If it needs the head and you are none, the head is asked and the draft stays.
+func (c *Client) PublishFormDraft(ctx context.Context, form string, version uint64) (FormDraft, error) {
+	return call[FormDraft](ctx, c, Request{Method: "POST", Path: "/api/v1/form-drafts/" + segment(form) + "/publish", IfMatch: ETag(version)})
+}
+
 // ListForms calls GET /api/v1/forms.
 // Every form this node knows, with all its versions and questions.
 func (c *Client) ListForms(ctx context.Context) (Page[Form], error) {
@@ -2033,6 +2069,18 @@ func (c *Client) RotateKey(ctx context.Context, in RotateKeyInput) (Membership, 
 // Leave the federation for good.
 func (c *Client) LeaveFederation(ctx context.Context, in LeaveFederationInput) (Membership, error) {
 	return call[Membership](ctx, c, Request{Method: "POST", Path: "/api/v1/membership/leave", Body: in})
+}
+
+// ListMergers calls GET /api/v1/mergers.
+// The mergers in which this balai takes part, with their progress.
+func (c *Client) ListMergers(ctx context.Context) (Page[Merger], error) {
+	return call[Page[Merger]](ctx, c, Request{Method: "GET", Path: "/api/v1/mergers"})
+}
+
+// ApproveMerger calls POST /api/v1/mergers/approvals.
+// Approve that all cases of a merged balai move; again, try the blocked cases now.
+func (c *Client) ApproveMerger(ctx context.Context, in MergerApproval) (Merger, error) {
+	return call[Merger](ctx, c, Request{Method: "POST", Path: "/api/v1/mergers/approvals", Body: in})
 }
 
 // PrepareMotion calls POST /api/v1/motions.

@@ -604,6 +604,13 @@ type BehindLinkInput struct {
 	Code string `json:"code"` // Of the link
 }
 
+// BlockedCase is the schema BlockedCase of the OpenAPI document.
+type BlockedCase struct {
+	Case   string `json:"case"`
+	Number string `json:"number"`
+	Why    string `json:"why"`
+}
+
 // Booking is the schema Booking of the OpenAPI document.
 type Booking struct {
 	Kind   string `json:"kind"` // request, task, fitting or course
@@ -2487,6 +2494,24 @@ type FormChange struct {
 	Field   Label  `json:"field,omitzero"`
 }
 
+// FormDraft is the schema FormDraft of the OpenAPI document.
+type FormDraft struct {
+	Form      Form         `json:"form"`
+	Version   uint64       `json:"version"`            // For If-Match. 0: there is no draft, and this is the form in use
+	InUse     string       `json:"inUse,omitempty"`    // Missing: the form is new
+	Outdated  bool         `json:"outdated,omitempty"` // Another version came into use after the draft was begun
+	Changes   []FormChange `json:"changes,omitempty"`
+	Effects   []FormEffect `json:"effects,omitempty"`
+	NeedsHead bool         `json:"needsHead,omitempty"`
+	Asked     time.Time    `json:"asked,omitzero"` // When the head was asked to publish it
+}
+
+// FormEffect is the schema FormEffect of the OpenAPI document.
+type FormEffect struct {
+	Kind  string `json:"kind"` // The topic (score, report, danger or secrecy), a dot, and what happens
+	About Label  `json:"about"`
+}
+
 // FormPreview is the schema FormPreview of the OpenAPI document.
 type FormPreview struct {
 	Form    string       `json:"form"`
@@ -2749,6 +2774,7 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
 	Family       []FamilyMember    `json:"family,omitempty"`      // Relatives whose case or offer you may read; not in lists
 }
 
@@ -4129,7 +4155,7 @@ type Membership struct {
 	Handoffs  int         `json:"handoffs"` // Handoffs with it that are not over
 	Waiting   int         `json:"waiting"`  // Commands that wait in its outbox
 	Files     int         `json:"files"`    // Cases that are open here
-	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version; empty if it can
+	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version; empty if it can
 }
 
 // Memo is the schema Memo of the OpenAPI document.
@@ -4140,6 +4166,25 @@ type Memo struct {
 	Until    string   `json:"until"`
 	Partners []string `json:"partners,omitempty"` // Further partners of this balai that have signed it
 	Others   string   `json:"others,omitempty"`   // Further parties in words, such as other balai
+}
+
+// Merger is the schema Merger of the OpenAPI document.
+type Merger struct {
+	From         string        `json:"from"`
+	To           string        `json:"to"`
+	Stage        string        `json:"stage"`
+	Approved     time.Time     `json:"approved,omitzero"` // When the head of this balai approved
+	Moved        int           `json:"moved"`
+	UnderWay     int           `json:"underWay"`
+	Open         int           `json:"open"` // At the merged balai: cases that are still to move, also those in another referral
+	Closed       int           `json:"closed"`
+	Blocked      int           `json:"blocked"`                // How many of these wait for a person
+	BlockedCases []BlockedCase `json:"blockedCases,omitempty"` // The first 50 of them that you may read
+}
+
+// MergerApproval is the schema MergerApproval of the OpenAPI document.
+type MergerApproval struct {
+	From string `json:"from"` // The balai that has merged
 }
 
 // Message is the schema Message of the OpenAPI document.
@@ -5013,6 +5058,15 @@ type PartnerMessage struct {
 	Text      string    `json:"text"`
 	Due       string    `json:"due,omitempty"`   // The balai asks for an answer by then
 	Print     string    `json:"print,omitempty"` // By which a program's message that comes again is known
+}
+
+// PastedSection is the schema PastedSection of the OpenAPI document.
+type PastedSection struct {
+	Choices   string `json:"choices,omitempty"` // One on each line, with points as in 'Sering = 2'; for questions without their own
+	Kind      string `json:"kind,omitempty"`    // Left out: a choice if there are choices, else text
+	Questions string `json:"questions"`         // One on each line, as copied from Word or Excel
+	Required  bool   `json:"required,omitempty"`
+	Title     string `json:"title"`
 }
 
 // Patch is the schema Patch of the OpenAPI document.

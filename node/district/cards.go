@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
+	rooms "serasi/node/room"
 )
 
 func allCards(tx casework.Tx) ([]Card, error) {
@@ -115,6 +116,9 @@ func addPending(tx casework.Tx, of casework.BalaiCode, change int) error {
 
 // checkRoom bounds what a stolen account can store.
 func checkRoom(tx casework.Tx, of casework.BalaiCode) error {
+	if err := rooms.CheckIntake(tx); err != nil {
+		return err
+	}
 	n, err := pendingOf(tx, of)
 	if n >= maxPending {
 		return casework.TooMany.Because("your office has too many unanswered referrals and drafts; call the balai")

@@ -136,7 +136,10 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		Packet:      packetNone,
 		Created:     h.Offered.Time(),
 	}}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
-	if !h.Group.IsZero() {
+	if rec.Merger, err = svc.isMerger(h); err != nil {
+		return rec, err
+	}
+	if !h.Group.IsZero() && !rec.Merger {
 		rec.Group = h.Group.String()
 	}
 	if !h.Case.IsZero() {
@@ -154,10 +157,13 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		return rec, err
 	}
 	rec.Held = string(rec.Case)
-	if h.Stage == ledger.Received {
-		if err := svc.cfg.Cases.Unclose(tx, rec.Case); err != nil {
-			return rec, err
-		}
+	if rec.Merger {
+		err = caseload.BeginSuccession(tx, rec.Case, rec.ID, svc.now())
+	} else if h.Stage == ledger.Received {
+		err = svc.cfg.Cases.Unclose(tx, rec.Case)
+	}
+	if err != nil {
+		return rec, err
 	}
 	mark, err := svc.cfg.Cases.MarkOf(tx, rec.Case)
 	if err != nil {

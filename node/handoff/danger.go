@@ -27,7 +27,7 @@ type dangerMessage struct {
 }
 
 // withMark puts what protects the person into the file of a case, and returns the signs of danger.
-func (svc *Service) withMark(r *casework.Reader, b caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
+func (svc *Service) withMark(r casework.Tx, b caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
 	b, signs, err := b.WithProtection(r)
 	if err != nil || len(signs) == 0 {
 		return b, nil, err

@@ -172,7 +172,7 @@ func (svc *Service) familyOf(tx casework.Tx, by casework.Actor, rec record, p co
 func (svc *Service) checkSeparation(
 	tx casework.Tx, by casework.Actor, rec record, a ledger.Act, in referral.Said, together plannedActs,
 ) (parted []relative, err error) {
-	if rec.Kind != referral.Transfer || takesBack(a) {
+	if rec.Kind != referral.Transfer || rec.Merger || takesBack(a) {
 		return nil, nil
 	}
 	p, err := loadCorrespondence(tx, rec)

@@ -263,6 +263,9 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 		return casework.Conflict.Because("the transfer has ended meanwhile")
 	}
 	a.Epoch = rec.Epoch
+	if !rec.Merger {
+		b.Succession = nil
+	}
 	noteSender(b.Documents, a.Blobs, rec.From, rec.ID)
 	var c casework.Case
 	if rec.Stage == ledger.Received.String() {

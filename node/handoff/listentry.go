@@ -27,6 +27,7 @@ type listEntry struct {
 	created, deadline  time.Time
 	journey            referral.NoteKind
 	ended, differs     bool
+	merger, troubled   bool
 }
 
 func (r record) listEntry() *listEntry {
@@ -45,6 +46,8 @@ func (r record) listEntry() *listEntry {
 		deadline: r.Deadline,
 		ended:    r.ended(),
 		journey:  r.JourneyState(),
+		merger:   r.Merger,
+		troubled: r.Trouble != "",
 		differs:  !r.Unreconciled.IsZero(),
 	}
 }
@@ -82,6 +85,7 @@ func (e listEntry) byUrgency(u casework.Urgency) *listEntry {
 
 func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {
 	for _, no := range []bool{
+		e.merger && !e.troubled && f.Case == "", // thousands of them would bury the referrals
 		f.Box != "" && e.box != f.Box,
 		f.Other != "" && e.other != f.Other,
 		f.Case != "" && e.caseID != f.Case,

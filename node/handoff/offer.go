@@ -88,7 +88,7 @@ func (svc *Service) offer(
 			return err
 		}
 		for i := range drafts {
-			if err := svc.queueOffer(r, by, o, &drafts[i]); err != nil {
+			if err := cmp.Or(svc.queueOffer(r, by, o, &drafts[i]), linkToPrevious(r, drafts[i].rec)); err != nil {
 				return refusalOfCase(o, drafts[i].rec.Case, err)
 			}
 		}
@@ -209,7 +209,12 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 	if err != nil {
 		return dr, err
 	}
-	now := svc.now()
+	return svc.finishDraft(ctx, dr, o, b)
+}
+
+// finishDraft writes the summary of an exported case, and packs it.
+func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOffer, b caseload.Bundle) (_ draft, err error) {
+	id, now := b.Case.ID, svc.now()
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
@@ -265,7 +270,7 @@ func (svc *Service) dropDrafts(drafts []draft) {
 }
 
 // queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row.
-func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral.NewOffer, dr *draft) error {
+func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
 	if _, err := svc.mayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
 		return err
@@ -294,14 +299,14 @@ func (svc *Service) queueOffer(r *casework.Reader, by casework.Actor, o referral
 		}
 		terms.Group = group
 	}
+	if rec.Merger {
+		terms.Group = mergerGroup(rec.From)
+	}
 	if o.Kind == referral.Transfer {
 		if err := svc.freeze(r, by, dr, terms); err != nil {
 			return err
 		}
 	} else if err := svc.cfg.Cases.Link(r, rec.Case, rec.ID); err != nil {
-		return err
-	}
-	if err := linkToPrevious(r, *rec); err != nil {
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another

@@ -329,6 +329,7 @@ func (svc *Service) adoptCopy(tx casework.Tx, a partRequest, b caseload.Bundle, 
 		return err
 	}
 	noteSender(b.Documents, in.Blobs, a.From, a.Handoff)
+	b.Succession = nil // only the file of a merger's transfer may close or restrict a case
 	c, err := svc.takeFile(tx, b, in)
 	if err != nil {
 		return err

@@ -151,7 +151,7 @@ func (svc *Service) mayFetch(caller casework.BalaiCode, id ledger.ID, part strin
 		has = k.Owner
 		m, _ := v.Member(ledger.NodeID(caller))
 		r = recipient{code: caller, seal: m.Seal}
-		known = known && m.Standing == ledger.Active
+		known = known && m.Standing.MayAct()
 		return nil
 	})
 	if err != nil {

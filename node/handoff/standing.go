@@ -21,6 +21,9 @@ import (
 
 // mayLeave asks whether what an offer of this balai holds may go to its destination now.
 func (svc *Service) mayLeave(tx casework.Tx, rec record) (standing.Release, error) {
+	if rec.Merger { // the successor inherits the duty to keep the case, and its restrictions
+		return svc.toCustodian(tx, rec.Case, rec.To)
+	}
 	return standing.MayLeave(tx, rec.Case, standing.Balai(rec.To, rec.Basis), svc.now())
 }
 

@@ -111,7 +111,7 @@ func TestOneBalaiCannotTakeTheLimitAtEveryNode(t *testing.T) {
 			kept.used = limit
 			b.state()
 		}
-		if want := []int64{20_000, 20_000, 20_000, 20_000, 200, 200}; !slices.Equal(got, want) {
+		if want := []int64{100_000, 100_000, 100_000, 100_000, 1000, 1000}; !slices.Equal(got, want) {
 			t.Errorf("SRK may store %v MB, want %v", got, want)
 		}
 		large := request{Ask: askPut, Chunks: []chunk{{Name: name{1}, Size: 1e6}}}

@@ -20,7 +20,7 @@ import (
 
 const (
 	keepersWanted = 2
-	usualLimitGB  = 20
+	usualLimitGB  = 100 // ten years of the largest balai, with photos that were shrunk
 	usualBudgetMB = 200
 	replacedAfter = 3 * 24 * time.Hour // of trouble, for a keeper that the head did not choose
 	toldFor       = 7 * 24 * time.Hour // that a copy was handed out

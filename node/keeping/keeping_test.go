@@ -274,7 +274,7 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 		w.ahead.Store(int64(day))
 		w.until("the next day's document", func() bool { return w.wardAt("GWA").has(second) })
 
-		huge := request{Ask: askPut, Chunks: []chunk{{Name: name{1}, Size: 21e9}}}
+		huge := request{Ask: askPut, Chunks: []chunk{{Name: name{1}, Size: 101e9}}}
 		if _, _, err := ask(t.Context(), mgl, "GWA", huge, nil); !errors.Is(err, casework.TooMany) {
 			t.Errorf("beyond the limit: %v", err)
 		}

@@ -27,7 +27,7 @@ import (
 
 const (
 	noesFile  = "noes"
-	noesAWard = 64 << 20 // bytes: 90,000 lines
+	noesAWard = 256 << 20 // bytes: 360,000 lines, which is eight for each person in ten years of the largest balai
 	noPadding = 256
 )
 

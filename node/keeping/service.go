@@ -36,7 +36,7 @@ type Federation interface {
 	Keys(casework.BalaiCode) ledger.Keys
 	// Admission is the event by which officers last admitted a balai; 0 for a founder.
 	Admission(casework.BalaiCode) uint64
-	// HasLeft reports whether a balai has left or was merged into another.
+	// HasLeft reports whether a balai has left the federation.
 	HasLeft(casework.BalaiCode) bool
 	IsSuspended(casework.BalaiCode) bool
 	// Incarnations is empty for a balai that is no member any more, and nil while that is not known.

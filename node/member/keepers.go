@@ -55,11 +55,11 @@ func (m *Member) Admission(code casework.BalaiCode) (event uint64) {
 	return event
 }
 
-// HasLeft reports whether a balai has left or was merged. One that was revoked may still return.
+// HasLeft reports whether a balai has left. One that was revoked may still return, and a merged one may still hold cases.
 func (m *Member) HasLeft(code casework.BalaiCode) (left bool) {
 	_ = m.view(func(_ *Connection, v ledger.View) error { // without a ledger nobody has left
 		balai, _ := v.Member(ledger.NodeID(code))
-		left = balai.Standing == ledger.Left || balai.Standing == ledger.Merged
+		left = balai.Standing == ledger.Left
 		return nil
 	})
 	return left

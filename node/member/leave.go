@@ -59,6 +59,7 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 		}{
 			{out.Cases > 0, "cases"},
 			{out.Files > 0, "files"},
+			{m.Successor != "" && states[casework.Closed] > 0, "archive"},
 			{out.Handoffs > 0, "handoffs"},
 			{out.Waiting > 0, "outbox"},
 			{soleVoter(v, m), "voter"},
@@ -121,6 +122,8 @@ func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	switch {
 	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
 		return out, casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
+	case len(out.Stays) > 0 && out.Stays[0] == "archive":
+		return out, casework.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
 	case len(out.Stays) > 0 && out.Stays[0] == "voter":
 		return out, casework.Conflict.Because("this balai is the only voter: the ledger would end with it")
 	case len(out.Stays) > 0 && out.Stays[0] == "version":

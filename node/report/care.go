@@ -264,6 +264,9 @@ func (k *marker) training(r care.Record[care.Provision], inherited care.Provisio
 func (k *marker) aftercareDue() {
 	if k.c.State == casework.Closed && care.NeedsAftercare(k.c.Reason) {
 		for _, n := range care.AftercareMonths {
+			if k.closedElsewhere && k.month(k.c.Ended)+monthNumber(n) <= k.month(k.fileArrived) {
+				continue // it is in the reports of the merged balai
+			}
 			if k.c.Died == "" || casework.DayOf(k.c.Ended.In(k.zone)).Months(n) < k.c.Died {
 				k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
 			}

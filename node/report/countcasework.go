@@ -22,7 +22,7 @@ func (k *marker) markCasework() {
 	k.papers()
 	k.response()
 	k.stages()
-	if k.c.State == casework.Closed && k.c.Reason == casework.EndedHere {
+	if k.c.State == casework.Closed && k.c.Reason == casework.EndedHere && !k.closedElsewhere {
 		k.add("settled", k.month(k.c.Ended))
 	}
 	for _, n := range k.notes {

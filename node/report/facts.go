@@ -28,6 +28,9 @@ type caseFacts struct {
 
 	firstAssessed time.Time
 
+	closedElsewhere bool      // by a balai that has since merged into this one
+	fileArrived     time.Time // zero: the case never came from another balai
+
 	others      []casework.CaseID // the other episodes of the person
 	one         casework.PersonID // the same in all records that were joined
 	functioning []measure         // social functioning as assessed, oldest first
@@ -62,6 +65,11 @@ func (k *marker) readHistory(tx casework.Tx, keeps map[table.Name]bool, self cas
 	}
 	k.own = ownWorkOf(self, k.c, rows)
 	k.steps = k.eventsOf(rows)
+	for _, s := range rows {
+		if s.What == casework.Came && s.Balai == self && s.At.After(k.fileArrived) {
+			k.fileArrived = s.At
+		}
+	}
 	k.firstAssessed = firstAssessment(rows, k.own)
 	again, err := k.readPerson(tx, keeps)
 	if err != nil {

@@ -25,6 +25,9 @@ const (
 	functioningScore   = "fungsi"
 )
 
+// FunctioningScore is the key of the score of form F3 that the reports read.
+const FunctioningScore = functioningScore
+
 // measures reads how the social functioning of a person was assessed, oldest
 // first. One assessment alone says nothing of a change and is not looked at.
 func measures(tx casework.Tx, id casework.CaseID, own ownWork) ([]measure, error) {

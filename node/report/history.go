@@ -37,7 +37,9 @@ func (k *marker) eventsOf(rows []casework.Step) []casework.Step {
 	steps := slices.DeleteFunc(slices.Clone(rows), func(s casework.Step) bool { return !s.Dated() })
 	slices.SortStableFunc(steps, func(a, b casework.Step) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	steps = k.withoutCorrections(steps)
-	if last := len(steps) - 1; last >= 0 && steps[last].What == casework.WasClosed && k.c.State == casework.Closed {
+	if last := len(steps) - 1; last >= 0 && steps[last].What == casework.WasClosed && !k.c.Ended.IsZero() {
+		k.c.State = casework.Closed // also if a merger has moved the closed case away
+		k.closedElsewhere = !k.own.counts(steps[last].Balai, "")
 		steps[last].Words = k.c.Reason
 		k.c.Ended = steps[last].At
 	}
@@ -110,7 +112,8 @@ func (k *marker) untilDeath(spans []span) []span {
 func (k *marker) timesInCare() []span {
 	var times spanBuilder
 	first, _ := casework.First(k.steps, func(s casework.Step) bool { return k.own.counts(s.Balai, "") })
-	if first.What != casework.WasReceived { // a registration writes no step
+	cameClosed := k.c.From != "" && (first.What == "" || first.What == casework.WasReopened)
+	if first.What != casework.WasReceived && !cameClosed { // a registration writes no step
 		times.enter(k.c.Opened, casework.WasOpened)
 	}
 	for _, s := range k.steps {
@@ -146,6 +149,9 @@ func (k *marker) whileResponsible(m mark) {
 	if len(k.inCare) > 0 && k.inCare[0].how == casework.WasReceived {
 		m.first = max(m.first, k.month(k.inCare[0].in))
 	}
+	if len(k.inCare) == 0 || k.inCare[0].how == casework.WasReopened { // it came closed, from a merged balai
+		m.first = max(m.first, k.month(k.fileArrived))
+	}
 	for i, s := range k.inCare {
 		if s.why != casework.WentAway {
 			continue
@@ -153,6 +159,10 @@ func (k *marker) whileResponsible(m mark) {
 		part := m
 		part.last = min(m.last, k.month(s.out)-1)
 		k.put(part)
+		if i+1 == len(k.inCare) && k.closedElsewhere {
+			m.first = max(m.first, k.month(k.fileArrived))
+			break
+		}
 		if i+1 == len(k.inCare) {
 			return
 		}

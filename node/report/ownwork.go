@@ -41,8 +41,13 @@ func ownRecords[T any](o ownWork, all []care.Record[T]) []care.Record[T] {
 
 // cameHere reports whether the person of a case was ever with this balai under it. Otherwise nothing of the case counts.
 func cameHere(tx casework.Tx, c casework.Case, balai casework.BalaiCode) (bool, error) {
+	asClosed := c
+	asClosed.State = casework.Closed // a merger moves closed cases away, with their reason
+	if asClosed.RegisteredInError() {
+		return false, nil
+	}
 	if c.State != casework.Arriving && c.State != casework.HandedOver {
-		return !c.RegisteredInError(), nil
+		return true, nil
 	}
 	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
 	return slices.ContainsFunc(steps, func(s casework.Step) bool { return s.Balai == balai && s.Dated() }), err

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // errRepeated undoes a transaction that has nothing new to write, and is no error for the caller.
@@ -61,7 +62,7 @@ func (s *Service) begin(tx casework.Tx, code string, in Submission) (*record, er
 	r := &record{tx: tx}
 	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.cfg.Now()}
 	r.CodeHash, r.Said = hexDigest(code), in
-	return r, cmp.Or(r.waitFrom(r.At), tx.Put(table.RequestCodes, casework.NodeOwner, r.CodeHash, r.ID))
+	return r, cmp.Or(room.CheckIntake(tx), r.waitFrom(r.At), tx.Put(table.RequestCodes, casework.NodeOwner, r.CodeHash, r.ID))
 }
 
 func (s *Service) recordAsker(r *record, act casework.Action) error {

@@ -87,6 +87,9 @@ var pagesOfNotices = map[string]string{
 	access.NoticeAdminAsked:  "/penegasan",
 	access.NoticeAdminMade:   "/penegasan",
 	access.NoticeCircular:    "/edaran/*",
+	access.NoticeMerger:      "/penggabungan",
+	access.NoticeMergerDone:  "/penggabungan",
+	access.NoticeFormDraft:   "/susun-formulir/*",
 	access.NoticeReport:      "/laporan/*",
 	access.NoticeLetter:      "/rujukan/luar/*",
 }

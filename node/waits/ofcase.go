@@ -115,7 +115,7 @@ func ofClasses(n int) Wait {
 // anything about it since: offered the person elsewhere, or laid it aside.
 func (f CaseFile) refused() (last referral.Handoff, still bool) {
 	for _, h := range f.Handoffs {
-		if h.CameToNothing() && h.Aside.IsZero() && h.Ended.After(last.Ended) {
+		if h.CameToNothing() && !h.Merger && h.Aside.IsZero() && h.Ended.After(last.Ended) {
 			last = h
 		}
 	}

@@ -16,7 +16,7 @@ const visitLapsesAfter = 90
 func (r *reader) ofLeftOver(c casework.Case, dues []care.Due) (list []Wait) {
 	for _, d := range dues {
 		isVisit := d.Kind == care.DueAftercare
-		if len(r.staff.active(d.For)) > 0 || isVisit && d.For == "" { // an imported case may never have had a worker
+		if len(r.staff.active(d.For)) > 0 || isVisit && d.For == "" && c.From == "" { // an imported case may never have had a worker
 			continue
 		}
 		w := Wait{

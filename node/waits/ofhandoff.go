@@ -65,6 +65,9 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		trouble.Kind, trouble.Due = Troubled, e.Since
 		list = append(list, Wait{Errand: trouble, For: heads})
 	}
+	if h.Merger { // the nodes take its steps
+		return list
+	}
 	if !h.Stopped.IsZero() {
 		stop := e
 		stop.Kind, stop.Since, stop.Due = ToStop, h.Stopped, h.Stopped.Add(within)

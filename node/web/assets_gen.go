@@ -12,6 +12,7 @@ const (
 var PartFiles = map[string]string{
 	"alarm.css":         "/aset/app-alarm.1b6594d89076.css",
 	"beds.css":          "/aset/app-beds.481e01581e80.css",
+	"blank.css":         "/aset/app-blank.723466cb0719.css",
 	"charts.css":        "/aset/app-charts.bd98785087ca.css",
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
@@ -31,6 +32,7 @@ var PartFiles = map[string]string{
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"selection.css":     "/aset/app-selection.f87ffe9361af.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
+	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.48809ddf1723.css",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",

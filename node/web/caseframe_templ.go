@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,6 +116,7 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 
 // caseState says why a case cannot be written to, and what can be done.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func caseState(v *Visit, f CaseFile) templ.Component {
@@ -261,6 +263,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handoffLink(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -288,6 +291,7 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
@@ -373,6 +377,7 @@ func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func caseDanger(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -402,6 +407,7 @@ func caseDanger(v *Visit, f CaseFile) templ.Component {
 
 // deathNotice stands on every tab of a case whose person has died.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func deathNotice(v *Visit, f CaseFile) templ.Component {

@@ -19,6 +19,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LinkCodeForm(why string, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,6 +75,7 @@ func LinkCodeForm(why string, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
@@ -388,6 +390,7 @@ func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
 
 // RecoveryBody shows the codes for a lost telephone. Whoever founds a balai also reads what comes next.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func RecoveryBody(done string, codes []string, founds bool) templ.Component {

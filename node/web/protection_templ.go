@@ -21,6 +21,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func protectionLinks(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,6 +75,7 @@ func protectionLinks(v *Visit, f CaseFile) templ.Component {
 
 // reviewNotices say what was sent back and why, until it is answered.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func reviewNotices(v *Visit, f CaseFile) templ.Component {
@@ -133,6 +135,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 
 // riskBands are never printed: the paper goes to people outside the balai.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func riskBands(v *Visit, risks []caseload.Risk) templ.Component {

@@ -19,6 +19,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func signInBody(f *ui.Form, locked, kept bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -254,6 +255,7 @@ func signInBody(f *ui.Form, locked, kept bool) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func ProofFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,6 +285,7 @@ func ProofFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func againBody(f *ui.Form, act, back string) templ.Component {
@@ -389,6 +392,7 @@ func againBody(f *ui.Form, act, back string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func firstBody(f *ui.Form) templ.Component {
@@ -500,6 +504,7 @@ func firstBody(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func neutralBody(now time.Time) templ.Component {

@@ -21,6 +21,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func typedBody(typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -124,6 +125,7 @@ func typedBody(typed []written) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func keptBody(typed []written, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -170,6 +172,7 @@ func keptBody(typed []written, back string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ.Component {
@@ -299,6 +302,7 @@ func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ
 // sentBody says that a form was sent before. What was typed since is the reader's to
 // send or to leave.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func sentBody(v *Visit, why, led string, typed []written) templ.Component {

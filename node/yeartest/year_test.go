@@ -64,6 +64,9 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 			r.checkQuestions(b)
 		}
 		r.cluster.Check()
+		if os.Getenv("YEAR_SEEDS") != "" {
+			r.checkMerger(r.year.Balai[0], r.year.Balai[1])
+		}
 		t.Logf("%d people, %d transfers, %d mistakes", len(r.year.People), len(r.year.Transfers), len(r.year.Mistakes))
 	})
 }

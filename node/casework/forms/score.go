@@ -86,7 +86,9 @@ func (f Form) score(score Score, s Section, v Values) Result {
 	case Mean:
 		r.Value = math.Round(sum/float64(r.Of)*10) / 10
 	case Percent:
-		r.Value = math.Round(sum / most * 100)
+		if most > 0 {
+			r.Value = math.Round(sum / most * 100)
+		}
 	case Worst:
 		r.Value = worst
 	default:

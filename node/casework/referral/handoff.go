@@ -91,6 +91,8 @@ type Handoff struct {
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 
+	Merger bool `json:"merger,omitempty" doc:"The sender has merged into the destination, and the nodes take the steps themselves"`
+
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 }
 

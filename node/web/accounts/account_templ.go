@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -158,6 +159,7 @@ func accountBody(v *visit, u casework.User, alerts access.Alerts, logins []acces
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -240,6 +242,7 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 
 // alertsBody also has the field of a way that is off while it holds an address, so that its owner can remove it.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
@@ -341,6 +344,7 @@ func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func passwordBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -398,6 +402,7 @@ func passwordBody(f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func factorBody(f *ui.Form, on bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -450,6 +455,7 @@ func factorBody(f *ui.Form, on bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
@@ -514,6 +520,7 @@ func secretBody(f *ui.Form, secret access.SecondFactor) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func firstCode(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -563,6 +570,7 @@ func firstCode(f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func confirmBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -605,6 +613,7 @@ func confirmBody(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func newTokenBody(v *visit, f *ui.Form) templ.Component {
@@ -681,6 +690,7 @@ func newTokenBody(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func tokenBody(bearer string, t access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -741,6 +751,7 @@ func tokenBody(bearer string, t access.Token) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func failingAlerts(v *visit, a access.Alerts) templ.Component {

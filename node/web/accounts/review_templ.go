@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.Entrance, refusal string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -102,6 +103,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reviewState(v *visit, state access.RestoreReview) templ.Component {
@@ -262,6 +264,7 @@ func reviewState(v *visit, state access.RestoreReview) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func reviewReminders(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,6 +360,7 @@ func reviewReminders(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
@@ -459,6 +463,7 @@ func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func secretCases(v *visit, cases []access.SecretCase) templ.Component {

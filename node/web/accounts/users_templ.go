@@ -25,6 +25,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func usersBody(v *visit, chips []ui.NavItem, page []casework.User, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -217,6 +218,7 @@ func usersBody(v *visit, chips []ui.NavItem, page []casework.User, rest parts.Re
 
 //go:noinline
 //go:noinline
+//go:noinline
 func policyBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,6 +285,7 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func userFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -337,6 +340,7 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func unitField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -362,6 +366,7 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func roleHelp(v *visit) templ.Component {
@@ -412,6 +417,7 @@ func roleHelp(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func newUserBody(v *visit, f *ui.Form) templ.Component {
@@ -545,6 +551,7 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
@@ -771,6 +778,7 @@ func userBody(v *visit, f *ui.Form, u casework.User, logins []access.LoginSessio
 
 //go:noinline
 //go:noinline
+//go:noinline
 func signInHelp(v *visit, u casework.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -858,6 +866,7 @@ func factorState(v *visit, u casework.User) string {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -927,6 +936,7 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func givenLinkBody(u casework.User, address string, l access.AccountLink) templ.Component {

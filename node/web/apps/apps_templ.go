@@ -34,6 +34,7 @@ func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func portNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,6 +80,7 @@ func portNotice(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
@@ -362,6 +364,7 @@ func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func termsFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -391,6 +394,7 @@ func termsFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
@@ -571,6 +575,7 @@ func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
@@ -888,6 +893,7 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func keyBody(v *visit, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {

@@ -13,7 +13,6 @@ import (
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 func formRoutes(r router) {
@@ -213,12 +212,4 @@ func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.
 		}
 	}
 	return out
-}
-
-// resultWords is a score in words.
-func (v *visit) resultWords(r forms.Result) string {
-	if !r.Known {
-		return v.T("form.score.open", "answered", r.Answered, "of", r.Of)
-	}
-	return words.Dotted(words.Of(v.Ctx).Number(r.Value, 1), r.Meaning.In(v.Lang))
 }

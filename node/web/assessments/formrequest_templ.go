@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -113,6 +114,7 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
@@ -223,6 +225,7 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {
@@ -383,9 +386,9 @@ func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, re
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var16 string
-					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(v.resultWords(score))
+					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(formparts.ResultWords(v.Visit, score))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 64}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 81}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 					if templ_7745c5c3_Err != nil {

@@ -82,7 +82,7 @@ func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
 	for _, s := range view.Sections {
 		for _, r := range s.Scores {
 			if r.Answered > 0 {
-				facts = append(facts, ui.Fact{Label: r.Title.In(v.Lang), Value: v.resultWords(r)})
+				facts = append(facts, ui.Fact{Label: r.Title.In(v.Lang), Value: formparts.ResultWords(v.Visit, r)})
 			}
 		}
 	}

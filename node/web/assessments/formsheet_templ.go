@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,6 +154,7 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -219,6 +221,7 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -278,6 +281,7 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
@@ -432,6 +436,7 @@ func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 
 // afterSheet is what remains of the stage that a sheet belongs to.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {

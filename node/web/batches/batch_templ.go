@@ -19,6 +19,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func listBody(v *visit, page casework.Page[batch.ListedBatch]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,6 +78,7 @@ func listBody(v *visit, page casework.Page[batch.ListedBatch]) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
@@ -264,6 +266,7 @@ func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func receiptBody(v *visit, list batch.ReceiptList) templ.Component {

@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -54,6 +55,7 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
@@ -229,6 +231,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -314,6 +317,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -347,6 +351,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func dispatchForm(v *visit, f *ui.Form) templ.Component {

@@ -25,6 +25,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -187,6 +188,7 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 
 //go:noinline
 //go:noinline
+//go:noinline
 func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -262,6 +264,7 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
@@ -429,6 +432,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {

@@ -24,6 +24,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func whyReadOnly(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -53,6 +54,7 @@ func whyReadOnly(v *visit, file care.File) templ.Component {
 
 // careFormBody is a form about care.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func careFormBody(v *visit, p careFormProps) templ.Component {
@@ -187,6 +189,7 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -222,6 +225,7 @@ func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) tem
 
 // careFields are the fields of a form: what most people need, then the rest folded.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) templ.Component {
@@ -272,6 +276,7 @@ func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.File) templ.Component {
@@ -330,6 +335,7 @@ func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.Fil
 
 // careField is one field of a form about care.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.Component {

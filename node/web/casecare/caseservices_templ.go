@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -210,6 +211,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func servicesGiven(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -295,6 +297,7 @@ func servicesGiven(v *visit, t servicesTab) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func bedAtSide(v *visit, t servicesTab) templ.Component {
@@ -480,6 +483,7 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 
 // recordsAtSide lists devices or programmes. Its children stand below them.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func recordsAtSide(v *visit, k careparts.Sheet, file care.File) templ.Component {

@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,6 +80,7 @@ func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -106,6 +108,7 @@ func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Component {
@@ -154,6 +157,7 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -197,6 +201,7 @@ func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
@@ -267,6 +272,7 @@ func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reopenBody(v *visit, f *ui.Form, c casework.Case, others []caseload.CaseLink) templ.Component {

@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -96,6 +97,7 @@ func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool
 
 //go:noinline
 //go:noinline
+//go:noinline
 func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -161,6 +163,7 @@ func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) temp
 
 // incidentFormBody is the one form for an incident, whoever writes it.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
@@ -265,6 +268,7 @@ func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reportedIncidentBody(v *visit, form *ui.Form, f web.CaseFile, i caseload.ReportedIncident) templ.Component {

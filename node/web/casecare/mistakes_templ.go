@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -50,6 +51,7 @@ func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
@@ -119,6 +121,7 @@ func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func mistakenRegistrationBody(v *visit, f *ui.Form) templ.Component {

@@ -24,6 +24,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -132,6 +133,7 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Component {
@@ -249,6 +251,7 @@ func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Componen
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,6 +314,7 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 
 // ownWork is the goals and the sessions of a profession.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
@@ -388,6 +392,7 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
@@ -477,6 +482,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 
 // ownRequests are the sections that the reader is asked for.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func ownRequests(v *visit, b caseload.Brief) templ.Component {

@@ -25,6 +25,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func planStep(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -137,6 +138,7 @@ func planStep(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func planGroups(v *visit, file care.File) templ.Component {
@@ -256,6 +258,7 @@ func planGroups(v *visit, file care.File) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func addGoalLink(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -285,6 +288,7 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 
 // goalLines shows the goals of one version. Those of the draft can be changed.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Component {

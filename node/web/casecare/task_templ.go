@@ -22,6 +22,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,6 +166,7 @@ func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func taskResultForm(v *visit, f *ui.Form, takesVisit bool) templ.Component {

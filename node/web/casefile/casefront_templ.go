@@ -25,6 +25,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -253,6 +254,7 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,6 +338,7 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -417,6 +420,7 @@ func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func latestHistory(v *visit, f web.CaseFile) templ.Component {

@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,6 +105,7 @@ func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component
 
 //go:noinline
 //go:noinline
+//go:noinline
 func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -174,6 +176,7 @@ func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func otherWays(ways []ui.NavItem) templ.Component {

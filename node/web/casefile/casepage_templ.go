@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -161,6 +162,7 @@ func editCaseBody(v *visit, form *ui.Form, pairs []web.Difference) templ.Compone
 
 //go:noinline
 //go:noinline
+//go:noinline
 func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -208,6 +210,7 @@ func assignBody(v *visit, form *ui.Form, leads []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
@@ -361,6 +364,7 @@ func stageBody(v *visit, form *ui.Form, ready forms.Readiness) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func claimForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -438,6 +442,7 @@ func claimForm(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func noteBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {

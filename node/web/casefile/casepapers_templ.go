@@ -25,6 +25,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -270,6 +271,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 
 //go:noinline
 //go:noinline
+//go:noinline
 func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[casework.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -458,6 +460,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {

@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -83,6 +84,7 @@ func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -135,6 +137,7 @@ func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Compon
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ.Component {
@@ -237,6 +240,7 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 
 //go:noinline
 //go:noinline
+//go:noinline
 func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -315,6 +319,7 @@ func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func noteText(v *visit, f web.CaseFile, n casework.Note) templ.Component {

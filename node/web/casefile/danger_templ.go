@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -180,6 +181,7 @@ func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -225,6 +227,7 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
@@ -316,6 +319,7 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,6 +375,7 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {

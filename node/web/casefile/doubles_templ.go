@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -74,6 +75,7 @@ func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func doubleToJudge(v *visit, d caseload.Double) templ.Component {

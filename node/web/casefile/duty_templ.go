@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[casework.UserID]string, unreached []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -142,6 +143,7 @@ func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[casework.UserID]s
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func workerBody(v *visit, f *ui.Form, e waits.Errand, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -207,6 +209,7 @@ func workerBody(v *visit, f *ui.Form, e waits.Errand, leads []ui.Option) templ.C
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func classesBody(v *visit, page waits.Errands) templ.Component {

@@ -20,6 +20,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -118,6 +119,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, entries casework.Page[caseload.FileEntry]) templ.Component {
@@ -263,6 +265,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 
 //go:noinline
 //go:noinline
+//go:noinline
 func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -321,6 +324,7 @@ func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func exposure(v *visit, r caseload.Retraction) templ.Component {

@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func personSummary(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -92,6 +93,7 @@ func personSummary(v *visit, f web.CaseFile) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func summaryText(text string, link ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -123,6 +125,7 @@ func summaryText(text string, link ui.NavItem) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func unknownFacts(facts []ui.NavItem, linked bool) templ.Component {

@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,6 +334,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -441,6 +443,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {

@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,6 +105,7 @@ func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func group(v *web.Visit, title string, list []circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -149,6 +151,7 @@ func group(v *web.Visit, title string, list []circular.Circular) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
@@ -396,6 +399,7 @@ func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -455,6 +459,7 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func changes(v *web.Visit, c circular.CircularView) templ.Component {

@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func newBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,6 +164,7 @@ func newBody(v *web.Visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func signStep(v *web.Visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -216,6 +218,7 @@ func signStep(v *web.Visit) templ.Component {
 
 // signingSteps tell how one more signature comes to a circular.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
@@ -367,6 +370,7 @@ func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -505,6 +509,7 @@ func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func handInBody(v *web.Visit, f *ui.Form) templ.Component {

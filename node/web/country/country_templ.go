@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -352,6 +353,7 @@ func meanings(p sheet) (facts []ui.Fact) {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -450,6 +452,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -519,6 +522,7 @@ func charts(v *visit, p sheet) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,6 +550,7 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
@@ -577,6 +582,7 @@ func amounts(v *visit, f national.Figures) templ.Component {
 
 // balaiTable gives a province a row of its own where it has several balai.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
@@ -766,6 +772,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -874,6 +881,7 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
@@ -1006,6 +1014,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
@@ -1215,6 +1224,7 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1262,6 +1272,7 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {

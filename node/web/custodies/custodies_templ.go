@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -250,6 +251,7 @@ func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func signatures(v *web.Visit, s membership.CustodySheet) templ.Component {

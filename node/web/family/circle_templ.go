@@ -28,6 +28,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func circleBody(v *visit, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -157,6 +158,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func familyAndReferrers(v *visit, c circleView) templ.Component {
@@ -320,6 +322,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -406,6 +409,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func addSomeone(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -449,6 +453,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
@@ -547,6 +552,7 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -625,6 +631,7 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func teamGroup(v *visit, c circleView) templ.Component {

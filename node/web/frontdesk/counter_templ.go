@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,6 +276,7 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -435,6 +437,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -466,6 +469,7 @@ func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
@@ -573,6 +577,7 @@ func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func expectedVisitors(v *visit, list []counter.ExpectedVisitor) templ.Component {

@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -339,6 +340,7 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -426,6 +428,7 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
@@ -537,6 +540,7 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -584,6 +588,7 @@ func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[counter.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {

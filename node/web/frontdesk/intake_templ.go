@@ -27,6 +27,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -263,6 +264,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -346,6 +348,7 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -391,6 +394,7 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,6 +424,7 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
@@ -589,6 +594,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -654,6 +660,7 @@ func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -697,6 +704,7 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 
 // topicList has the open topics, and a button for each other one.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) templ.Component {
@@ -765,6 +773,7 @@ func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) te
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Component {
@@ -853,6 +862,7 @@ func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Com
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
@@ -995,6 +1005,7 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 
 //go:noinline
 //go:noinline
+//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1092,6 +1103,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
@@ -1197,6 +1209,7 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func toldOf(told []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1229,6 +1242,7 @@ func toldOf(told []string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func knownLines(v *visit, found []caseload.Double) templ.Component {

@@ -31,6 +31,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func listBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -164,6 +165,7 @@ func listBody(v *listVisit, view listView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -197,6 +199,7 @@ func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func searchBody(v *listVisit, view listView) templ.Component {
@@ -248,6 +251,7 @@ func searchBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func caseTable(v *listVisit, view listView) templ.Component {
@@ -309,6 +313,7 @@ func caseTable(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
@@ -398,6 +403,7 @@ func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseListRow, worker string, selectable bool) templ.Component {
@@ -578,6 +584,7 @@ func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseLi
 
 //go:noinline
 //go:noinline
+//go:noinline
 func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -670,6 +677,7 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 
 // foundRequests stand in the search for cases when it has found none.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func foundRequests(v *listVisit, page request.PublicRequests) templ.Component {

@@ -18,6 +18,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func passOn(a listAddress, shown ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -45,6 +46,7 @@ func passOn(a listAddress, shown ...string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkGroup) templ.Component {
@@ -122,6 +124,7 @@ func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkG
 
 //go:noinline
 //go:noinline
+//go:noinline
 func linkGroups(groups []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -169,6 +172,7 @@ func linkGroups(groups []linkGroup) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -198,6 +202,7 @@ func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func attributeBody(v *listVisit, a listAddress, field filterField) templ.Component {
@@ -273,6 +278,7 @@ func attributeBody(v *listVisit, a listAddress, field filterField) templ.Compone
 
 //go:noinline
 //go:noinline
+//go:noinline
 func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -320,6 +326,7 @@ func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func countBody(v *listVisit, view countView) templ.Component {
@@ -427,6 +434,7 @@ func countBody(v *listVisit, view countView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func savedBody(v *listVisit, a listAddress, f *ui.Form, saved []caselist.SavedList) templ.Component {

@@ -29,7 +29,8 @@ var Readers = []Reader{
 		Name:  "kepala",
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
-			"daftar-kasus banyak-kasus kelompok usulan nasional hak-data diteruskan bukti-tanggung-jawab mulai gangguan"),
+			"daftar-kasus banyak-kasus kelompok usulan nasional hak-data diteruskan bukti-tanggung-jawab " +
+			"menyusun-formulir menggabungkan-balai mulai gangguan"),
 		roles: []casework.Role{casework.Head, casework.Supervisor},
 	},
 	{

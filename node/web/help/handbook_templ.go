@@ -16,6 +16,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -126,6 +127,7 @@ func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
@@ -292,6 +294,7 @@ func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -329,6 +332,7 @@ func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -364,6 +368,7 @@ func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func handbookPartBody(v *visit, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {

@@ -19,6 +19,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func keysHelp() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -150,6 +151,7 @@ func keysHelp() templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func wordsBody(v *visit, terms []casework.Term, rest parts.Rest) templ.Component {
@@ -289,6 +291,7 @@ func wordsBody(v *visit, terms []casework.Term, rest parts.Rest) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func lawsBody(v *visit, laws []letter.Law) templ.Component {

@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -47,6 +48,7 @@ func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Component {
@@ -86,6 +88,7 @@ func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importForecast(u exchange.Upload) templ.Component {
@@ -143,6 +146,7 @@ func importForecast(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func earlierImportsBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {

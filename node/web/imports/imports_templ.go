@@ -25,6 +25,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -201,6 +202,7 @@ func importsBody(v *visit, f *ui.Form, list []exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) templ.Component {
@@ -395,6 +397,7 @@ func importBody(u exchange.Upload, first []exchange.ImportRow, reloads bool) tem
 
 //go:noinline
 //go:noinline
+//go:noinline
 func importNotices(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -458,6 +461,7 @@ func importNotices(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importStart(u exchange.Upload, f *ui.Form) templ.Component {
@@ -591,6 +595,7 @@ func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func importResult(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -657,6 +662,7 @@ func importResult(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importSide(u exchange.Upload) templ.Component {
@@ -810,6 +816,7 @@ func importSide(u exchange.Upload) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.ImportRow) templ.Component {
@@ -1015,6 +1022,7 @@ func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.Import
 
 //go:noinline
 //go:noinline
+//go:noinline
 func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1057,6 +1065,7 @@ func mappingQuestions(f *ui.Form, u exchange.Upload, remembered bool) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
@@ -1109,6 +1118,7 @@ func mappingOpenPoints(f *ui.Form, u exchange.Upload) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, title string, columns []int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1154,6 +1164,7 @@ func mappingColumns(f *ui.Form, u exchange.Upload, rows []exchange.ImportRow, ti
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.ImportRow]) templ.Component {
@@ -1211,6 +1222,7 @@ func importRowsBody(v *visit, u exchange.Upload, page casework.Page[exchange.Imp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
@@ -1313,6 +1325,7 @@ func importLines(u exchange.Upload, rows []exchange.ImportRow) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func registerBody(v *visit, f *ui.Form) templ.Component {
@@ -1420,6 +1433,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {

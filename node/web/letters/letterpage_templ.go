@@ -24,6 +24,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -181,6 +182,7 @@ func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff)
 
 // letterForms are the steps that ask for something first.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
@@ -365,6 +367,7 @@ func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterPaper(v *visit, l letter.Letter, qr string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -474,6 +477,7 @@ func letterPaper(v *visit, l letter.Letter, qr string) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterParts(parts []letter.Part) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,6 +550,7 @@ func letterParts(parts []letter.Part) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
@@ -629,6 +634,7 @@ func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterNotices(v *visit, got letter.View) templ.Component {
@@ -780,6 +786,7 @@ func letterNotices(v *visit, got letter.View) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func laterChanges(v *visit, changes []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -843,6 +850,7 @@ func laterChanges(v *visit, changes []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {

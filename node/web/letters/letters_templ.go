@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,6 +173,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page casework.Page[letter
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -253,6 +255,7 @@ func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,6 +314,7 @@ func newLetterForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest parts.Rest) templ.Component {
@@ -399,6 +403,7 @@ func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest 
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func registerRow(v *visit, e letter.RegisterEntry) templ.Component {

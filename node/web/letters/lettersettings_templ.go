@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casework.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -410,6 +411,7 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all map[string][][2]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -530,6 +532,7 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all m
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterSettingsForm(f *ui.Form, s letter.Settings, part, title string) templ.Component {

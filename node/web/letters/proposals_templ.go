@@ -26,6 +26,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -197,6 +198,7 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
@@ -446,6 +448,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -630,6 +633,7 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -738,6 +742,7 @@ func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
@@ -859,6 +864,7 @@ func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Compon
 
 //go:noinline
 //go:noinline
+//go:noinline
 func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnnex) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -960,6 +966,7 @@ func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnne
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func ownListsBody(v *visit, f *ui.Form) templ.Component {

@@ -20,6 +20,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func waitingHours(v *visit, w health.Watch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,6 +141,7 @@ func waitingHours(v *visit, w health.Watch) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,6 +225,7 @@ func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func maintenanceBody(v *visit, f *ui.Form, announced bool) templ.Component {

@@ -26,6 +26,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func watchBody(v *visit, w health.Watch, lead string, timeline templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -224,6 +225,7 @@ func watchBody(v *visit, w health.Watch, lead string, timeline templ.Component) 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func stripKey(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -249,6 +251,7 @@ func stripKey(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reportFold(v *visit, text string) templ.Component {
@@ -298,6 +301,7 @@ func reportFold(v *visit, text string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func lateHandoffs(v *visit, w health.Watch) templ.Component {
@@ -375,6 +379,7 @@ func lateHandoffs(v *visit, w health.Watch) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func balaiGroups(v *visit, w health.Watch, title string, groups []balaiGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -428,6 +433,7 @@ func balaiGroups(v *visit, w health.Watch, title string, groups []balaiGroup) te
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func watchedBody(v *visit, w health.Watch, b health.Watched, own *ownNode) templ.Component {
@@ -587,6 +593,7 @@ func watchedBody(v *visit, w health.Watch, b health.Watched, own *ownNode) templ
 
 //go:noinline
 //go:noinline
+//go:noinline
 func thisNode(v *visit, w health.Watch, n *ownNode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -729,6 +736,7 @@ func thisNode(v *visit, w health.Watch, n *ownNode) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func watchingBody(v *visit, f *ui.Form, all []ui.Option, a access.Alerts) templ.Component {

@@ -19,6 +19,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,6 +200,7 @@ func caseBody(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
@@ -389,6 +391,7 @@ func questionStep(v *visit, f *ui.Form, file tracing.File) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func obstacle(v *visit, file tracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -433,6 +436,7 @@ func obstacle(v *visit, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
@@ -556,6 +560,7 @@ func askingForm(v *visit, f *ui.Form, file tracing.File) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func caseNotices(v *visit, file tracing.File) templ.Component {
@@ -735,6 +740,7 @@ func caseNotices(v *visit, file tracing.File) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -883,6 +889,7 @@ func postingBody(v *visit, f *ui.Form, file tracing.File, n tracing.Notice) temp
 
 //go:noinline
 //go:noinline
+//go:noinline
 func detailFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -934,6 +941,7 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) templ.Component {
@@ -1054,6 +1062,7 @@ func contactBody(v *visit, f *ui.Form, file tracing.File, c tracing.Contact) tem
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
@@ -1257,6 +1266,7 @@ func contactActs(v *visit, f *ui.Form, c tracing.Contact) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1367,6 +1377,7 @@ func boardBody(v *visit, page casework.Page[tracing.Posted]) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func budgetsBody(v *visit, list []tracing.Budget) templ.Component {

@@ -21,6 +21,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -84,6 +85,7 @@ func holdersBody(v *visit, all wishes.CaseHolders) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -129,6 +131,7 @@ func wishLines(v *visit, title string, list []wishes.Wish) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
@@ -335,6 +338,7 @@ func wishBody(v *visit, f *ui.Form, w wishes.WishView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ownLine(v *visit, w wishes.WishView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -384,6 +388,7 @@ func ownLine(v *visit, w wishes.WishView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func nextStep(v *visit, w wishes.WishView) templ.Component {
@@ -448,6 +453,7 @@ func nextStep(v *visit, w wishes.WishView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func step(title, what, more string, acts ...ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -504,6 +510,7 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
@@ -695,6 +702,7 @@ func sheetBody(v *visit, s wishes.WishSheet) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -740,6 +748,7 @@ func sheetLine(v *visit, name, holds, state string, o wishes.Outcome) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
@@ -906,6 +915,7 @@ func letterBody(v *visit, f *ui.Form, p wishes.WishLetter) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterPaper(v *visit, p wishes.WishLetter) templ.Component {

@@ -27,6 +27,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -102,6 +103,7 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 
 // inboundFields ask about the person. Children stand before the folds.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func inboundFields(v *visit, f *ui.Form) templ.Component {
@@ -231,6 +233,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -274,6 +277,7 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
@@ -531,6 +535,7 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 
 //go:noinline
 //go:noinline
+//go:noinline
 func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -640,6 +645,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ.Component {
@@ -773,6 +779,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 
 //go:noinline
 //go:noinline
+//go:noinline
 func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -802,6 +809,7 @@ func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 
 // inboundContent is what both sides have written, the latest first.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func inboundContent(v *visit, r district.InboundReferral) templ.Component {

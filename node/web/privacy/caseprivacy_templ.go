@@ -25,6 +25,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,6 +334,7 @@ func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func consentsGroup(v *visit, f web.CaseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -406,6 +408,7 @@ func consentsGroup(v *visit, f web.CaseFile, list []casework.Consent) templ.Comp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func secrecyAside(v *visit, f web.CaseFile) templ.Component {
@@ -498,6 +501,7 @@ func secrecyAside(v *visit, f web.CaseFile) templ.Component {
 
 // subjectRequestForm is open for somebody who has nothing else to do on the page.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
@@ -610,6 +614,7 @@ func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
 
 // rarePrivacyActs are folded. The one that was sent with a fault is open.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func rarePrivacyActs(v *visit, f *ui.Form, restricted, held, inCare bool) templ.Component {

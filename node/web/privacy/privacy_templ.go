@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func erasureTag(e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -60,6 +61,7 @@ func erasureTag(e access.Erasure) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
@@ -233,6 +235,7 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.UserID]string) templ.Component {
@@ -537,6 +540,7 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[casework.User
 
 //go:noinline
 //go:noinline
+//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -584,6 +588,7 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
@@ -683,6 +688,7 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func incidentBody(v *visit, f *ui.Form, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {
@@ -1028,6 +1034,7 @@ func incidentFacts(v *visit, i access.Breach) (f parts.Facts) {
 	return f
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func affectedCases(v *visit, i access.Breach, page []access.Affected, all int, rest parts.Rest) templ.Component {

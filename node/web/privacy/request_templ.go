@@ -20,6 +20,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func findBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -67,6 +68,7 @@ func findBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
@@ -295,6 +297,7 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, chan
 
 //go:noinline
 //go:noinline
+//go:noinline
 func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -344,6 +347,7 @@ func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component 
 
 // requestForms offers the answer before a copy is made too, because a download does not reload the page.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
@@ -462,6 +466,7 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func answerForm(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {

@@ -20,6 +20,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func familyNotice(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,6 +78,7 @@ func familyNotice(v *visit, h handoffView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func familyList(v *visit, h referral.Handoff) templ.Component {
@@ -160,6 +162,7 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -209,6 +212,7 @@ func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) tem
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -236,6 +240,7 @@ func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func separationText(v *visit, f *ui.Form, name string) templ.Component {

@@ -19,6 +19,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +155,7 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 
 // personRow has the choice for one person, and their fields as children.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
@@ -292,6 +294,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 
 //go:noinline
 //go:noinline
+//go:noinline
 func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -372,6 +375,7 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
@@ -457,6 +461,7 @@ func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
@@ -559,6 +564,7 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func personRecord(v *visit, f *ui.Form, row groupRow, keys ...string) templ.Component {

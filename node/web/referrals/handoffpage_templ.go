@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,6 +205,7 @@ func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Comp
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handoffTags(h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -241,6 +243,7 @@ func handoffTags(h referral.Handoff) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func handoffNotices(v *visit, h handoffView) templ.Component {
@@ -328,6 +331,7 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func handoffNext(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,6 +389,7 @@ func handoffNext(v *visit, h handoffView) templ.Component {
 
 // handoffSummary is all that the two balai have written to each other.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func handoffSummary(v *visit, h handoffView) templ.Component {
@@ -529,6 +534,7 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
@@ -719,6 +725,7 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -794,6 +801,7 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 
 //go:noinline
 //go:noinline
+//go:noinline
 func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -821,6 +829,7 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func carerField(v *visit, f *ui.Form, id casework.HandoffID) templ.Component {

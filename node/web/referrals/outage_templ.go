@@ -20,6 +20,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func delayNotices(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -57,6 +58,7 @@ func delayNotices(v *visit, h referral.Handoff) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -86,6 +88,7 @@ func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 
 // warnOfUnreachable belongs below a list from which the destination is chosen.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func warnOfUnreachable(v *visit) templ.Component {
@@ -161,6 +164,7 @@ func warnOfUnreachable(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func outageNotice(v *visit, title, advice string, other casework.BalaiCode, o referral.Outage) templ.Component {

@@ -18,6 +18,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,6 +117,7 @@ func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +156,7 @@ func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func holdField(v *visit, f *ui.Form) templ.Component {

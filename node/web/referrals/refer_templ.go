@@ -26,6 +26,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -150,6 +151,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func stopsAfterSending() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -179,6 +181,7 @@ func stopsAfterSending() templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func referForm(v *visit, f *ui.Form, r referView) templ.Component {
@@ -472,6 +475,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -558,6 +562,7 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func preparedFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -613,6 +618,7 @@ func preparedFields(f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func reasonFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -662,6 +668,7 @@ func reasonFields(f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func kindFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -692,6 +699,7 @@ func kindFields(f *ui.Form) templ.Component {
 
 // bedQuestion stands in the open. byPlan says that the plan speaks of residential care.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
@@ -726,6 +734,7 @@ func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func moreLetterFields(f *ui.Form) templ.Component {
@@ -808,6 +817,7 @@ func moreLetterFields(f *ui.Form) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func noteForHead(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -835,6 +845,7 @@ func noteForHead(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
@@ -887,6 +898,7 @@ func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func unreferableBody(v *visit, obstacles []ui.Fact) templ.Component {

@@ -19,6 +19,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -46,6 +47,7 @@ func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func thoseWhoStay(v *visit, title string, list []caseload.Relative) templ.Component {

@@ -22,6 +22,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func checkList(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,6 +105,7 @@ func checkList(v *visit, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.ChangedCases) templ.Component {
@@ -280,6 +282,7 @@ func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.Change
 
 //go:noinline
 //go:noinline
+//go:noinline
 func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -364,6 +367,7 @@ func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.
 
 //go:noinline
 //go:noinline
+//go:noinline
 func earlierRevisions(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -412,6 +416,7 @@ func earlierRevisions(v *visit, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func revisionBody(v *visit, p monthPage) templ.Component {

@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func reportBody(v *visit, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,6 +276,7 @@ func reportBody(v *visit, p monthPage) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -320,6 +322,7 @@ func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func reportSide(v *visit, r report.Report) templ.Component {
@@ -500,6 +503,7 @@ func reportSide(v *visit, r report.Report) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -572,6 +576,7 @@ func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func figureRow(v *visit, p monthPage, f report.Figure) templ.Component {

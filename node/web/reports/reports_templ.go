@@ -25,6 +25,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -185,6 +186,7 @@ func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func correctionTable(r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -264,6 +266,7 @@ func correctionTable(r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func breakdownBody(v *visit, r report.Report, by string) templ.Component {
@@ -358,6 +361,7 @@ func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func flowRow(r report.Report, by string, f report.Flow) templ.Component {
@@ -458,6 +462,7 @@ func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func flowCell(r report.Report, by string, f report.Flow, column string, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -551,6 +556,7 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func behindBody(v *visit, b report.Behind) templ.Component {
@@ -762,6 +768,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -870,6 +877,7 @@ func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -902,6 +910,7 @@ func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
@@ -1010,6 +1019,7 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {

@@ -24,6 +24,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -184,6 +185,7 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 
 //go:noinline
 //go:noinline
+//go:noinline
 func submissionFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -233,6 +235,7 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
@@ -298,6 +301,7 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func ratherTalk(v *visit, p directory.Profile) templ.Component {
@@ -395,6 +399,7 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -486,6 +491,7 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) templ.Component {
@@ -709,6 +715,7 @@ func followBody(v *visit, f *ui.Form, st request.Status, p directory.Profile) te
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {

@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func inboxBody(v *visit, b boxView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -233,6 +234,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +329,7 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 
 // handoffTools narrow a list of handoffs, and do one thing to several.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func handoffTools(v *visit, b boxView) templ.Component {

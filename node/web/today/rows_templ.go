@@ -26,6 +26,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string, p ui.GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -108,6 +109,7 @@ func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string,
 
 //go:noinline
 //go:noinline
+//go:noinline
 func foldedRow(v *visit, row waits.DayRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -155,6 +157,7 @@ func foldedRow(v *visit, row waits.DayRow) templ.Component {
 
 // personRow takes assisted from a profession's own list. For other users it is empty.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
@@ -208,6 +211,7 @@ func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, worke
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
@@ -264,6 +268,7 @@ func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, wo
 
 //go:noinline
 //go:noinline
+//go:noinline
 func dangersOf(v *visit, e waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -291,6 +296,7 @@ func dangersOf(v *visit, e waits.Errand) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Component {
@@ -362,6 +368,7 @@ func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Com
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Component {
@@ -441,6 +448,7 @@ func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Co
 
 //go:noinline
 //go:noinline
+//go:noinline
 func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -493,6 +501,7 @@ func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func backlogTable(v *visit, caption string, workers []waits.Carer) templ.Component {

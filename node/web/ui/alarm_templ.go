@@ -26,6 +26,7 @@ type AlarmReader struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Alarm(title string, p AlarmProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Atlas(description, caption, land string, size image.Point, marks []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,6 +284,7 @@ func Atlas(description, caption, land string, size image.Point, marks []Mark) te
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Spare(free int, none, sentence string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -341,6 +343,7 @@ func Spare(free int, none, sentence string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Directory() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -381,6 +384,7 @@ func Directory() templ.Component {
 
 // DirectoryGroup holds the NewsItem lines of one region.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func DirectoryGroup(title string) templ.Component {

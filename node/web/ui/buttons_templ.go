@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func buttons(acts []Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,6 +60,7 @@ func buttons(acts []Act) templ.Component {
 
 // Button draws an Act.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Button(a Act) templ.Component {
@@ -191,6 +193,7 @@ func Button(a Act) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func actButton(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -294,6 +297,7 @@ func actButton(a Act) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func actLabel(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -357,6 +361,7 @@ func actLabel(a Act) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func PrintButton(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -399,6 +404,7 @@ func PrintButton(label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Submit(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -439,6 +445,7 @@ func Submit(label string) templ.Component {
 
 // SubmitAs is a button that says what is meant: name=value goes along.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func SubmitAs(name, value, label string) templ.Component {
@@ -509,6 +516,7 @@ func SubmitAs(name, value, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Danger(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -577,6 +585,7 @@ func Danger(name, value, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LinkButton(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -634,6 +643,7 @@ func LinkButton(href, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Link(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -689,6 +699,7 @@ func Link(href, label string) templ.Component {
 
 // Name is the name of what a link leads to. It stays where the link is of no use.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Name(href string) templ.Component {
@@ -749,6 +760,7 @@ func Name(href string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func NamedLink(href, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -799,6 +811,7 @@ func NamedLink(href, name string) templ.Component {
 
 // Back leads to where the reader came from.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Back(href, label string) templ.Component {
@@ -858,6 +871,7 @@ func Back(href, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func More(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -913,6 +927,7 @@ func More(href, label string) templ.Component {
 
 // Links is a short list of other pages, and absent without any.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Links(links []NavItem) templ.Component {
@@ -982,6 +997,7 @@ func Links(links []NavItem) templ.Component {
 
 // LinkSection is a Section of nothing but Links.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func LinkSection(title string, links []NavItem) templ.Component {

@@ -44,6 +44,7 @@ func longestBar(bars []Bar) int {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Bars(caption, legend string, bars []Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -205,6 +206,7 @@ type Term struct{ Label, Value string }
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Sum(terms []Term) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -281,6 +283,7 @@ func Sum(terms []Term) templ.Component {
 
 // Trend is a column for each period, the present one last.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Trend(description string, periods []Bar) templ.Component {

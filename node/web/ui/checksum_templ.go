@@ -13,6 +13,7 @@ import templruntime "github.com/a-h/templ/runtime"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Checksum(label, hash string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ type ConsentProps struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Consent(question string, p ConsentProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -71,6 +71,7 @@ func cross(at image.Point) string { return fmt.Sprintf("M%d %dl6 6m0-6l-6 6", at
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func CountryMap(description, caption, land string, blobs []Blob, gaps []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -373,6 +374,7 @@ type Amount struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func AmountCell(a Amount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -475,6 +477,7 @@ func longestShare(rows []Share) int {
 
 // Shares is Bars for numbers that may be bounds, between which no difference can be told.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Shares(caption, note string, rows []Share) templ.Component {
@@ -611,6 +614,7 @@ func Shares(caption, note string, rows []Share) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Halves() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -653,6 +657,7 @@ func Halves() templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func SumRow() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -693,6 +698,7 @@ func SumRow() templ.Component {
 
 // WordsCell stands across several columns, in place of their numbers.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func WordsCell(columns int, kind, text string) templ.Component {

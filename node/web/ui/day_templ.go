@@ -15,6 +15,7 @@ import "serasi/node/web/words"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -64,6 +65,7 @@ func Counts(label string) templ.Component {
 
 // Count is a large number and what it counts. href may be empty.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Count(kind string, n int, label, href string) templ.Component {

@@ -31,6 +31,7 @@ const mostBeads = 24
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Goal(aim string, p GoalProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -248,6 +249,7 @@ type Dose struct {
 
 // Doses is the medicines of a day. corner stands above their names.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.Component {
@@ -472,6 +474,7 @@ func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.C
 
 //go:noinline
 //go:noinline
+//go:noinline
 func dose(d Dose) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -603,6 +606,7 @@ func dose(d Dose) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Beds() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -661,6 +665,7 @@ func Beds() templ.Component {
 
 // SideLine is an item of News that has a sentence below its title. Of act, only a link is drawn.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func SideLine(title, href, what string, act Act) templ.Component {

@@ -289,6 +289,7 @@ func paperExamples() []example {
 				with(ui.Signature("Kepala Sentra,", "Hendra Wijaya", "NIP 0000"), ui.QR("CONTOH", "Kode QR")),
 				ui.SignatureList("1 orang", [3]string{"Penerima", "Yang diterima", "Tanda tangan"}, []ui.Signer{{Name: "Darmi", What: "Beras"}}),
 				ui.SignatureBoxes([]string{"Yang menyerahkan", "Yang menerima"}, "(nama)"),
+				ui.BlankQuestion("Sumber air", ui.BlankProps{Choices: []string{"Sumur", "Pipa"}}),
 				ui.LetterCopies("Tembusan:", []string{"Dinas Sosial"}),
 				with(ui.LetterAnnex("Lampiran"), ui.Text("Hasil asesmen."))),
 		),

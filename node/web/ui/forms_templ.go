@@ -16,6 +16,7 @@ import "serasi/node/web/words"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func PostForm(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,6 +73,7 @@ func PostForm(f *Form, acts ...Act) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func SendForm(f *Form, button string, others ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -118,6 +120,7 @@ func SendForm(f *Form, button string, others ...Act) templ.Component {
 
 // Multipart is a PostForm with files.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Multipart(f *Form, acts ...Act) templ.Component {
@@ -172,6 +175,7 @@ func Multipart(f *Form, acts ...Act) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func formOf(f *Form, enc string) templ.Component {
@@ -345,6 +349,7 @@ func formOf(f *Form, enc string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func GetForm(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -395,6 +400,7 @@ func GetForm(action string) templ.Component {
 // Search is one box with its button. With post, the search is not put into the address:
 // use that wherever somebody may type a name. Hidden fields are the children.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Search(f *Form, name, label string, post bool) templ.Component {
@@ -580,6 +586,7 @@ func method(post bool) string {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Pair() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -618,6 +625,7 @@ func Pair() templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -648,6 +656,7 @@ func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.C
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func CodeField(f *Form, name, label, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -675,6 +684,7 @@ func CodeField(f *Form, name, label, hint string) templ.Component {
 
 // FieldError says what is wrong where no field can say it. Without text it is absent.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func FieldError(text string) templ.Component {
@@ -719,6 +729,7 @@ func FieldError(text string) templ.Component {
 
 // Saved says that something is stored.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Saved(text string) templ.Component {
@@ -769,6 +780,7 @@ func Saved(text string) templ.Component {
 
 // Versus shows the two texts of a stale edit beside each other.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Versus(label, theirs, yours string) templ.Component {

@@ -16,6 +16,7 @@ import "serasi/node/web/words"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Head(heading, lead string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,6 +140,7 @@ func Head(heading, lead string, acts ...Act) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func columns(near bool, main, side string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -218,6 +220,7 @@ func columns(near bool, main, side string) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func side(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -267,6 +270,7 @@ func side(label string) templ.Component {
 
 // SidePanel is a Side of one Panel.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func SidePanel(title string) templ.Component {
@@ -331,6 +335,7 @@ func SidePanel(title string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func section(id, title string) templ.Component {
@@ -406,6 +411,7 @@ func section(id, title string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Panel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -461,6 +467,7 @@ type GroupProps struct {
 	Empty string // what a LineGroup without lines says
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func group(title string, p GroupProps) templ.Component {
@@ -568,6 +575,7 @@ func group(title string, p GroupProps) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func ScreenOnly() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -611,6 +619,7 @@ type FoldProps struct {
 	ID   string
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func fold(title string, p FoldProps) templ.Component {
@@ -722,6 +731,7 @@ func fold(title string, p FoldProps) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func doneMark() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -762,6 +772,7 @@ type Fact struct {
 
 // FactList says what is so, a line a fact. It is absent without any.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func FactList(facts []Fact) templ.Component {

@@ -11,6 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 //go:noinline
 //go:noinline
+//go:noinline
 func letterSheet(label, lang string, lines int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,6 +116,7 @@ func letterSheet(label, lang string, lines int) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Letterhead(above []string, sender, address string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -193,6 +195,7 @@ func Letterhead(above []string, sender, address string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LetterNumber(facts []Fact, date string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -243,6 +246,7 @@ func LetterNumber(facts []Fact, date string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LetterFacts(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -276,6 +280,7 @@ func LetterFacts(facts []Fact) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func letterTable(facts []Fact) templ.Component {
@@ -341,6 +346,7 @@ func letterTable(facts []Fact) templ.Component {
 
 // Signature ends a letter. Its children, a QR and its words, stand beside it.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Signature(office, name, number string) templ.Component {
@@ -420,6 +426,7 @@ func Signature(office, name, number string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LetterCopies(label string, recipients []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -487,6 +494,7 @@ func LetterCopies(label string, recipients []string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LetterPart(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -544,6 +552,7 @@ func LetterPart(title string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func LetterStamp(word string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -584,6 +593,7 @@ func LetterStamp(word string) templ.Component {
 
 // LetterAnnex is printed on a sheet of its own, so that it can be sealed apart.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func LetterAnnex(title string) templ.Component {
@@ -635,6 +645,7 @@ func LetterAnnex(title string) templ.Component {
 
 // SignatureBoxes leave room for the people who sign on the paper, above a blank for their names.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func SignatureBoxes(roles []string, blank string) templ.Component {

@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func lines() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -70,6 +71,7 @@ type LineProps struct {
 
 // Line says who, what and by when, and offers one act. Children stand below What.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Line(title string, p LineProps) templ.Component {
@@ -265,6 +267,7 @@ func Line(title string, p LineProps) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func news() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,6 +311,7 @@ type NewsProps struct {
 
 // NewsItem is one short line. Children stand at the right.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func NewsItem(title string, p NewsProps) templ.Component {
@@ -363,6 +367,7 @@ func NewsItem(title string, p NewsProps) templ.Component {
 // Filters is a row of chips: the views of a list, or the pages of one area.
 // A count of zero is left out.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Filters(label string, chips []NavItem) templ.Component {
@@ -480,6 +485,7 @@ func Filters(label string, chips []NavItem) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Pager(first, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -507,6 +513,7 @@ func Pager(first, next string) templ.Component {
 
 // CountedPager is a Pager that says how long the whole list is, unless total is 0.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func CountedPager(first, next string, total int) templ.Component {

@@ -29,6 +29,7 @@ type OfflineProps struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func OfflineVisits(p OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

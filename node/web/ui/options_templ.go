@@ -25,6 +25,7 @@ type Reason struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func OptionCards(f *Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,6 +80,7 @@ func OptionCards(f *Form, name, legend string) templ.Component {
 
 // OptionCard is one choice with its reasons. Children, such as Dots, stand at the right.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Component {
@@ -261,6 +263,7 @@ const maxDots = 40
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Dots(n int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -348,6 +351,7 @@ func Dots(n int, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Answers() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -388,6 +392,7 @@ func Answers() templ.Component {
 
 // Answer is a field, its child, with a button of its own.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Answer(act Act) templ.Component {
@@ -434,6 +439,7 @@ func Answer(act Act) templ.Component {
 
 // OptionNote follows an OptionCard, and shows while that is chosen.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func OptionNote(text string) templ.Component {

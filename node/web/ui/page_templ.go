@@ -18,6 +18,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Page(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -603,6 +604,7 @@ func Page(p PageProps) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func topLine(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -709,6 +711,7 @@ const kawung = "M11 11C4 11 3 7 3 3c4 0 8 1 8 8zm2 0c0-7 4-8 8-8 0 4-1 8-8 8zm-2
 
 // menu draws twice the entries that only a wide screen has room for: in the line, and folded.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func menu(p PageProps) templ.Component {
@@ -887,6 +890,7 @@ func menu(p PageProps) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func navLink(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -960,6 +964,7 @@ func navLink(n NavItem) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func navCount(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1013,6 +1018,7 @@ func navCount(n NavItem) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func errorSummary(f *Form) templ.Component {

@@ -28,6 +28,7 @@ type PersonProps struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Person(name string, p PersonProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,6 +140,7 @@ type Stage struct {
 // Stages is a line of seven, four or any few stations. now counts from 1; beyond the
 // last station, all are done.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Stages(label string, now int, stages []Stage) templ.Component {
@@ -315,6 +317,7 @@ func Stages(label string, now int, stages []Stage) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func NoteBox(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -395,6 +398,7 @@ func NoteBox(f *Form, name, label string) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func story() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -435,6 +439,7 @@ func story() templ.Component {
 
 // StoryEntry is one thing that happened. The children say what; links stand behind who.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
@@ -552,6 +557,7 @@ func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 
 // PrintedInPart says, on paper only, that a Story goes on elsewhere.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func PrintedInPart() templ.Component {

@@ -13,6 +13,7 @@ import templruntime "github.com/a-h/templ/runtime"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Queue(title, number string, next Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -83,6 +84,7 @@ func Queue(title, number string, next Act) templ.Component {
 
 // Slip is the number that a visitor takes along. It fits the paper of a receipt printer.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Slip(balai, number string, lines ...string) templ.Component {

@@ -21,6 +21,7 @@ type Column struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func SortedList(caption string, columns []Column) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +155,7 @@ func SortedList(caption string, columns []Column) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func RowCheck(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -222,6 +224,7 @@ func RowCheck(name, value, label string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func SelectionBar(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,6 +278,7 @@ func SelectionBar(action string) templ.Component {
 
 // SubmitTo sends its form to another address.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func SubmitTo(action, label string) templ.Component {
@@ -337,6 +341,7 @@ type CountLine struct {
 
 // CountTable shows figures that lead to what they count. Its last line is the total. A wide one scrolls sideways.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func CountTable(caption string, columns []string, lines []CountLine) templ.Component {
@@ -521,6 +526,7 @@ func CountTable(caption string, columns []string, lines []CountLine) templ.Compo
 
 // QueryForm is a GetForm for many fields, one below the other.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func QueryForm(action string) templ.Component {

@@ -20,6 +20,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func NextStep(title, what string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -96,6 +97,7 @@ func NextStep(title, what string, acts ...Act) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func ticks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -132,6 +134,7 @@ func ticks() templ.Component {
 
 // Tick is one thing that is done or still missing. href may be empty.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Tick(label, href string, done bool) templ.Component {
@@ -218,6 +221,7 @@ func Tick(label, href string, done bool) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Instructions() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -264,6 +268,7 @@ const (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func route() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -300,6 +305,7 @@ func route() templ.Component {
 
 // Stop is one place or step of a Route.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Stop(progress Progress, title, note string) templ.Component {
@@ -403,6 +409,7 @@ func Stop(progress Progress, title, note string) templ.Component {
 
 // MiniStages is a small line of steps, of which number now (from 1) is the present one.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func MiniStages(now, of int, label string) templ.Component {

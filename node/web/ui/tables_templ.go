@@ -13,6 +13,7 @@ import templruntime "github.com/a-h/templ/runtime"
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Table(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -60,6 +61,7 @@ func Table(caption string, columns ...string) templ.Component {
 // List is a dense table whose whole row is the link in its Th. On a narrow screen
 // its cells run on without the names of their columns.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func List(caption string, columns ...string) templ.Component {
@@ -111,6 +113,7 @@ func List(caption string, columns ...string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Figures(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -155,6 +158,7 @@ func Figures(caption string, columns ...string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func table(class, caption string, columns []string) templ.Component {
@@ -267,6 +271,7 @@ func table(class, caption string, columns []string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Tr() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -303,6 +308,7 @@ func Tr() templ.Component {
 
 // Th is the cell that names its row.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Th(column string) templ.Component {
@@ -356,6 +362,7 @@ func Th(column string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Td(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -405,6 +412,7 @@ func Td(column string) templ.Component {
 
 // Num is a cell that holds a number.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Num(column, value string) templ.Component {
@@ -462,6 +470,7 @@ func Num(column, value string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Cell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -515,6 +524,7 @@ func Cell(column, text string) templ.Component {
 
 // HeadCell is a Th of plain text.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func HeadCell(column, text string) templ.Component {

@@ -23,6 +23,7 @@ type Tab struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Tabs(label string, tabs []Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -136,6 +137,7 @@ type OpensProps struct {
 
 // Opens is a button that unfolds its form in place.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Opens(label string, p OpensProps) templ.Component {

@@ -28,6 +28,7 @@ const (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Tag(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -121,6 +122,7 @@ func Tag(kind, text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func TagLine(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -161,6 +163,7 @@ func TagLine(kind, text string) templ.Component {
 
 // Notice is something to know before reading on.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Notice(kind, title string) templ.Component {
@@ -263,6 +266,7 @@ func Notice(kind, title string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func ShortNotice(kind, title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -328,6 +332,7 @@ func ShortNotice(kind, title, text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Empty(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -381,6 +386,7 @@ func Empty(text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Text(s string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -423,6 +429,7 @@ func Text(s string) templ.Component {
 
 // When is a point in time in the node's zone.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func When(t time.Time) templ.Component {
@@ -482,6 +489,7 @@ func When(t time.Time) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func OnDay(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -539,6 +547,7 @@ func OnDay(t time.Time) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Hint(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -581,6 +590,7 @@ func Hint(text string) templ.Component {
 
 // Refusal shows the words of an error, which begin in small letters, as a sentence.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Refusal(text string) templ.Component {
@@ -627,6 +637,7 @@ func Refusal(text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Soft(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -671,6 +682,7 @@ func Soft(text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Spoken(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -713,6 +725,7 @@ func Spoken(text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Warning(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -742,6 +755,7 @@ func Warning(text string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Caution(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -767,6 +781,7 @@ func Caution(text string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func warning(class, text string) templ.Component {
@@ -864,6 +879,7 @@ const (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func icon(path string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -912,6 +928,7 @@ func attr(name, value string) templ.Attributes {
 
 // CopyText is a text to pass on. Its button needs script, and is hidden without it.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func CopyText(id, text, label, done string) templ.Component {

@@ -28,6 +28,7 @@ var timelineBars = []struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Timeline(label string, ticks [3]string, rows []TimelineRow, meanings [6]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,6 +173,7 @@ func Timeline(label string, ticks [3]string, rows []TimelineRow, meanings [6]str
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func timelineBar(slices string) templ.Component {

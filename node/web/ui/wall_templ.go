@@ -28,6 +28,7 @@ type Call struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Wall(calls []Call, clock string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -269,6 +270,7 @@ func WriteWallPage(ctx context.Context, w io.Writer, style string, practice bool
 	return wallPage(style, practice, wall).Render(ctx, w)
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func wallPage(style string, practice bool, wall templ.Component) templ.Component {

@@ -31,6 +31,7 @@ type WatchRow struct {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -190,6 +191,7 @@ func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func watchRow(columns []string, r WatchRow) templ.Component {
@@ -459,6 +461,7 @@ func watchRow(columns []string, r WatchRow) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Tiles(label string, rows []WatchRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -549,6 +552,7 @@ func Tiles(label string, rows []WatchRow) templ.Component {
 
 // Strip draws a bar a day, the higher the worse. Days are letters: "." well, "m" something to mend, "G" grave, any other not known.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Strip(days, description string) templ.Component {
@@ -650,6 +654,7 @@ func Strip(days, description string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func stripBars(days string) templ.Component {
@@ -761,6 +766,7 @@ func runsOf(days, letter string, y float64) (path string) {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func StripKey(lead string, meanings [4]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -836,6 +842,7 @@ func StripKey(lead string, meanings [4]string) templ.Component {
 
 // Abreast sets short Sections beside each other, as many as there is room for.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func Abreast() templ.Component {

@@ -17,6 +17,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func part(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,6 +112,7 @@ func part(v *visit, w webhook.Webhook) templ.Component {
 
 //go:noinline
 //go:noinline
+//go:noinline
 func addressField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -136,6 +138,7 @@ func addressField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
@@ -338,6 +341,7 @@ func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.Web
 
 //go:noinline
 //go:noinline
+//go:noinline
 func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -497,6 +501,7 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func secretBody(v *visit, w webhook.Webhook) templ.Component {

@@ -254,6 +254,8 @@ func (a Commands) reasonsToStay(why []string) string {
 			"the next balai has not confirmed all documents of a case; keep the server on"),
 		"addenda": a.T("ada catatan susulan yang belum sampai ke balai pemegang kasus",
 			"addenda have not reached the balai that has their case"),
+		"archive": a.T("kasus selesai belum pindah ke balai penerus (halaman /penggabungan)",
+			"closed cases have not moved to the successor (page /penggabungan)"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
 		"voter":    a.T("ini satu-satunya server inti (serasi voters)", "it is the only voter (serasi voters)"),
 		"version":  a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),

@@ -23,6 +23,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -70,6 +71,7 @@ func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
 
 // BusyLines has one line for each person, with their soonest task. All must have one.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
@@ -125,6 +127,7 @@ func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 
 // TaskItems adds a person's tasks to a line that names them.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
@@ -191,6 +194,7 @@ func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
@@ -269,6 +273,7 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -302,6 +307,7 @@ func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {

@@ -23,6 +23,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -109,6 +110,7 @@ func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
 
 // PeopleField are the lines for those who took part.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func PeopleField(v *web.Visit, f *ui.Form, in Input) templ.Component {

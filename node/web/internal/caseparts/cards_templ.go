@@ -26,6 +26,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,6 +63,7 @@ func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func DangerTag(kinds []danger.Kind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -91,6 +93,7 @@ func DangerTag(kinds []danger.Kind) templ.Component {
 
 // StateTag says where a case is, unless it is simply open.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func StateTag(v *web.Visit, c casework.Card) templ.Component {
@@ -159,6 +162,7 @@ func StateTag(v *web.Visit, c casework.Card) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -211,6 +215,7 @@ func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func CardActions(v *web.Visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -254,6 +259,7 @@ func CardActions(v *web.Visit, c casework.Card) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func FindForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -280,6 +286,7 @@ func FindForm(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func UrgencyTag(u casework.Urgency) templ.Component {

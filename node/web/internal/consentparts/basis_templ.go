@@ -21,6 +21,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func BasisFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,6 +73,7 @@ func BasisFields(f *ui.Form) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Fields(v *web.Visit, f *ui.Form, to, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -101,6 +103,7 @@ func Fields(v *web.Visit, f *ui.Form, to, hint string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func OtherBasis(f *ui.Form) templ.Component {

@@ -25,6 +25,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,6 +76,7 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
@@ -156,6 +158,7 @@ func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s form
 // and go without script. The first button of all is not to be seen: it is the
 // one that the Enter key presses.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func rowsField(v *web.Visit, form *ui.Form, name string, def forms.Form, f forms.Field, p ui.FieldProps, marked bool) templ.Component {

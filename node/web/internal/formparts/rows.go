@@ -55,11 +55,8 @@ func readRows(form *ui.Form, name string, f forms.Field, out forms.Values) {
 	}
 }
 
-// Reshape adds or takes away a row, if one of those buttons sent the form, and
-// shows the page again. What was typed is kept as the draft of the form, so that
-// a reload neither asks nor doubles anything.
-func Reshape(v *web.Visit, form *ui.Form) (reshaped bool, err error) {
-	at := ""
+// ChangeRows adds or takes away a row, if one of those buttons sent the form, and returns the field to go to.
+func ChangeRows(form *ui.Form) (at string, changed bool) {
 	switch {
 	case form.Value(addRow) != "":
 		at = form.Value(addRow)
@@ -74,10 +71,20 @@ func Reshape(v *web.Visit, form *ui.Form) (reshaped bool, err error) {
 		}
 		at = name
 	default:
-		return false, nil
+		return "", false
 	}
 	form.Values.Del(addRow)
 	form.Values.Del(dropRow)
+	return at, true
+}
+
+// Reshape calls ChangeRows and shows the page again. What was typed is kept as the draft of the form, so that
+// a reload neither asks nor doubles anything.
+func Reshape(v *web.Visit, form *ui.Form) (reshaped bool, err error) {
+	at, changed := ChangeRows(form)
+	if !changed {
+		return false, nil
+	}
 	if err := v.KeepDraft(form.Values, form.Action); err != nil {
 		return true, err
 	}

@@ -22,6 +22,7 @@ import (
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,6 +166,7 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -214,6 +216,7 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 
 // ReadinessList is the whole readiness list, the open items first. It starts unfolded if unfold is set and one is open.
 //
+//go:noinline
 //go:noinline
 //go:noinline
 func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) templ.Component {
@@ -311,6 +314,7 @@ func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) temp
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func readinessItem(v *web.Visit, item health.ReadinessItem) templ.Component {

@@ -18,6 +18,7 @@ import (
 
 //go:noinline
 //go:noinline
+//go:noinline
 func FreePlacesPanel(v *web.Visit, p directory.Profile, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -109,6 +110,7 @@ func FreePlacesPanel(v *web.Visit, p directory.Profile, note string) templ.Compo
 //
 //go:noinline
 //go:noinline
+//go:noinline
 func PublicText(title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,6 +156,7 @@ func PublicText(title, text string) templ.Component {
 	})
 }
 
+//go:noinline
 //go:noinline
 //go:noinline
 func WorkshopQueues(v *web.Visit, title string, queues []directory.WorkshopQueue) templ.Component {

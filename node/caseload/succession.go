@@ -1,0 +1,134 @@
+package caseload
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// Succession is what a case takes along only when its balai merges into another. An ordinary transfer
+// refuses a case that is closed or restricted, or whose person has died.
+type Succession struct {
+	Opened time.Time `json:"opened"`
+	Ended  time.Time `json:"ended,omitzero"` // zero: the case is open
+	Reason string    `json:"reason,omitempty"`
+
+	Died        casework.Day        `json:"died,omitempty"`
+	Restriction *access.Restriction `json:"restriction,omitempty"`
+	Hold        *access.Hold        `json:"hold,omitempty"`
+}
+
+// SuccessionOf reads it from a case that this balai is responsible for.
+func SuccessionOf(tx casework.Tx, c casework.Case) (*Succession, error) {
+	s := &Succession{Opened: c.Opened, Died: c.Died}
+	if c.State == casework.Closed {
+		s.Ended, s.Reason = c.Ended, c.Reason
+	}
+	person, personErr := standing.Of(tx, c.ID)
+	restriction, restrictionErr := stored.Row[*access.Restriction](tx, table.Limits, c.ID, c.ID)
+	hold, holdErr := stored.Row[*access.Hold](tx, table.Holds, c.ID, c.ID)
+	if restriction == nil && person.Restricted { // the case in which the person asked may move days later
+		restriction = &access.Restriction{Since: c.Changed, Why: access.RestrictedThere}
+	}
+	s.Restriction, s.Hold = restriction, hold
+	return s, errors.Join(personErr, restrictionErr, holdErr)
+}
+
+func (s *Succession) check() []casework.Fault {
+	if s == nil {
+		return nil
+	}
+	var f casework.Checker
+	f.Text("reason", s.Reason, casework.MaxValue)
+	f.Day("died", s.Died)
+	if s.Restriction != nil {
+		f.Prose("restriction", s.Restriction.Why, casework.MaxText, false)
+	}
+	if s.Hold != nil {
+		f.Prose("hold", s.Hold.Needed+s.Hold.Paper, casework.MaxText, false)
+	}
+	return f
+}
+
+// BeginSuccession marks a transfer as part of a merger. Freeze then also takes a closed case.
+func BeginSuccession(tx casework.Tx, id casework.CaseID, h casework.HandoffID, now time.Time) error {
+	c, err := casework.CaseOf(tx, id)
+	if err != nil {
+		return err
+	}
+	s, err := SuccessionOf(tx, c)
+	if err != nil {
+		return err
+	}
+	f := &caseTx{tx: tx, c: c, now: now}
+	return f.noteSuccession(h, s)
+}
+
+// noteSuccession keeps the dates with the transfer, for its moves.
+func (f *caseTx) noteSuccession(h casework.HandoffID, s *Succession) error {
+	l, err := f.linkOf(h)
+	if err != nil || l.Succession != nil {
+		return err
+	}
+	l.Succession = &Succession{Opened: s.Opened, Ended: s.Ended, Reason: s.Reason}
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), l)
+}
+
+// lateSuccession is for the addenda of a merger's transfer: a restriction may have come after the file was packed.
+func lateSuccession(tx casework.Tx, c casework.Case, h casework.HandoffID) (*Succession, error) {
+	l, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, h)
+	if err != nil || l.Succession == nil || l.Stage != linkGone {
+		return nil, err
+	}
+	return SuccessionOf(tx, c)
+}
+
+// succession takes over the restriction, the legal hold and the death, if h is part of a merger.
+func (m *merger) succession(h casework.HandoffID, s *Succession) error {
+	l, err := m.linkOf(h)
+	if err != nil || s == nil || l.Succession == nil {
+		return err
+	}
+	id := m.c.ID
+	if r := s.Restriction; r != nil {
+		err = m.addIfMissing(table.Limits, string(id), access.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
+	}
+	if hold := s.Hold; hold != nil {
+		err = cmp.Or(err, m.addIfMissing(table.Holds, string(id), access.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}))
+	}
+	if err != nil || s.Died == "" || m.c.Died != "" {
+		return err
+	}
+	return m.noteDeath(s.Died, m.now)
+}
+
+func (l HandoffLink) movesClosedCase() bool {
+	return l.Succession != nil && !l.Succession.Ended.IsZero()
+}
+
+// moveClosedCase applies t to a closed case. It stays closed with its dates, and gets no step that a report
+// would count as a person who came or left.
+func (f *caseTx) moveClosedCase(t *custodyMove, s Succession) {
+	stage := f.c.Stage
+	t.set(&f.c)
+	f.c.Ended, f.c.Reason = s.Ended, s.Reason
+	switch t.to {
+	case linkThawed:
+		f.c.State = casework.Closed
+	case linkGone:
+		f.c.Stage = stage
+		t.step.What, t.step.Words = casework.WasEdited, "Arsip diserahkan kepada "+string(f.c.To)+" karena penggabungan balai."
+	case linkReceived:
+		f.c.State = casework.Closed
+		if s.Opened.Before(f.c.Opened) {
+			f.c.Opened = s.Opened
+		}
+		t.step.What, t.step.Words = casework.WasEdited, "Arsip diterima dari "+string(f.c.From)+" karena penggabungan balai."
+	}
+}

@@ -1,0 +1,98 @@
+package forms
+
+import (
+	"reflect"
+	"slices"
+
+	"serasi/node/casework"
+)
+
+// A Weakening is a protection that a new version of a form gives up.
+type Weakening struct {
+	Danger  bool // of a built-in danger rule; else of confidentiality
+	Section casework.Label
+	Field   casework.Label // zero: the whole section
+}
+
+// Weakens returns where f protects people less than was, the version in use.
+func (f Form) Weakens(was Form) (list []Weakening) {
+	for _, section := range was.Sections {
+		now, stays := f.Section(section.Key)
+		if stays && now.isLessConfidential(section) {
+			list = append(list, Weakening{Section: section.Title})
+		}
+		for _, field := range section.Fields {
+			if f.exposes(was, section, field) {
+				list = append(list, Weakening{Section: section.Title, Field: field.Label})
+			}
+			if f.dropsBuiltInDanger(was, section, field) {
+				list = append(list, Weakening{Danger: true, Section: section.Title, Field: field.Label})
+			}
+		}
+	}
+	return list
+}
+
+func (s Section) isLessConfidential(was Section) bool {
+	rank := map[casework.Class]int{casework.Specific: 1, casework.Secret: 2}
+	return rank[s.Class] < rank[was.Class] || was.Secrecy != "" && s.Secrecy != was.Secrecy
+}
+
+// exposes reports whether a question has moved to a less confidential section, or no longer makes a child's case confidential.
+func (f Form) exposes(was Form, section Section, field Field) bool {
+	if section.Key == childSection && field.Key == protectionField {
+		for code := range childSecrecy {
+			if _, offered := was.option(field, code); offered && !f.stillOffers(was, section, field, code) {
+				return true
+			}
+		}
+	}
+	isSame := func(other Field) bool { return other.Key == field.Key || other.Label.ID == field.Label.ID }
+	if now, _ := f.Section(section.Key); slices.ContainsFunc(now.Fields, isSame) {
+		return false
+	}
+	return slices.ContainsFunc(f.Sections, func(now Section) bool {
+		before, _ := was.Section(now.Key)
+		return now.isLessConfidential(section) && slices.ContainsFunc(now.Fields, isSame) && !slices.ContainsFunc(before.Fields, isSame)
+	})
+}
+
+// dropsBuiltInDanger reports whether an answer that a built-in rule names signals danger in was, and may not in f.
+// Built-in rules name only answers from a list, which a test checks.
+func (f Form) dropsBuiltInDanger(was Form, section Section, field Field) bool {
+	builtIn := Form{Code: was.Code, Balai: National}.DangerRules() // a version without rules has the built-in ones
+	for _, rule := range builtIn[section.Key][field.Key] {
+		for _, answer := range rule.Is {
+			signals := func(form Form) bool {
+				found := form.Dangers(section.Key, form.DangerRules()[section.Key], Values{field.Key: {answer}})
+				return slices.Contains(found, Danger{field.Key, rule.Kind})
+			}
+			if signals(was) && (!signals(f) || !f.stillOffers(was, section, field, answer)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// stillOffers reports whether everybody who could give an answer in was can give it in f, and is asked as firmly.
+func (f Form) stillOffers(was Form, section Section, field Field, answer string) bool {
+	newSection, _ := f.Section(section.Key)
+	newField, _ := newSection.Field(field.Key)
+	option, _ := was.option(field, answer)
+	newOption, _ := f.option(newField, answer)
+	switch {
+	case newField.Kind != field.Kind,
+		field.Required && !newField.Required,
+		!newSection.For.isZero() && !reflect.DeepEqual(newSection.For, section.For),
+		newSection.Secrecy != "" && section.Secrecy == "", // staff without the grant would no longer be asked
+		newField.Only != Applies{} && newField.Only != field.Only,
+		newField.When != nil && !reflect.DeepEqual(newField.When, field.When),
+		newOption.Code != option.Code || newOption.From != option.From || newOption.Until != option.Until:
+		return false
+	case newField.When == nil:
+		return true
+	}
+	parent, _ := section.Field(field.When.Field)
+	return !slices.ContainsFunc(field.When.Is, func(is string) bool { return !f.stillOffers(was, section, parent, is) })
+}

@@ -1,0 +1,3 @@
+package table
+
+var _ = settings(Setting{ID: "form drafts", Row: "formedit.drafts"})

@@ -1,0 +1,139 @@
+package handoff
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/replication/ledger"
+)
+
+// The cases of a merged balai move by ordinary transfers, whose steps the nodes take themselves.
+// Package merger decides when, and has the heads' approval.
+
+// mergerAnswerIn lets an offer wait over a long holiday. One that expires is made again.
+const mergerAnswerIn = 14 * 24 * time.Hour
+
+// mergerGroup marks these transfers in the ledger, so that a restored node recognises them too.
+func mergerGroup(from casework.BalaiCode) ledger.ID {
+	sum := sha256.Sum256([]byte("SERASI merger 1\x00" + from))
+	return ledger.ID(sum[:len(ledger.ID{})])
+}
+
+// isMerger does not trust the mark alone, which any member could set.
+func (svc *Service) isMerger(h ledger.Handoff) (bool, error) {
+	from := casework.BalaiCode(h.From)
+	if h.Kind != ledger.Transfer || h.Group != mergerGroup(from) {
+		return false, nil
+	}
+	ofSource, sourceErr := svc.successorOf(from)
+	ofDestination, destinationErr := svc.successorOf(casework.BalaiCode(h.To))
+	return ofSource != from && ofSource == ofDestination, errors.Join(sourceErr, destinationErr)
+}
+
+// OfferToSuccessor puts an open or closed case on offer to the balai into which this one has merged.
+func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) error {
+	o, err := svc.checkTerms(referral.NewOffer{
+		Kind: referral.Transfer, Cases: []casework.CaseID{id}, To: svc.cfg.Balai, AnswerIn: mergerAnswerIn,
+		Reason: "Penggabungan balai", Wanted: "Mengambil alih berkas", Basis: casework.ByLegalDuty, BasisWhy: "Penggabungan balai",
+	})
+	if err := errors.Join(err, svc.writable()); err != nil {
+		return err
+	}
+	var dr draft
+	var b caseload.Bundle
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		b, err = svc.exportForSuccessor(tx, &dr, id, o.To)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if dr, err = svc.finishDraft(ctx, dr, o, b); err != nil {
+		return err
+	}
+	dr.rec.Merger = true
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := caseload.BeginSuccession(tx, id, dr.rec.ID, svc.now()); err != nil {
+			return err
+		}
+		line := theNode.Did(casework.Offer, "merger")
+		line.Case, line.Handoff = id, dr.rec.ID
+		return errors.Join(svc.queueOffer(tx, theNode, o, &dr), svc.cfg.Record(tx, line))
+	})
+	if err != nil {
+		svc.dropDrafts([]draft{dr})
+	}
+	return err
+}
+
+func (svc *Service) exportForSuccessor(tx casework.Tx, dr *draft, id casework.CaseID, to casework.BalaiCode) (b caseload.Bundle, _ error) {
+	release, err := svc.toCustodian(tx, id, to)
+	if err != nil {
+		return b, err
+	}
+	if err := svc.checkCustody(release.Case()); err != nil {
+		return b, err
+	}
+	if b, err = svc.cfg.Cases.Export(tx, release); err != nil {
+		return b, err
+	}
+	if b.Succession, err = caseload.SuccessionOf(tx, b.Case); err != nil {
+		return b, err
+	}
+	dr.mark = b.Mark()
+	b, dr.danger, err = svc.withMark(tx, b)
+	return b, err
+}
+
+// MergerTransfers returns the transfers of a merger with another balai that are under way, and how many have arrived.
+func (svc *Service) MergerTransfers(other casework.BalaiCode) (open []casework.HandoffID, arrived int, err error) {
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		list, err := svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.merger && e.other == other })
+		for _, e := range list {
+			if !e.ended {
+				open = append(open, e.id)
+			} else if e.stage == ledger.Received.String() {
+				arrived++
+			}
+		}
+		return err
+	})
+	return open, arrived, err
+}
+
+// AdvanceMergerTransfer takes the successor's next step, if one is due: it accepts, and receives once the file is here.
+func (svc *Service) AdvanceMergerTransfer(ctx context.Context, id casework.HandoffID) error {
+	rec, err := svc.recordNow(id)
+	if err != nil || rec.nextMergerAct() == 0 {
+		return err
+	}
+	if err := svc.writable(); err != nil {
+		return err
+	}
+	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
+		_, busy, err := pendingAct(tx, id)
+		if err != nil || busy || rec.nextMergerAct() == 0 {
+			return err
+		}
+		return svc.queueAct(tx, theNode, rec, rec.nextMergerAct(), referral.Said{})
+	})
+}
+
+func (r record) nextMergerAct() ledger.Act {
+	switch stage := r.asLedger().Stage; {
+	case !r.Merger || r.Box != referral.In:
+	case stage == ledger.Offered:
+		return ledger.Accept
+	case (stage == ledger.Accepted || stage == ledger.Departed) && r.Packet == packetHere:
+		return ledger.Receive
+	case stage == ledger.Cancelling:
+		return ledger.ConfirmCancel
+	}
+	return 0
+}

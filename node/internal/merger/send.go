@@ -1,0 +1,113 @@
+package merger
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+const (
+	// maxUnderWay bounds how many cases are frozen if the other server goes off.
+	maxUnderWay = 20
+	retryEvery  = 10 * time.Minute
+)
+
+// send offers the next cases to the successor.
+func (s *Service) send(ctx context.Context, r *record) error {
+	open, moved, transfersErr := s.cfg.Handoffs.MergerTransfers(r.To)
+	states, err := s.cfg.CaseStates()
+	if err := errors.Join(transfersErr, err); err != nil {
+		return err
+	}
+	p := progress{underWay: len(open), moved: moved, closed: states[casework.Closed]}
+	p.open = max(0, states[casework.Open]+states[casework.Arriving]+states[casework.OnOffer]-p.underWay)
+	s.setProgress(r.From, p)
+	r.Done = r.Done || p.open+p.closed+p.underWay == 0
+	if upgraded, _ := s.cfg.IsUpgraded(r.To); r.Done || r.Approved.IsZero() || !upgraded {
+		return nil
+	}
+	if err := s.refill(); err != nil {
+		return err
+	}
+	free := maxUnderWay - p.underWay
+	if moved == 0 { // the other head may not have approved yet, and staff go on working meanwhile
+		free = 1 - p.underWay
+	}
+	for ; free > 0 && len(s.queue) > 0 && ctx.Err() == nil; free-- {
+		id := s.queue[0]
+		s.queue = s.queue[1:]
+		s.noteOutcome(id, s.offer(ctx, id))
+	}
+	return nil
+}
+
+func (s *Service) noteOutcome(id casework.CaseID, err error) {
+	if err == nil || errors.Is(err, casework.NotFound) { // erased meanwhile
+		return
+	}
+	s.cfg.Log.Warn("a case cannot move to the successor yet", "case", id, "err", err)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.blocked[id] = err
+}
+
+// refill lists the cases again once all have had their turn: some were blocked, or their offer has expired.
+func (s *Service) refill() (err error) {
+	s.mu.Lock()
+	due := len(s.queue) == 0 && time.Since(s.listedAt) >= retryEvery
+	if due {
+		s.listedAt, s.blocked = time.Now(), map[casework.CaseID]error{}
+	}
+	s.mu.Unlock()
+	if due {
+		s.queue, err = stored.In(s.cfg.Store.View, casesToMove)
+	}
+	return err
+}
+
+// casesToMove puts open cases before the archive, which may take days. The very first is a closed one,
+// because it stays frozen until the other head approves.
+func casesToMove(tx casework.Tx) ([]casework.CaseID, error) {
+	var open, closed []casework.CaseID
+	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c casework.Case
+		err := decode(&c)
+		if c.State == casework.Open {
+			open = append(open, c.ID)
+		}
+		if c.State == casework.Closed {
+			closed = append(closed, c.ID)
+		}
+		return true, err
+	})
+	first := min(1, len(closed))
+	return slices.Concat(closed[:first], open, closed[first:]), err
+}
+
+func (s *Service) offer(ctx context.Context, id casework.CaseID) error {
+	if err := s.cfg.Store.View(func(tx casework.Tx) error { return checkDuties(tx, id) }); err != nil {
+		return err
+	}
+	return s.cfg.Handoffs.OfferToSuccessor(ctx, id)
+}
+
+// checkDuties keeps a case here while the person waits for something that does not travel with it.
+func checkDuties(tx casework.Tx, id casework.CaseID) error {
+	requests, requestsErr := stored.Rows[access.SubjectRequest](tx, table.Requests, id)
+	erasures, erasuresErr := stored.Rows[access.Erasure](tx, table.Erasures, casework.NodeOwner)
+	isOpen := func(r access.SubjectRequest) bool { return r.Done.IsZero() }
+	isPending := func(e access.Erasure) bool {
+		return e.Done.IsZero() && e.Dropped.IsZero() && slices.Contains(e.Cases, id)
+	}
+	if slices.ContainsFunc(requests, isOpen) || slices.ContainsFunc(erasures, isPending) {
+		return casework.Conflict.Because("a data subject request or an erasure is still open; finish it first")
+	}
+	return cmp.Or(requestsErr, erasuresErr)
+}
