@@ -150,8 +150,12 @@ func SecrecyOfMedicine(name string) casework.Secrecy {
 		if slices.Contains(tellingLetters, word) {
 			return casework.SecretHIV
 		}
+		folded := foldSpelling(word)
+		begins := func(name string) bool {
+			return strings.HasPrefix(word, name) || strings.HasPrefix(folded, foldSpelling(name))
+		}
 		for group, names := range tellingNames {
-			if slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(word, n) }) {
+			if slices.ContainsFunc(names, begins) {
 				return group
 			}
 		}
@@ -181,11 +185,10 @@ func (a Allergies) Check() []casework.Fault {
 	return f
 }
 
-// Name reports whether a has a word of the name of a medicine. It knows nothing of related substances.
+// Name reports whether a has a word of the name of a medicine, in Indonesian or international spelling.
+// It knows nothing of brands and related substances.
 func (a Allergies) Name(medicine string) bool {
-	const shortest = 4 // not mg or ml
-	known := wordsOf(a.To)
-	return slices.ContainsFunc(wordsOf(medicine), func(w string) bool { return len(w) >= shortest && slices.Contains(known, w) })
+	return slices.ContainsFunc(AllergyItems(a.To), func(item string) bool { return namesSubstance(item, medicine) })
 }
 
 // AllergiesWithout returns the records without the items that give away a group of which the reader must not

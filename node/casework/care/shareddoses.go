@@ -2,16 +2,10 @@ package care
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
 )
-
-// sameMedicine compares two names without regard to letter case and spaces.
-func sameMedicine(a, b string) bool {
-	return strings.EqualFold(strings.Join(strings.Fields(a), ""), strings.Join(strings.Fields(b), ""))
-}
 
 // CountDosesOf makes the doses from another case of the person count for the medicines of the same name in m.
 func (m *Medication) CountDosesOf(other Medication) {
@@ -37,7 +31,7 @@ func (m *Medication) CountDosesOf(other Medication) {
 func (m Medication) lineFor(name string, day casework.Day, clock string) (best Medicine, found bool) {
 	for _, line := range m.Lines {
 		own := line.On(day, m.Zone)
-		if sameMedicine(own.Name, name) && own.DueOn(day) && (!found || slices.Contains(own.Times, clock)) {
+		if SameMedicine(own.Name, name) && own.DueOn(day) && (!found || slices.Contains(own.Times, clock)) {
 			best, found = own, true
 		}
 	}
@@ -48,7 +42,7 @@ func (m Medication) lineFor(name string, day casework.Day, clock string) (best M
 func (m Medication) isAskedElsewhere(name string, day casework.Day, clock string, now time.Time) bool {
 	asks := func(s Slot) bool { return s.Time == clock && s.IsOpen() }
 	for _, row := range (Medication{Lines: m.AskedElsewhere, Zone: m.Zone}).Chart(day, now) {
-		if sameMedicine(row.Medicine.Name, name) && slices.ContainsFunc(row.Slots, asks) {
+		if SameMedicine(row.Medicine.Name, name) && slices.ContainsFunc(row.Slots, asks) {
 			return true
 		}
 	}
