@@ -27,6 +27,7 @@ import (
 	"serasi/node/internal/caselist"
 	"serasi/node/internal/formedit"
 	"serasi/node/internal/merger"
+	"serasi/node/internal/shift"
 	"serasi/node/letter"
 	"serasi/node/national"
 	"serasi/node/once"
@@ -79,6 +80,7 @@ type rooms struct {
 	batches   *batch.Service
 	editor    *formedit.Service
 	mergers   *merger.Service
+	shifts    *shift.Service
 	once      *once.Book
 	releases  *upgrade.Service
 	custody   *custody.Service
@@ -93,7 +95,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.mergers, r.editor, r.lists,
+		r.mergers, r.editor, r.lists, r.shifts,
 	}
 }
 
@@ -128,6 +130,7 @@ func (n *Node) openRooms() error {
 		n.openCustody,
 		n.openCirculars,
 		n.openBatches,
+		n.openShifts,
 		n.openApps,
 		n.openHSDS,
 		n.openGate,

@@ -16,7 +16,7 @@ import (
 // no person whom the balai serves.
 type Entrance struct {
 	ID    string          `json:"id" doc:"Its kind, a colon, and more"`
-	Kind  string          `json:"kind" doc:"account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code"`
+	Kind  string          `json:"kind" doc:"account, password, token, link, grant, duty, assignment, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code"`
 	Who   string          `json:"who,omitempty" doc:"Name and login of whose it is"`
 	Roles []casework.Role `json:"roles,omitempty" doc:"Of that account"`
 	What  string          `json:"what,omitempty" doc:"A unit or a partner, a label, a secrecy group, or a number"`
@@ -28,7 +28,10 @@ type Entrance struct {
 
 // EntranceKinds are the kinds of an Entrance, in the order of the list.
 var EntranceKinds = func() []string {
-	kinds := []string{"account", "password", "token", "link", "grant", "duty", "team", "closed-teams", "partner-account", "partner-password", "partner-link"}
+	kinds := []string{
+		"account", "password", "token", "link", "grant", "duty", "assignment", "team", "closed-teams",
+		"partner-account", "partner-password", "partner-link",
+	}
 	for _, t := range table.All() {
 		if t.Codes != "" {
 			kinds = append(kinds, t.Codes)
@@ -83,7 +86,7 @@ func (p *Privacy) entrances(tx casework.Tx, by casework.Actor, s suspension) ([]
 	staff := entranceList{facts: p.facts, by: by, now: now, within: func(tx casework.Tx) casework.Tx { return tx }}
 	partners := entranceList{facts: p.facts, now: now, prefix: "partner-", within: func(tx casework.Tx) casework.Tx { return partnerTx{tx} }}
 	err := errors.Join(
-		staff.addAccounts(tx), staff.addTokens(tx, s), staff.addGrants(tx), staff.addDuty(tx), staff.addTeams(tx),
+		staff.addAccounts(tx), staff.addTokens(tx, s), staff.addGrants(tx), staff.addDuty(tx), staff.addAssignments(tx), staff.addTeams(tx),
 		partners.addAccounts(partnerTx{tx}),
 	)
 	list := slices.Concat(staff.list, partners.list)

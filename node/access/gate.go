@@ -120,7 +120,8 @@ func (g Gate) allowedByException(tx casework.Tx, by casework.Actor, act casework
 		}
 	}
 	if checkHandedOver(act, c) == nil && g.Rule(by, act, InTeam) == nil {
-		if in, err := inTeam(tx, by.User, act, c.ID, g.now()); in || err != nil {
+		m, found, err := g.MemberOf(tx, by, c.ID)
+		if in := found && (!m.Narrow || act == Assist); in || err != nil {
 			return in, err
 		}
 	}
@@ -281,11 +282,11 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if g.Rule(by, casework.ReadCase, relation(by, &c)) == nil || tx == nil {
 		return nil
 	}
-	m, found, err := teamMemberOf(tx, by.User, c.ID)
+	m, found, err := g.MemberOf(tx, by, c.ID)
 	if err != nil {
 		return err
 	}
-	if found && m.Holds(g.now()) && !m.SeesSpecific() {
+	if found && !m.SeesSpecific() {
 		return casework.Forbidden.Because("this part of the case is for those who work with it")
 	}
 	return nil

@@ -105,6 +105,11 @@ func (p *Privacy) repeatEnd(tx casework.Tx, n revocation.Effect) (err error) {
 			g.Ended, what = now, "grant:"+g.ID
 			err = putRow(tx, n.Table, n.ID, g)
 		}
+	case table.Assignments:
+		var s StaffAssignment
+		if s, err = stored.Need[StaffAssignment](tx, n.Table, casework.NodeOwner, n.ID, missing); err == nil {
+			what, err = "assignment:"+s.ID, s.remove(tx)
+		}
 	case table.Users:
 		what, err = p.repeatOnAccount(tx, n)
 	case table.PartnerUsers:

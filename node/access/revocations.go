@@ -27,6 +27,7 @@ func RevocationRules(apply func(context.Context, revocation.Effect) error) revoc
 		{Table: table.Cases, Apply: apply, Read: readSecrecy},
 		{Table: table.Limits, Apply: apply, Read: readRestriction},
 		{Table: table.Teams, Apply: apply, Read: readTeamEnd},
+		{Table: table.Assignments, Apply: apply, Read: readAssignmentEnd},
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -34,6 +33,8 @@ type TeamMember struct {
 	// Narrow stays whatever role the account gets later, because one admin IT can change roles alone.
 	Narrow bool `json:"narrow,omitempty" doc:"Sees what the profession needs, and not the file"`
 	Guest  bool `json:"guest,omitempty" doc:"Only until she has answered what she was asked"`
+
+	Through Workplace `json:"through,omitzero" doc:"The house or course whose staff they are; absent if they were added to this case"`
 }
 
 // Holds reports whether m helps at that time.
@@ -63,16 +64,7 @@ func (n NewTeamMember) Check(at time.Time) []casework.Fault {
 	return f
 }
 
-// inTeam reports whether an account helps with a case now, closely enough for act.
-func inTeam(tx casework.Tx, user casework.UserID, act casework.Action, id casework.CaseID, at time.Time) (bool, error) {
-	m, found, err := teamMemberOf(tx, user, id)
-	if !found || !m.Holds(at) || m.Narrow && act != Assist {
-		return false, err
-	}
-	pending, err := revocation.PendingFor(tx, id)
-	return err == nil && pending.Says(table.Teams, string(user)) == "", err
-}
-
+// teamMemberOf returns only a member who was added to the case. Decisions need Gate.MemberOf.
 func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m TeamMember, found bool, err error) {
 	if id == "" || user == "" {
 		return m, false, nil
@@ -81,11 +73,11 @@ func teamMemberOf(tx casework.Tx, user casework.UserID, id casework.CaseID) (m T
 	return m, found && err == nil, wrapError("team", err)
 }
 
-// Team returns who helps with a case, in order of account.
+// Team returns who helps with a case: those who were added to it, then the staff of its house and courses.
 func (a *Accounts) Team(ctx context.Context, by casework.Actor, id casework.CaseID) ([]TeamMember, error) {
 	var list []TeamMember
 	err := a.guard.ReadCase(ctx, by, casework.ReadCase, "team", id, func(tx *casework.Reader, _ casework.Case) (err error) {
-		list, err = stored.Rows[TeamMember](tx, table.Teams, id)
+		list, err = ShownTeam(tx, id, a.clock())
 		return err
 	})
 	return stored.UnlessFailed(list, err)

@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
@@ -71,12 +70,9 @@ func teamIsAtWork(c casework.Case) bool {
 func readsCases(r casework.Role) bool  { return allow(r, casework.ReadCase).may }
 func onlyAssists(r casework.Role) bool { return allow(r, Assist).may && !readsCases(r) }
 
-// ProfessionIn returns as what by helps with a case, or "". The team and the account must agree:
-// an admin IT alone changes roles, and must not turn a carer's view into a nurse's.
+// ProfessionIn is Gate.ProfessionIn by the system's clock.
+//
+// Deprecated: use Gate.ProfessionIn.
 func ProfessionIn(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Role, error) {
-	m, _, err := teamMemberOf(casework.AsNode(tx), by.User, id)
-	if as := casework.Role(m.As); slices.Contains(by.Roles, as) {
-		return as, err
-	}
-	return "", err
+	return Gate{}.ProfessionIn(tx, by, id)
 }

@@ -99,6 +99,8 @@ func (a caseCalls) caseRoutes() {
 		withParams(func(c call, q timelineQuery) (casework.Page[caseload.Moment], error) {
 			return cases.History(c, c.by, c.caseID(), q.Kind, q.Cursor, q.Limit)
 		}))
+	r.post("/cases/{id}/timeline/search", "searchTimeline", casework.ReadCase, readOnly).does(
+		"The entries that you may read, by word, kind and day; the words stay out of the address", passIDBody(cases.SearchHistory))
 
 	r.post("/doubles", "findDoubles", casework.Find, readOnly).does(
 		"Who may be registered already as the person these claims describe; ask before you open a case",

@@ -38,6 +38,7 @@ type Assisted struct {
 	Tasks  []BriefTask     `json:"tasks,omitempty" doc:"Of the reader, the soonest first"`
 
 	Danger danger.Mark `json:"danger,omitzero"`
+	House  care.ID     `json:"house,omitempty" doc:"Of that bed"`
 }
 
 // A Brief is all that a profession sees of a case.
@@ -144,7 +145,13 @@ func (a Assistance) People(ctx context.Context, by casework.Actor) ([]Assisted, 
 
 // casesOf returns the cases in whose team by is, and the open ones that by leads.
 func (a Assistance) casesOf(tx casework.Tx, by casework.Actor) ([]casework.CaseID, error) {
-	ids, err := access.TeamCases(tx, by.User)
+	ids, err1 := access.TeamCases(tx, by.User)
+	places, err2 := a.gate().Workplaces(tx, by)
+	err := cmp.Or(err1, err2)
+	for _, place := range places {
+		there, failed := place.Cases(tx)
+		ids, err = append(ids, there...), cmp.Or(err, failed)
+	}
 	q := casework.Query{Lead: by.User, State: casework.Open, Limit: maxLimit}
 	for more := true; more && err == nil; more = q.Cursor != "" {
 		var page []casework.CaseID
@@ -155,26 +162,29 @@ func (a Assistance) casesOf(tx casework.Tx, by casework.Actor) ([]casework.CaseI
 	return slices.Compact(ids), err
 }
 
+// identify returns what every profession knows of a person.
+func (a Assistance) identify(tx casework.Tx, by casework.Actor, c casework.Case) (Assisted, casework.Person, error) {
+	p, err1 := PersonForTeam(tx, a.gate(), by, c)
+	alert, err2 := warningOf(tx, c)
+	mark, err3 := a.cs.markOf(tx, by, c)
+	age := casework.Card{}.Known(p, a.cs.cfg.Now()).Age
+	return Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), Age: age, Alert: alert, Danger: mark}, p, errors.Join(err1, err2, err3)
+}
+
 // outline is a brief without facts, goals and notes.
 func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) (b Brief, err error) {
-	p, err1 := PersonForTeam(tx, a.gate(), by, c)
-	as, err2 := access.ProfessionIn(tx, by, c.ID)
+	who, p, err1 := a.identify(tx, by, c)
+	as, err2 := a.gate().ProfessionIn(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return b, err
 	}
-	b.Assisted = Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), As: as}
-	if b.Alert, err = warningOf(tx, c); err != nil {
-		return b, err
-	}
-	if b.Danger, err = a.cs.markOf(tx, by, c); err != nil {
-		return b, err
-	}
-	b.Age = casework.Card{}.Known(p, a.cs.cfg.Now()).Age
+	b.Assisted = who
+	b.As = as
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
-		b.Where, b.Away = stay.Data.Place, stay.Data.NowAway()
+		b.Where, b.Away, b.House = stay.Data.Place, stay.Data.NowAway(), stay.Data.House
 	}
 	if needsToKnow[as].confidential {
 		b.Need = c.Need
@@ -263,7 +273,7 @@ func (a Assistance) AddNote(ctx context.Context, by casework.Actor, id casework.
 }
 
 func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err error) {
-	as, err := access.ProfessionIn(f.tx, by, f.c.ID)
+	as, err := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
 	if err != nil {
 		return n, err
 	}

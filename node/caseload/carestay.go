@@ -15,10 +15,7 @@ import (
 
 // BedUse is a row of Beds: who has a bed that is taken. There is one row per bed, so no bed can go
 // to two people.
-type BedUse struct {
-	Case casework.CaseID `json:"case"`
-	Stay care.ID         `json:"stay"`
-}
+type BedUse care.BedUse
 
 // Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
 // Conflict if the bed is taken or closed or the person has one, else those of Cases.Edit except

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -350,7 +351,8 @@ func (cs *Cases) isBarred(tx casework.Tx, c casework.Case, to Outsider) (bool, e
 // countPeople counts the people around the person whom by is shown, and the team with its lead.
 func (cs *Cases) countPeople(tx casework.Tx, by casework.Actor, c casework.Case) (n int, _ error) {
 	circle, err1 := cs.circleFor(tx, by, c, casework.Indonesian)
-	n, err2 := count(tx, table.Teams, c.ID)
+	team, err2 := access.ShownTeam(tx, c.ID, cs.now())
+	n = len(team)
 	if c.Lead != "" {
 		n++
 	}

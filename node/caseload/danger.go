@@ -150,11 +150,11 @@ func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m 
 func (cs *Cases) toldOf(tx casework.Tx, file DangerFile, m danger.Mark) (list []danger.Told, err error) {
 	staff, err1 := access.StaffOf(tx)
 	duty, err2 := access.DutyOf(tx)
-	team, err3 := stored.Rows[access.TeamMember](tx, table.Teams, file.Case.ID)
+	team, err3 := access.TeamOf(tx, file.Case.ID)
 	grants, err4 := stored.Rows[access.Grant](tx, table.Grants, casework.NodeOwner)
 	order := map[casework.UserID]int{}
 	for _, u := range staff {
-		member, _ := casework.First(team, func(t access.TeamMember) bool { return t.User == u.ID && t.Holds(cs.now()) })
+		member, _ := access.MemberAmong(team, u.ID, cs.now())
 		parts := []string{member.As, string(casework.Worker), string(casework.Supervisor), danger.OnDuty, string(casework.Head)}
 		part := slices.Index([]bool{
 			member.User != "" && u.ID != file.Case.Lead,

@@ -40,30 +40,40 @@ func (ms Medicines) WriteDose(ctx context.Context, by casework.Actor, id casewor
 		return slot, casework.Faulty(casework.Fault{Field: "day", Words: "must be today or one of the seven days before"})
 	}
 	err = ms.keep(ctx, by, ofDose, id, in.Day, func(f *caseTx, m care.Medication) (err error) {
-		line, listed := lineOf(m, in.Medicine)
-		if !listed {
-			return errNoMedicine
-		}
-		if slot, err = f.slotFor(m, in); err != nil {
+		var dose *care.Dose
+		slot, dose, err = f.nextDose(m, in)
+		if dose == nil {
 			return err
 		}
-		dose := care.Dose{Medicine: in.Medicine, Time: slot.Time, Outcome: in.Outcome, Remark: in.Remark, Step: slot.Version + 1, At: f.now}
-		dose.What = line.On(in.Day, f.cfg.Zone).Name + ", " + line.On(in.Day, f.cfg.Zone).Dose
-		if err := casework.Faulty(dose.Check()...); err != nil {
-			return err
-		}
-		last, settled := slot.Settled()
-		switch {
-		case last.By == by.User && last.Outcome == dose.Outcome && last.Remark == dose.Remark, !settled && dose.Outcome == care.DoseSlip:
-			return nil
-		case settled && in.Corrects != slot.Version:
-			return casework.Stale(slot, dose)
-		}
-		slot.State, slot.Version = dose.Outcome, dose.Step
-		slot.Written = append(slot.Written, care.WrittenDose{Dose: dose, By: by.User, Balai: f.cfg.Balai})
-		return f.addToRound(m, in.Day, dose)
+		return f.addToRound(m, in.Day, *dose)
 	})
 	return stored.UnlessFailed(slot, err)
+}
+
+// nextDose returns the slot as it will stand, and the dose to write. That is nil if nothing changes.
+func (f *caseTx) nextDose(m care.Medication, in NewDose) (slot care.Slot, _ *care.Dose, err error) {
+	line, listed := lineOf(m, in.Medicine)
+	if !listed {
+		return slot, nil, errNoMedicine
+	}
+	if slot, err = f.slotFor(m, in); err != nil {
+		return slot, nil, err
+	}
+	dose := care.Dose{Medicine: in.Medicine, Time: slot.Time, Outcome: in.Outcome, Remark: in.Remark, Step: slot.Version + 1, At: f.now}
+	dose.What = line.On(in.Day, f.cfg.Zone).Name + ", " + line.On(in.Day, f.cfg.Zone).Dose
+	if err := casework.Faulty(dose.Check()...); err != nil {
+		return slot, nil, err
+	}
+	last, settled := slot.Settled()
+	switch {
+	case last.By == f.by && last.Outcome == dose.Outcome && last.Remark == dose.Remark, !settled && dose.Outcome == care.DoseSlip:
+		return slot, nil, nil
+	case settled && in.Corrects != slot.Version:
+		return slot, nil, casework.Stale(slot, dose)
+	}
+	slot.State, slot.Version = dose.Outcome, dose.Step
+	slot.Written = append(slot.Written, care.WrittenDose{Dose: dose, By: f.by, Balai: f.cfg.Balai})
+	return slot, &dose, nil
 }
 
 // slotFor finds the slot that a dose is about.
@@ -89,11 +99,11 @@ func (f *caseTx) slotFor(m care.Medication, in NewDose) (care.Slot, error) {
 	return slot, nil
 }
 
-func (f *caseTx) addToRound(m care.Medication, day casework.Day, dose care.Dose) error {
+func (f *caseTx) addToRound(m care.Medication, day casework.Day, doses ...care.Dose) error {
 	r, found := casework.First(m.Rounds, func(r care.Record[care.Round]) bool {
 		return r.Case == f.c.ID && r.Balai == f.cfg.Balai && r.By == f.by && r.Data.Day == day
 	})
-	round := care.Round{Day: day, Doses: append(slices.Clone(r.Data.Doses), dose)}
+	round := care.Round{Day: day, Doses: slices.Concat(r.Data.Doses, doses)}
 	if err := casework.Faulty(round.Check()...); err != nil {
 		return err
 	}

@@ -211,7 +211,7 @@ func (fs *Forms) askedOfHer(tx casework.Tx, by casework.Actor, c casework.Case, 
 	if !found || !a.IsOpen() || a.To != by.User {
 		return a, cmp.Or(err, errNoRequest)
 	}
-	if as, err := access.ProfessionIn(tx, by, c.ID); as != a.As {
+	if as, err := fs.cs.Assistance().gate().ProfessionIn(tx, by, c.ID); as != a.As {
 		return a, cmp.Or(err, errNoRequest)
 	}
 	if a.sheet, a.form, err = sheetOf(tx, c.ID, a.Sheet); err != nil {

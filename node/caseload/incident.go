@@ -88,26 +88,31 @@ func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casew
 		}
 		f := cs.caseIn(r, c, by.User)
 		waits = !isOver(c)
-		as, err1 := access.ProfessionIn(r, by, id)
-		how, err2 := cs.addition(c, true)
-		n = casework.Note{
-			ID: casework.NoteID(cs.cfg.NewID()), Case: id, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: cs.cfg.Balai,
-			Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place,
-			Profession: string(as), Confidential: needsToKnow[as].confidential,
-			Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
-		}
-		n.Activity, n.FollowUp, n.Response = in.doneInNote()
-		if in.Event == selfHarm {
-			n.Event = "lainnya"
-		}
-		if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
-			return err
-		}
-		return errors.Join(put(r, table.Notes, id, string(n.ID), n), f.incidentWaits(string(n.ID), in.Event, in.Serious), f.save(true))
+		n, err = f.reportIncident(by, in)
+		return err
 	})
 	out := incidentOfNote(n)
 	out.Event, out.Day, out.Waits, out.Serious = in.Event, casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
 	return stored.UnlessFailed(out, err)
+}
+
+func (f *caseTx) reportIncident(by casework.Actor, in IncidentReport) (casework.Note, error) {
+	as, err1 := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
+	how, err2 := f.addition(f.c, true)
+	n := casework.Note{
+		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: f.cfg.Balai,
+		Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place,
+		Profession: string(as), Confidential: needsToKnow[as].confidential,
+		Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
+	}
+	n.Activity, n.FollowUp, n.Response = in.doneInNote()
+	if in.Event == selfHarm {
+		n.Event = "lainnya"
+	}
+	if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
+		return n, err
+	}
+	return n, errors.Join(put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.incidentWaits(string(n.ID), in.Event, in.Serious), f.save(true))
 }
 
 func (in IncidentReport) check() []casework.Fault {

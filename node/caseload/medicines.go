@@ -51,6 +51,8 @@ type MedicineChart struct {
 type NewPrescription struct {
 	care.Prescription
 	DespiteAllergy bool `json:"despiteAllergy,omitempty" doc:"The prescriber knows that the allergies name this medicine"`
+
+	AllergiesCompared *bool `json:"allergiesCompared,omitempty" doc:"false is refused if the person has an allergy; left out: not asked"`
 }
 
 // MedicationOf reads the medicines of a case with the doses from one day to another. It is for those who have asked the gate.
@@ -130,14 +132,14 @@ func (cs *Cases) medication(tx casework.Tx, c casework.Case, from, until casewor
 	return MedicationOf(tx, c, cs.cfg.Balai, cs.cfg.Zone, from, until)
 }
 
-// keepsMedicines returns nil if by is a nurse of the team of c, or its lead. One who is only asked for a section is not.
-func keepsMedicines(tx casework.Tx, by casework.Actor, c casework.Case) error {
-	var m access.TeamMember
-	as, err := access.ProfessionIn(tx, by, c.ID)
-	if err == nil {
-		_, err = tx.Get(table.Teams, string(c.ID), string(by.User), &m)
-	}
-	if err == nil && (as != access.Nurse || m.Guest) && by.User != c.Lead {
+// isMedicineKeeper reports whether by is a nurse of the team of c, or its lead. One who is only asked for a section is not.
+func isMedicineKeeper(m access.TeamMember, by casework.Actor, c casework.Case) bool {
+	return m.ProfessionFor(by) == access.Nurse && !m.Guest || by.User == c.Lead
+}
+
+func (cs *Cases) keepsMedicines(tx casework.Tx, by casework.Actor, c casework.Case) error {
+	m, _, err := cs.Assistance().gate().MemberOf(tx, by, c.ID)
+	if err == nil && !isMedicineKeeper(m, by, c) {
 		return casework.Forbidden.Because("medicines are kept by the nurses of the team and by the lead of the case")
 	}
 	return err
@@ -169,7 +171,7 @@ func (ms Medicines) Chart(ctx context.Context, by casework.Actor, id casework.Ca
 }
 
 func (ms Medicines) chart(r *casework.Reader, by casework.Actor, c casework.Case, reads bool, day casework.Day) (chart MedicineChart, err error) {
-	refused := keepsMedicines(r, by, c)
+	refused := ms.cs.keepsMedicines(r, by, c)
 	if refused == nil && reads { // by may read the case in an emergency only
 		refused = r.May(access.Assist, &c)
 	}
@@ -220,7 +222,7 @@ func (ms Medicines) keep(
 	ctx context.Context, by casework.Actor, what string, id casework.CaseID, day casework.Day, change func(*caseTx, care.Medication) error,
 ) error {
 	return ms.cs.write(ctx, by, access.Assist, what, id, func(f *caseTx) error {
-		if err := cmp.Or(keepsMedicines(f.tx, by, f.c), ms.cs.checkInCare(f.c)); err != nil {
+		if err := cmp.Or(ms.cs.keepsMedicines(f.tx, by, f.c), ms.cs.checkInCare(f.c)); err != nil {
 			return err
 		}
 		m, err := ms.cs.medication(f.tx, f.c, day, day)
@@ -332,6 +334,9 @@ func (f *caseTx) prescribe(m care.Medication, x *care.Medicine, in NewPrescripti
 	if isNamed && isNew && !in.DespiteAllergy {
 		faults.Addf("despiteAllergy", "the allergies of this person name this medicine; ask the prescriber first")
 	}
+	if in.AllergiesCompared != nil && !*in.AllergiesCompared && allergies.known.Data.To != "" {
+		faults.Addf("allergiesCompared", "compare this medicine with the allergies of this person, and confirm that")
+	}
 	return allergies.hiddenCasesAgainst(p.Name), casework.Faulty(faults...)
 }
 
@@ -352,7 +357,7 @@ func (f *caseTx) completePrescription(m care.Medication, was care.Medicine, p ca
 		other := line.Now().Data
 		sameTime := len(p.Times)+len(other.Times) == 0 || slices.ContainsFunc(p.Times, func(t string) bool { return slices.Contains(other.Times, t) })
 		sameDays := !other.EndedBefore(max(today, p.From)) && (p.Until == "" || other.From <= p.Until) && p.SharesDayWith(other.Prescription)
-		if other.Line != was.Line && strings.EqualFold(other.Name, p.Name) && sameTime && sameDays {
+		if other.Line != was.Line && care.SameMedicine(other.Name, p.Name) && sameTime && sameDays {
 			faults.Addf("name", "is on the list already for that time; change that line")
 			break
 		}

@@ -216,14 +216,19 @@ func FileName(d casework.Document) string {
 // History returns a page of what happened in a case, newest first. kind is one of
 // MomentKinds, or "" for all.
 func (cs *Cases) History(ctx context.Context, by casework.Actor, id casework.CaseID, kind, cursor string, limit int) (casework.Page[Moment], error) {
-	if kind != "" && !slices.Contains(MomentKinds, kind) {
-		return casework.Page[Moment]{}, casework.Faulty(casework.Fault{Field: "kind", Words: "is not in the list"})
+	return cs.SearchHistory(ctx, by, id, HistorySearch{Kind: kind, Cursor: cursor, Limit: limit})
+}
+
+// SearchHistory is History for the entries that match q.
+func (cs *Cases) SearchHistory(ctx context.Context, by casework.Actor, id casework.CaseID, q HistorySearch) (casework.Page[Moment], error) {
+	if err := q.check(); err != nil {
+		return casework.Page[Moment]{}, err
 	}
 	key := func(m placedMoment) listing.Key { return m.key }
-	placed, err := pageOf(cursor, limit, key, func() ([]placedMoment, error) {
+	placed, err := pageOf(q.Cursor, q.Limit, key, func() ([]placedMoment, error) {
 		return read(ctx, cs, by, ofTimeline, id, func(tx *casework.Reader, c casework.Case) ([]placedMoment, error) {
 			all, err := cs.moments(tx, by, c)
-			return slices.DeleteFunc(all, func(m placedMoment) bool { return kind != "" && m.Kind() != kind }), err
+			return slices.DeleteFunc(all, func(m placedMoment) bool { return !q.matches(m.Moment, cs.cfg.Zone) }), err
 		})
 	})
 	if err != nil {

@@ -88,7 +88,7 @@ func (a Assistance) RecordSession(ctx context.Context, by casework.Actor, id cas
 // serviceOf makes the service that a session is.
 func (f *caseTx) serviceOf(by casework.Actor, in Session) (care.Service, error) {
 	s := care.Service{Day: cmp.Or(in.Day, f.day(f.now)), Goal: in.Goal, Provider: by.Name, Remark: strings.TrimSpace(in.Remark)}
-	as, err1 := access.ProfessionIn(f.tx, by, f.c.ID)
+	as, err1 := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
 	plans, err2 := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	stays, err3 := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err := errors.Join(err1, err2, err3); err != nil {
@@ -172,21 +172,23 @@ func (a Assistance) mayTakeBack(by casework.Actor, r care.Record[care.Service]) 
 // TakeBackSession is Retract for a fresh service of by. The error is NotFound, Forbidden, Frozen, or
 // Conflict once the day after it was written is over.
 func (a Assistance) TakeBackSession(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID) error {
-	return a.cs.write(ctx, by, access.Assist, ofService, id, func(f *caseTx) error {
-		var r care.Record[care.Service]
-		found, err := f.tx.Get(table.Services, string(id), string(row), &r)
-		switch err = cmp.Or(err, f.c.Editable()); {
-		case err != nil:
-			return err
-		case !found || r.By != by.User:
-			return errNoSession
-		case !a.mayTakeBack(by, r):
-			return casework.Conflict.Because("a service can be taken back until the end of the next day; correct it instead")
-		}
-		entry := rowStamp{}.entry(revocation.RefOf(table.Services, string(row)))
-		_, err = f.retract(entry, NewRetraction{Reason: revocation.WrongContent})
+	return a.cs.write(ctx, by, access.Assist, ofService, id, func(f *caseTx) error { return f.takeBackSession(by, row) })
+}
+
+func (f *caseTx) takeBackSession(by casework.Actor, row care.ID) error {
+	var r care.Record[care.Service]
+	found, err := f.tx.Get(table.Services, string(f.c.ID), string(row), &r)
+	switch err = cmp.Or(err, f.c.Editable()); {
+	case err != nil:
 		return err
-	})
+	case !found || r.By != by.User:
+		return errNoSession
+	case !f.Assistance().mayTakeBack(by, r):
+		return casework.Conflict.Because("a service can be taken back until the end of the next day; correct it instead")
+	}
+	entry := rowStamp{}.entry(revocation.RefOf(table.Services, string(row)))
+	_, err = f.retract(entry, NewRetraction{Reason: revocation.WrongContent})
+	return err
 }
 
 // BriefGoalOf is a goal with how often its service was given.

@@ -775,6 +775,18 @@ func (c *Client) EndGoal(ctx context.Context, id string, row string, version uin
 	return call[RecordPlan](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/plan/goals/" + segment(row) + "/result", IfMatch: ETag(version), Body: in})
 }
 
+// GetPortrait calls GET /api/v1/cases/{id}/portrait.
+// That photo as a small JPEG.
+func (c *Client) GetPortrait(ctx context.Context, id string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/portrait"})
+}
+
+// SetPortrait calls POST /api/v1/cases/{id}/portrait.
+// Choose the photo by which the team recognises the person.
+func (c *Client) SetPortrait(ctx context.Context, id string, in PortraitChoice) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/portrait", Body: in}, nil)
+}
+
 // ListProgrammes calls GET /api/v1/cases/{id}/programmes.
 // List: what is known of the part in a social programme; newest first.
 func (c *Client) ListProgrammes(ctx context.Context, id string) (Page[RecordProgramme], error) {
@@ -919,6 +931,12 @@ func (c *Client) ReviewRetraction(ctx context.Context, id string, row string, in
 	return call[Retraction](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/retractions/" + segment(row) + "/review", Body: in})
 }
 
+// RecordRound calls POST /api/v1/cases/{id}/rounds.
+// Record one person's doses of one time; 409 if a colleague has.
+func (c *Client) RecordRound(ctx context.Context, id string, in GivenRound) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/rounds", Body: in}, nil)
+}
+
 // WithdrawSectionRequest calls DELETE /api/v1/cases/{id}/section-requests/{row}.
 // Ask the colleague no more.
 func (c *Client) WithdrawSectionRequest(ctx context.Context, id string, row string) error {
@@ -1037,6 +1055,12 @@ func (c *Client) DropMember(ctx context.Context, id string, user string) error {
 // All that happened in a case, newest first.
 func (c *Client) Timeline(ctx context.Context, id string, q TimelineQuery) (Page[Moment], error) {
 	return call[Page[Moment]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/timeline", Query: values(q)})
+}
+
+// SearchTimeline calls POST /api/v1/cases/{id}/timeline/search.
+// The entries that you may read, by word, kind and day; the words stay out of the address.
+func (c *Client) SearchTimeline(ctx context.Context, id string, in HistorySearch) (Page[Moment], error) {
+	return call[Page[Moment]](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/timeline/search", Body: in})
 }
 
 // GetTracing calls GET /api/v1/cases/{id}/tracing.
@@ -1265,6 +1289,18 @@ func (c *Client) AddCourse(ctx context.Context, in CourseDetails) (CourseView, e
 // The same list as a table.
 func (c *Client) ListCoursesCSV(ctx context.Context, q ListCoursesCSVQuery) (io.ReadCloser, error) {
 	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/courses.csv", Query: values(q)})
+}
+
+// GetAttendance calls GET /api/v1/courses/{id}/attendance.
+// Who attended a course on a day.
+func (c *Client) GetAttendance(ctx context.Context, id string, q GetAttendanceQuery) (AttendanceList, error) {
+	return call[AttendanceList](ctx, c, Request{Method: "GET", Path: "/api/v1/courses/" + segment(id) + "/attendance", Query: values(q)})
+}
+
+// RecordAttendance calls POST /api/v1/courses/{id}/attendance.
+// Record attendance; each counts as a service.
+func (c *Client) RecordAttendance(ctx context.Context, id string, in Attendance) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/courses/" + segment(id) + "/attendance", Body: in}, nil)
 }
 
 // GetCourse calls GET /api/v1/courses/{row}.
@@ -1555,6 +1591,12 @@ func (c *Client) EndGrant(ctx context.Context, grant string) error {
 	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/grants/" + segment(grant)}, nil)
 }
 
+// RecordGroupSession calls POST /api/v1/group-sessions.
+// Record one service for each person who attended a session.
+func (c *Client) RecordGroupSession(ctx context.Context, in GroupSession) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/group-sessions", Body: in}, nil)
+}
+
 // OfferGroup calls POST /api/v1/groups.
 // Offer several cases at once: one letter, one handoff each.
 func (c *Client) OfferGroup(ctx context.Context, in OfferGroupInput) (Group, error) {
@@ -1661,6 +1703,30 @@ func (c *Client) ListHouses(ctx context.Context) (PageHouseView, error) {
 // Add a house with its beds.
 func (c *Client) AddHouse(ctx context.Context, in HousePlan) (House, error) {
 	return call[House](ctx, c, Request{Method: "POST", Path: "/api/v1/houses", Body: in})
+}
+
+// GetDoseCharts calls GET /api/v1/houses/{id}/dose-charts.
+// The doses of a month.
+func (c *Client) GetDoseCharts(ctx context.Context, id string, q GetDoseChartsQuery) (DoseCharts, error) {
+	return call[DoseCharts](ctx, c, Request{Method: "GET", Path: "/api/v1/houses/" + segment(id) + "/dose-charts", Query: values(q)})
+}
+
+// AddDailyNotes calls POST /api/v1/houses/{id}/notes.
+// Write a progress note for each of several residents.
+func (c *Client) AddDailyNotes(ctx context.Context, id string, in DailyNotes) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/houses/" + segment(id) + "/notes", Body: in}, nil)
+}
+
+// TakeRollCall calls POST /api/v1/houses/{id}/roll-call.
+// Say who is away or back; a missing person gets an incident.
+func (c *Client) TakeRollCall(ctx context.Context, id string, in RollCall) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/houses/" + segment(id) + "/roll-call", Body: in}, nil)
+}
+
+// GetShift calls GET /api/v1/houses/{id}/shift.
+// The residents whom you help, their doses, and what has happened.
+func (c *Client) GetShift(ctx context.Context, id string, q GetShiftQuery) (HouseShift, error) {
+	return call[HouseShift](ctx, c, Request{Method: "GET", Path: "/api/v1/houses/" + segment(id) + "/shift", Query: values(q)})
 }
 
 // EditHouse calls PUT /api/v1/houses/{row}.
@@ -3221,6 +3287,30 @@ func (c *Client) ListWithdrawals(ctx context.Context) (Page[Withdrawal], error) 
 // Open cases, the most urgent first, and how many each filter shows.
 func (c *Client) GetWorklist(ctx context.Context, q GetWorklistQuery) (Worklist, error) {
 	return call[Worklist](ctx, c, Request{Method: "GET", Path: "/api/v1/worklist", Query: values(q)})
+}
+
+// ListWorkplaces calls GET /api/v1/workplaces.
+// The houses and courses to which you are assigned.
+func (c *Client) ListWorkplaces(ctx context.Context) (Page[Workplace], error) {
+	return call[Page[Workplace]](ctx, c, Request{Method: "GET", Path: "/api/v1/workplaces"})
+}
+
+// ListWorkplaceStaff calls GET /api/v1/workplaces/{id}/staff.
+// Who is assigned to a house or a course.
+func (c *Client) ListWorkplaceStaff(ctx context.Context, id string) (WorkplaceStaff, error) {
+	return call[WorkplaceStaff](ctx, c, Request{Method: "GET", Path: "/api/v1/workplaces/" + segment(id) + "/staff"})
+}
+
+// AssignStaff calls POST /api/v1/workplaces/{id}/staff.
+// Assign staff; their access follows the bed or the enrolment.
+func (c *Client) AssignStaff(ctx context.Context, id string, in NewAssignments) (WorkplaceStaff, error) {
+	return call[WorkplaceStaff](ctx, c, Request{Method: "POST", Path: "/api/v1/workplaces/" + segment(id) + "/staff", Body: in})
+}
+
+// EndAssignment calls DELETE /api/v1/workplaces/{id}/staff/{user}.
+// Take a colleague off a house or a course.
+func (c *Client) EndAssignment(ctx context.Context, id string, user string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/workplaces/" + segment(id) + "/staff/" + segment(user)}, nil)
 }
 
 // GetPromises calls GET /api/v1/workshop/promises.

@@ -426,6 +426,12 @@ type AssignHandoffsInput struct {
 	To  string   `json:"to,omitempty"` // Id of the account; without it nobody in particular
 }
 
+// Assignee is the schema Assignee of the OpenAPI document.
+type Assignee struct {
+	As   string `json:"as"` // A role of the account: perawat, pengasuh, psikolog or terapis; for a course also instruktur or pendamping
+	User string `json:"user"`
+}
+
 // Assisted is the schema Assisted of the OpenAPI document.
 type Assisted struct {
 	Case   string      `json:"case"`
@@ -438,11 +444,32 @@ type Assisted struct {
 	Away   *Absence    `json:"away,omitempty"`  // The person is not in that bed now
 	Tasks  []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
 	Danger DangerMark  `json:"danger,omitzero"`
+	House  string      `json:"house,omitempty"` // Of that bed
 }
 
 // AttachScanInput is the schema AttachScanInBody of the OpenAPI document.
 type AttachScanInput struct {
 	Document string `json:"document"`
+}
+
+// Attendance is the schema Attendance of the OpenAPI document.
+type Attendance struct {
+	Absent  []string `json:"absent,omitempty"`  // Takes back a service that you recorded today or yesterday
+	Day     string   `json:"day,omitempty"`     // Without it: today
+	Present []string `json:"present,omitempty"` // Each gets one service for that day
+}
+
+// AttendanceList is the schema AttendanceList of the OpenAPI document.
+type AttendanceList struct {
+	Name   string     `json:"name"`
+	Day    string     `json:"day"`
+	People []Attendee `json:"people"` // The participants whom you help or lead, by name
+}
+
+// Attendee is the schema Attendee of the OpenAPI document.
+type Attendee struct {
+	Person  Assisted `json:"person"`
+	Present bool     `json:"present,omitempty"` // The service of that day is recorded
 }
 
 // AttributeValue is the schema AttributeValue of the OpenAPI document.
@@ -677,6 +704,7 @@ type Brief struct {
 	Away     *Absence         `json:"away,omitempty"`  // The person is not in that bed now
 	Tasks    []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
 	Danger   DangerMark       `json:"danger,omitzero"`
+	House    string           `json:"house,omitempty"` // Of that bed
 	Initials string           `json:"initials"`
 	Sex      string           `json:"sex,omitempty"`
 	Language string           `json:"language,omitempty"`
@@ -1686,6 +1714,18 @@ type CustodyWitness struct {
 	Until time.Time `json:"until"`
 }
 
+// DailyNote is the schema DailyNote of the OpenAPI document.
+type DailyNote struct {
+	Case string `json:"case"`
+	Text string `json:"text"`
+}
+
+// DailyNotes is the schema DailyNotes of the OpenAPI document.
+type DailyNotes struct {
+	Day   string      `json:"day,omitempty"` // Without it: today
+	Notes []DailyNote `json:"notes"`
+}
+
 // DangerLowered is the schema DangerLowered of the OpenAPI document.
 type DangerLowered struct {
 	Kinds  []string  `json:"kinds"`
@@ -2062,6 +2102,28 @@ type DocumentProgress struct {
 	Lost    int `json:"lost,omitempty"` // The sender no longer had them
 }
 
+// DoseChart is the schema DoseChart of the OpenAPI document.
+type DoseChart struct {
+	Resident Resident       `json:"resident"`
+	Rows     []DoseChartRow `json:"rows,omitempty"`
+}
+
+// DoseChartRow is the schema DoseChartRow of the OpenAPI document.
+type DoseChartRow struct {
+	Name     string   `json:"name"`
+	Dose     string   `json:"dose"`
+	Time     string   `json:"time"`
+	Allergic bool     `json:"allergic,omitempty"`
+	States   []string `json:"states"` // One for each day, as in getMedicines; empty if it is not due
+}
+
+// DoseCharts is the schema DoseCharts of the OpenAPI document.
+type DoseCharts struct {
+	Name   string      `json:"name"` // Of the house
+	Month  string      `json:"month"`
+	Charts []DoseChart `json:"charts"` // Of today's residents who have medicines that you keep, by room and bed
+}
+
 // DoseSlot is the schema DoseSlot of the OpenAPI document.
 type DoseSlot struct {
 	Time    string        `json:"time"`
@@ -2163,7 +2225,7 @@ type EnterBalaiTablesInput struct {
 // Entrance is the schema Entrance of the OpenAPI document.
 type Entrance struct {
 	ID    string    `json:"id"`              // Its kind, a colon, and more
-	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code
+	Kind  string    `json:"kind"`            // account, password, token, link, grant, duty, assignment, team, closed-teams, partner-account, partner-password, partner-link, app-token, reply-code or request-code
 	Who   string    `json:"who,omitempty"`   // Name and login of whose it is
 	Roles []string  `json:"roles,omitempty"` // Of that account
 	What  string    `json:"what,omitempty"`  // A unit or a partner, a label, a secrecy group, or a number
@@ -2571,6 +2633,11 @@ type FreePlaces struct {
 	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
 }
 
+// GetAttendanceQuery is the query of [Client.GetAttendance].
+type GetAttendanceQuery struct {
+	Day string `url:"day"` // 2006-01-02; without it: today
+}
+
 // GetBatchQuery is the query of [Client.GetBatch].
 type GetBatchQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
@@ -2590,6 +2657,12 @@ type GetBlankBalaiTableQuery struct {
 // GetBriefQuery is the query of [Client.GetBrief].
 type GetBriefQuery struct {
 	Cursor string `url:"cursor"` // The value of next, for older notes
+}
+
+// GetDoseChartsQuery is the query of [Client.GetDoseCharts].
+type GetDoseChartsQuery struct {
+	Month string `url:"month"` // 2026-11; without it: this month
+	Case  string `url:"case"`  // Only this resident
 }
 
 // GetImportTemplateQuery is the query of [Client.GetImportTemplate].
@@ -2612,6 +2685,14 @@ type GetReportQuery struct {
 	Outside string `url:"outside"` // true: for outsiders, who see no figure below five
 }
 
+// GetShiftQuery is the query of [Client.GetShift].
+type GetShiftQuery struct {
+	Case string `url:"case"` // Only this resident
+	Day  string `url:"day"`  // All doses of this day, at most seven days ago
+	Days int    `url:"days"` // How far back the events go; without it: one day
+	With string `url:"with"` // Also the notes of the last 24 hours
+}
+
 // GetWorklistQuery is the query of [Client.GetWorklist].
 type GetWorklistQuery struct {
 	Filter string `url:"filter"`
@@ -2621,6 +2702,21 @@ type GetWorklistQuery struct {
 // GiveWorkerInput is the schema WorkerInBody of the OpenAPI document.
 type GiveWorkerInput struct {
 	Worker string `json:"worker"` // Id of the account that shall have the case
+}
+
+// GivenDose is the schema GivenDose of the OpenAPI document.
+type GivenDose struct {
+	Medicine string `json:"medicine"`
+	Outcome  string `json:"outcome"`
+	Reason   string `json:"reason,omitempty"` // Needed unless it was taken
+	Step     uint64 `json:"step"`             // Of the medicine, as you saw it
+}
+
+// GivenRound is the schema GivenRound of the OpenAPI document.
+type GivenRound struct {
+	Day   string      `json:"day,omitempty"` // Without it: today
+	Doses []GivenDose `json:"doses"`
+	Time  string      `json:"time"` // When they were due
 }
 
 // Glass is the schema Glass of the OpenAPI document.
@@ -2711,6 +2807,14 @@ type GroupPerson struct {
 	Act     string `json:"act,omitempty"` // For an answer: accept (if left out), wait, decline or redirect
 	Handoff string `json:"handoff"`
 	Said    Said   `json:"said,omitzero"` // Each field takes the place of the same field of all
+}
+
+// GroupSession is the schema GroupSession of the OpenAPI document.
+type GroupSession struct {
+	Activity  string   `json:"activity"`      // It goes into every file, so it names nobody
+	Component string   `json:"component"`     // One that your profession works on, such as K4b
+	Day       string   `json:"day,omitempty"` // Without it: today
+	Present   []string `json:"present"`
 }
 
 // GroupStep is the schema GroupStep of the OpenAPI document.
@@ -2860,6 +2964,16 @@ type HelpPersonMetInput struct {
 	Undo   bool   `json:"undo,omitempty"`
 }
 
+// HistorySearch is the schema HistorySearch of the OpenAPI document.
+type HistorySearch struct {
+	Cursor string `json:"cursor,omitempty"`
+	From   string `json:"from,omitempty"` // First day
+	Kind   string `json:"kind,omitempty"`
+	Limit  *int   `json:"limit,omitempty"`
+	Q      string `json:"q,omitempty"`     // Each word must occur, also as a part of a longer one; letter case does not count
+	Until  string `json:"until,omitempty"` // Last day
+}
+
 // Hold is the schema Hold of the OpenAPI document.
 type Hold struct {
 	Case   string    `json:"case"`
@@ -2897,6 +3011,15 @@ type House struct {
 	Version uint64 `json:"version"`
 }
 
+// HouseEvent is the schema HouseEvent of the OpenAPI document.
+type HouseEvent struct {
+	Kind      string    `json:"kind"` // incident, dose (not taken), medicine or arrival
+	Case      string    `json:"case"`
+	At        time.Time `json:"at"`
+	State     string    `json:"state,omitempty"` // The incident's event; the dose's state; added, changed or stopped; bed or back
+	Medicines []string  `json:"medicines,omitempty"`
+}
+
 // HousePlan is the schema HousePlan of the OpenAPI document.
 type HousePlan struct {
 	AgeMax int    `json:"ageMax,omitempty"`
@@ -2905,6 +3028,16 @@ type HousePlan struct {
 	Name   string `json:"name"`
 	Sex    string `json:"sex,omitempty"` // L or P; without it: both
 	Site   string `json:"site,omitempty"`
+}
+
+// HouseShift is the schema HouseShift of the OpenAPI document.
+type HouseShift struct {
+	ID        string        `json:"id"`
+	Name      string        `json:"name"`
+	Residents []Resident    `json:"residents"` // Those whom you help or lead, by room and bed
+	Since     time.Time     `json:"since"`
+	Events    []HouseEvent  `json:"events,omitempty"`  // What happened to them since then, newest first
+	RollCall  RollCallStamp `json:"rollCall,omitzero"` // The latest
 }
 
 // HouseView is the schema HouseView of the OpenAPI document.
@@ -4090,6 +4223,14 @@ type MedicineChart struct {
 	Allergic  []string         `json:"allergic,omitempty"`  // Lines that an allergy names: stop each, or change it with despiteAllergy
 }
 
+// MedicineRound is the schema MedicineRound of the OpenAPI document.
+type MedicineRound struct {
+	Day   string      `json:"day"`
+	Time  string      `json:"time"`
+	At    time.Time   `json:"at"`
+	Doses []RoundDose `json:"doses"`
+}
+
 // MedicineStop is the schema MedicineStop of the OpenAPI document.
 type MedicineStop struct {
 	Why string `json:"why"` // Who decided it, and why
@@ -4290,6 +4431,12 @@ type NewAppToken struct {
 	Through string `json:"through,omitempty"` // Instead of a secret: admit the central counter that has this code at another balai, as SRK/M00004
 }
 
+// NewAssignments is the schema NewAssignments of the OpenAPI document.
+type NewAssignments struct {
+	Staff []Assignee `json:"staff"`
+	Until time.Time  `json:"until,omitzero"` // The end for stand-ins; left out: until the assignment is ended
+}
+
 // NewBatch is the schema NewBatch of the OpenAPI document.
 type NewBatch struct {
 	Action   string         `json:"action"`
@@ -4462,16 +4609,17 @@ type NewPrepared struct {
 
 // NewPrescription is the schema NewPrescription of the OpenAPI document.
 type NewPrescription struct {
-	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name this medicine
-	Dose           string   `json:"dose"`                     // How much at a time, and how: 1 tablet, after a meal
-	EveryDays      int      `json:"everyDays,omitempty"`      // Days between doses, from the first day: 7 is weekly, 1 daily
-	EveryMonths    int      `json:"everyMonths,omitempty"`    // Months between doses. Without both, a new medicine is daily and a change keeps the interval
-	From           string   `json:"from,omitempty"`           // First day; without it: today
-	Name           string   `json:"name"`                     // With its strength: Metformin 500 mg
-	Prescriber     string   `json:"prescriber"`
-	Secrecy        string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
-	Times          []string `json:"times,omitempty"`   // Times of day such as 07:00; none: only when needed
-	Until          string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
+	AllergiesCompared *bool    `json:"allergiesCompared,omitempty"` // false is refused if the person has an allergy; left out: not asked
+	DespiteAllergy    bool     `json:"despiteAllergy,omitempty"`    // The prescriber knows that the allergies name this medicine
+	Dose              string   `json:"dose"`                        // How much at a time, and how: 1 tablet, after a meal
+	EveryDays         int      `json:"everyDays,omitempty"`         // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths       int      `json:"everyMonths,omitempty"`       // Months between doses. Without both, a new medicine is daily and a change keeps the interval
+	From              string   `json:"from,omitempty"`              // First day; without it: today
+	Name              string   `json:"name"`                        // With its strength: Metformin 500 mg
+	Prescriber        string   `json:"prescriber"`
+	Secrecy           string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
+	Times             []string `json:"times,omitempty"`   // Times of day such as 07:00; none: only when needed
+	Until             string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
 }
 
 // NewProposal is the schema NewProposal of the OpenAPI document.
@@ -5211,6 +5359,11 @@ type PlannedVisit struct {
 // PortSwitchBody is the schema PortSwitchBody of the OpenAPI document.
 type PortSwitchBody struct {
 	On bool `json:"on"`
+}
+
+// PortraitChoice is the schema PortraitChoice of the OpenAPI document.
+type PortraitChoice struct {
+	Document string `json:"document,omitempty"` // A JPEG or PNG of the kind photo; left out: no portrait
 }
 
 // PreparedBody is the schema PreparedBody of the OpenAPI document.
@@ -6086,6 +6239,25 @@ type RequestPassing struct {
 	To     string `json:"to"`
 }
 
+// Resident is the schema Resident of the OpenAPI document.
+type Resident struct {
+	Person    Assisted           `json:"person"`
+	Room      string             `json:"room,omitempty"`
+	Bed       string             `json:"bed"`
+	ReadsFile bool               `json:"readsFile,omitempty"` // You may open the whole case
+	Portrait  bool               `json:"portrait,omitempty"`  // getPortrait has a picture
+	Medicines *ResidentMedicines `json:"medicines,omitempty"` // Only for the nurses and the lead
+	Notes     []BriefNote        `json:"notes,omitempty"`     // Those written in the last 24 hours that you may read, oldest first
+}
+
+// ResidentMedicines is the schema ResidentMedicines of the OpenAPI document.
+type ResidentMedicines struct {
+	Allergies *Allergies      `json:"allergies,omitempty"` // Absent: nobody has asked
+	Rounds    []MedicineRound `json:"rounds,omitempty"`    // From twelve hours ago to one hour ahead, or of the day that you asked for
+	Next      string          `json:"next,omitempty"`      // The time of today's next round after these
+	AsNeeded  []string        `json:"asNeeded,omitempty"`  // Medicines without times, each with its dose
+}
+
 // RestoreReview is the schema RestoreReview of the OpenAPI document.
 type RestoreReview struct {
 	Waits bool         `json:"waits"`           // Access is suspended until two people have gone through it
@@ -6189,9 +6361,38 @@ type RiskFollowedUp struct {
 	At    time.Time `json:"at"`
 }
 
+// RollCall is the schema RollCall of the OpenAPI document.
+type RollCall struct {
+	Changes []RollCallChange `json:"changes,omitempty"`
+	Day     string           `json:"day,omitempty"` // Without it: today
+}
+
+// RollCallChange is the schema RollCallChange of the OpenAPI document.
+type RollCallChange struct {
+	Case  string `json:"case"`
+	State string `json:"state"` // tanpa izin also reports an incident
+}
+
+// RollCallStamp is the schema RollCallStamp of the OpenAPI document.
+type RollCallStamp struct {
+	At time.Time `json:"at"`
+	By string    `json:"by"`
+}
+
 // RotateKeyInput is the schema RotateInBody of the OpenAPI document.
 type RotateKeyInput struct {
 	Use string `json:"use"` // Which key
+}
+
+// RoundDose is the schema RoundDose of the OpenAPI document.
+type RoundDose struct {
+	Medicine string       `json:"medicine"` // Its line
+	Step     uint64       `json:"step"`
+	Name     string       `json:"name"`
+	Dose     string       `json:"dose"`
+	State    string       `json:"state"`              // As in getMedicines
+	Allergic bool         `json:"allergic,omitempty"` // An allergy names it, so the round cannot record it as taken
+	Written  *WrittenDose `json:"written,omitempty"`
 }
 
 // RowFile is the schema RowFile of the OpenAPI document.
@@ -6590,6 +6791,17 @@ type Staff struct {
 	Changed      time.Time     `json:"changed"`
 }
 
+// StaffAssignment is the schema StaffAssignment of the OpenAPI document.
+type StaffAssignment struct {
+	ID    string    `json:"id"`
+	Place string    `json:"place"` // The house or the course
+	User  string    `json:"user"`
+	As    string    `json:"as"`
+	Since time.Time `json:"since"`
+	Until time.Time `json:"until,omitzero"` // The end for a stand-in
+	By    string    `json:"by"`
+}
+
 // StaffCertificate is the schema StaffCertificate of the OpenAPI document.
 type StaffCertificate struct {
 	Source    string          `json:"source"`
@@ -6815,13 +7027,14 @@ type Task struct {
 
 // TeamMember is the schema TeamMember of the OpenAPI document.
 type TeamMember struct {
-	User   string    `json:"user"`
-	As     string    `json:"as"`
-	Since  time.Time `json:"since"`
-	Until  time.Time `json:"until,omitzero"`
-	By     string    `json:"by"`
-	Narrow bool      `json:"narrow,omitempty"` // Sees what the profession needs, and not the file
-	Guest  bool      `json:"guest,omitempty"`  // Only until she has answered what she was asked
+	User    string    `json:"user"`
+	As      string    `json:"as"`
+	Since   time.Time `json:"since"`
+	Until   time.Time `json:"until,omitzero"`
+	By      string    `json:"by"`
+	Narrow  bool      `json:"narrow,omitempty"` // Sees what the profession needs, and not the file
+	Guest   bool      `json:"guest,omitempty"`  // Only until she has answered what she was asked
+	Through Workplace `json:"through,omitzero"` // The house or course whose staff they are; absent if they were added to this case
 }
 
 // TellCompanionReportInput is the schema TellInBody of the OpenAPI document.
@@ -7671,6 +7884,21 @@ type Worklist struct {
 	Before  int           `json:"before,omitempty"`  // How many of them stand on earlier pages
 	Next    string        `json:"next,omitempty"`    // Cursor of the next page
 	Partial bool          `json:"partial,omitempty"` // A part of what is stored could not be read
+}
+
+// Workplace is the schema Workplace of the OpenAPI document.
+type Workplace struct {
+	ID   string `json:"id"`
+	Kind string `json:"kind"` // house or course
+	Name string `json:"name"`
+}
+
+// WorkplaceStaff is the schema WorkplaceStaff of the OpenAPI document.
+type WorkplaceStaff struct {
+	ID    string            `json:"id"`
+	Kind  string            `json:"kind"` // house or course
+	Name  string            `json:"name"`
+	Staff []StaffAssignment `json:"staff"`
 }
 
 // WorkshopQueue is the schema WorkshopQueue of the OpenAPI document.

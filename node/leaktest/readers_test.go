@@ -113,10 +113,11 @@ func (r round) open(by *account, a *atlas, at address) (got answer) {
 // nearTheCases are the roles to whom the permission table shows anything of cases or their privacy at large.
 var nearTheCases = patternsOf("worker*, supervisor*, head*, desk*, dpo*, auditor*")
 
-// The story puts these readers into the team of each case, and there they read all that is made for a team.
+// The story puts these readers into the team of each case or on the staff of its house, and there they read all that is made for a team.
 var (
-	inTheTeam = patternsOf("worker, psikolog, perawat, pendamping")
-	ofTheTeam = patternsOf("/dampingan*, /bahaya/*, listAssisted*, getBrief, getAskedSection, getMedicines, getDanger")
+	inTheTeam = patternsOf("worker, psikolog, perawat, pendamping, pengasuh")
+	ofTheTeam = patternsOf("/dampingan*, /bahaya/*, listAssisted*, getBrief, getAskedSection, getMedicines, getDanger, " +
+		"/wisma/_/catatan, getShift")
 )
 
 // hasTurn shares out the addresses, by nothing that differs from run to run. PROOF=1 only adds to a
@@ -255,6 +256,7 @@ func (r round) ask(by *account) {
 	for _, id := range r.w.cases[by.balai.Code] {
 		if !r.w.sideCases[id] {
 			posts = append(posts, archivesOf(id)...)
+			posts = append(posts, post{"searchTimeline", id, `{"kind":"note"}`})
 		}
 	}
 	for _, p := range append(posts, r.w.exports()...) {

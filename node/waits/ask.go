@@ -33,6 +33,8 @@ type candidate struct {
 	on  subject
 	due *care.Due // of a task
 
+	house *access.Workplace // of a dose; see foldRounds
+
 	watch  *watch        // of a marked case; shown makes the errand
 	inCase bool          // it is asked what the mark waits for, and not what it asks of the reader
 	signs  []danger.Sign // those that the reader sees
@@ -264,7 +266,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			}
 		}
 		for _, w := range more.rounds.waitsFor(by.User, now) {
-			list = append(list, candidate{Wait: w, on: on})
+			list = append(list, candidate{Wait: w, on: on, house: &more.rounds.house})
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
 			list = append(list, candidate{Wait: x.task(d), on: on, due: &d})

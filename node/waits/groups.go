@@ -25,6 +25,7 @@ func (x *Index) foldGroups(tx casework.Tx, by casework.Actor, list []candidate) 
 		balai       casework.BalaiCode
 	}
 	groups := map[key][]candidate{}
+	list = foldRounds(list)
 	out := list[:0]
 	for _, f := range list {
 		group, err := groupOf(tx, f)

@@ -196,6 +196,11 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 		x.monthSigned.Store(true)
 		return
 	}
+	if t == table.Assignments || t == table.Grants {
+		x.mu.Lock()
+		x.mark(assignmentsRow)
+		x.mu.Unlock()
+	}
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
 	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {

@@ -59,6 +59,7 @@ var kinds = map[string]Kind{
 	IncidentOpen:     {Harm: HarmSafety},
 	ToCheckMedicines: {Harm: HarmSafety},
 	ToGiveDose:       {Harm: HarmCare},
+	MedicinesUnseen:  {Harm: HarmCare, Acknowledged: true, ReturnsAfter: week},
 	MissedContact:    {Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within},
 	DangerComes:      toWarn,
 	DangerUnheard:    toWarn,

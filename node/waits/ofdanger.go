@@ -11,7 +11,6 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -58,7 +57,7 @@ func (r *reader) readDanger(t *entry, c casework.Case) error {
 	if !file.HasSigns() {
 		return nil
 	}
-	team, err := stored.Rows[access.TeamMember](r.tx, table.Teams, c.ID)
+	team, err := access.TeamOf(r.tx, c.ID)
 	t.watch = &watch{file: file.Lean(), who: For{Users: []casework.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
 	if c.Unit == "" {
 		t.watch.who.Roles = append(t.watch.who.Roles, anySupervisor)

@@ -73,9 +73,12 @@ type rounds struct {
 	care.Medication
 	about  Errand
 	here   casework.BalaiCode
-	nurses []access.TeamMember
 	lead   casework.UserID
-	secret bool // a nurse may lack the grant
+	groups []casework.Secrecy // of the case; a nurse may lack the grant
+	house  access.Workplace   // if it has staff
+	team   []access.TeamMember
+	nurses []casework.UserID
+	grants []access.Grant // of the nurses, if the case needs one
 }
 
 // keepers returns all who may be waited for.
@@ -83,9 +86,7 @@ func (r *rounds) keepers() (all []casework.UserID) {
 	if r == nil {
 		return nil
 	}
-	for _, m := range r.nurses {
-		all = append(all, m.User)
-	}
+	all = slices.Clone(r.nurses)
 	if r.lead != "" {
 		all = append(all, r.lead)
 	}
@@ -98,15 +99,18 @@ func (r *rounds) waitsFor(user casework.UserID, now time.Time) (list []Wait) {
 		return nil
 	}
 	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{user}, May: access.Assist}}
-	nurses := slices.DeleteFunc(slices.Clone(r.nurses), func(m access.TeamMember) bool { return !m.Holds(now) })
 	onlyLate, page := false, "/dampingan/"+string(w.Case)
 	switch {
 	case user == r.lead:
-		onlyLate, page = len(nurses) > 0, "/kasus/"+string(w.Case)+"/layanan"
-	case !slices.ContainsFunc(nurses, func(m access.TeamMember) bool { return m.User == user }):
+		onlyLate, page = r.hasNurse(now), "/kasus/"+string(w.Case)+"/layanan"
+		if !onlyLate {
+			list = r.ofUnseen(now)
+		}
+		onlyLate = onlyLate && !r.isNurse(user, now)
+	case !r.isNurse(user, now):
 		return nil
 	}
-	if onlyLate && !r.secret {
+	if onlyLate && len(r.groups) == 0 {
 		return nil
 	}
 	w.Path = page + "#obat"
@@ -142,8 +146,10 @@ func (r *reader) addTeamWork(t *entry, c casework.Case, since time.Time) error {
 	t.followsStaff = true
 	if len(m.Lines) > 0 && !m.Gone {
 		about := Errand{Case: c.ID, Number: c.Number, Since: since}
-		nurses := slices.DeleteFunc(team.helping(access.Nurse), func(m access.TeamMember) bool { return m.Guest })
-		t.rounds = &rounds{m, about, r.cfg.Balai, nurses, c.Lead, c.NeedsGrant()}
+		t.rounds = &rounds{Medication: m, about: about, here: r.cfg.Balai, lead: c.Lead, groups: c.Groups()}
+		if err := r.addNurses(t.rounds, c); err != nil {
+			return err
+		}
 	}
 	for _, q := range requests {
 		newer := func(o forms.Request) bool {

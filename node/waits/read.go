@@ -31,6 +31,7 @@ func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
 
 // readSome reads rows again that were written, and those that rest on them.
 func (x *Index) readSome(rows map[row]struct{}) error {
+	x.withAssignedCases(rows)
 	staff := maps.Clone(x.staff)
 	moved, err := x.readMoved(rows, staff)
 	if err != nil {

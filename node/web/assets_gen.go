@@ -30,6 +30,8 @@ var PartFiles = map[string]string{
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css":      "/aset/app-practice.26cd88214516.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
+	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
+	"roster.js":         "/aset/app-roster.d3a72fac96ad.js",
 	"selection.css":     "/aset/app-selection.f87ffe9361af.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",

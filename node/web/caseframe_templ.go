@@ -22,8 +22,6 @@ import (
 // caseFrame stands above every page of a case.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,8 +114,6 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 
 // caseState says why a case cannot be written to, and what can be done.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func caseState(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -262,8 +258,6 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handoffLink(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -291,8 +285,6 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -376,8 +368,6 @@ func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 // caseDanger is the band on every tab of a case.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func caseDanger(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -407,8 +397,6 @@ func caseDanger(v *Visit, f CaseFile) templ.Component {
 
 // deathNotice stands on every tab of a case whose person has died.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func deathNotice(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

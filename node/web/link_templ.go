@@ -18,8 +18,6 @@ import (
 // LinkCodeForm is for those whose browser runs no script, or who lost their link. The script puts the code of the address into it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LinkCodeForm(why string, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,8 +73,6 @@ func LinkCodeForm(why string, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -390,8 +386,6 @@ func linkBody(f *ui.Form, l access.LinkedAccount) templ.Component {
 
 // RecoveryBody shows the codes for a lost telephone. Whoever founds a balai also reads what comes next.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func RecoveryBody(done string, codes []string, founds bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -27,7 +27,7 @@ var (
 	toCounter    = &menuEntry{"/loket", "counter.title", nil}
 	toCases      = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
 	toInbox      = &menuEntry{paths.Inbox, "menu.inbox", []string{paths.Requests, "/kiriman", "/pengaduan"}}
-	toBeds       = &menuEntry{"/hunian", "care.board", nil}
+	toBeds       = &menuEntry{"/hunian", "care.board", []string{paths.Houses}}
 	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", paths.Notices, paths.Questions}}
 	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
 	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath}}
@@ -35,7 +35,7 @@ var (
 	toSettings   = &menuEntry{settingsPath, "settings.title", nil}
 	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
 	toDispatch   = &menuEntry{paths.Dispatch, "letter.nav", nil}
-	toOwnPeople  = &menuEntry{paths.Assisted, "assist.nav", []string{paths.FieldVisit}}
+	toOwnPeople  = &menuEntry{paths.Assisted, "assist.nav", []string{paths.FieldVisit, paths.Houses, paths.GroupSession}}
 	toWatch      = &menuEntry{paths.ClusterHealth, "watch.title", []string{"/konsensus", "/jejak"}}
 	toNational   = &menuEntry{NationalPath, "national.nav", nil}
 	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}

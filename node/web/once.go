@@ -43,6 +43,8 @@ var repeatable = map[string]bool{
 	"POST /tampilan":       true,
 	"POST /edaran/baru":    true,
 
+	"POST /kasus/{id}/cari": true,
+
 	"POST /meja/masuk":  true,
 	"POST /meja/keluar": true,
 }

@@ -20,8 +20,6 @@ import (
 // protectionLinks lead to what other cases say of the person.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func protectionLinks(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,8 +73,6 @@ func protectionLinks(v *Visit, f CaseFile) templ.Component {
 
 // reviewNotices say what was sent back and why, until it is answered.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func reviewNotices(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -135,8 +131,6 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 
 // riskBands are never printed: the paper goes to people outside the balai.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func riskBands(v *Visit, risks []caseload.Risk) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func signInBody(f *ui.Form, locked, kept bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -254,8 +252,6 @@ func signInBody(f *ui.Form, locked, kept bool) templ.Component {
 // ProofFields asks for the password and the code.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func ProofFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -285,8 +281,6 @@ func ProofFields(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func againBody(f *ui.Form, act, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -392,8 +386,6 @@ func againBody(f *ui.Form, act, back string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func firstBody(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -504,8 +496,6 @@ func firstBody(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func neutralBody(now time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 // typedBody gives back what was typed, ready to copy.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func typedBody(typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -124,8 +122,6 @@ func typedBody(typed []written) templ.Component {
 // keptBody is what was typed when a session ended, of a form without drafts.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func keptBody(typed []written, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -172,8 +168,6 @@ func keptBody(typed []written, back string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -302,8 +296,6 @@ func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ
 // sentBody says that a form was sent before. What was typed since is the reader's to
 // send or to leave.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func sentBody(v *Visit, why, led string, typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

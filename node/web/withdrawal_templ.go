@@ -19,8 +19,6 @@ import (
 // withdrawalNotice stands on every tab of a case until somebody has decided about a withdrawn consent to be served.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

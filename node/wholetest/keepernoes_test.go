@@ -21,6 +21,8 @@ type noes struct {
 	t                                    *testing.T
 	erased, hidden, restricted, ordinary casework.Case
 	leaves, helper                       casework.UserID
+	nurse                                casework.UserID
+	houseStaff                           string
 	consent, grant, token                string
 }
 
@@ -35,6 +37,9 @@ func beforeTheNoes(t *testing.T, b *nodetest.Balai) *noes {
 	b.Must("head", http.MethodPost, "/grants", map[string]any{"user": b.Worker(), "group": "HIV", "until": time.Now().AddDate(0, 1, 0), "why": "mendampingi pengobatan"}, &made)
 	n.grant = made.ID
 	b.Must("head", http.MethodPost, n.ofOrdinary("/team"), map[string]any{"user": n.helper, "as": "perawat"}, nil)
+	b.Must("head", http.MethodPost, "/houses", client.HousePlan{Name: "Cempaka", Beds: []client.Bed{{Name: "1"}}}, &made)
+	n.nurse, n.houseStaff = b.Hire("perawat", "perawat"), "/workplaces/"+made.ID+"/staff"
+	b.Must("head", http.MethodPost, n.houseStaff, client.NewAssignments{Staff: []client.Assignee{{User: string(n.nurse), As: "perawat"}}}, nil)
 	var tokens struct{ Items []struct{ ID string } }
 	b.Must("pembantu", http.MethodGet, "/tokens", nil, &tokens)
 	n.token = tokens.Items[0].ID
@@ -56,6 +61,7 @@ func (n *noes) say() {
 	n.Must("worker", http.MethodPost, n.ofOrdinary("/people"), client.SomeoneDetails{Name: "Zqcalo", Barred: true}, nil)
 	n.Must("head", http.MethodDelete, "/grants/"+n.grant, nil, nil)
 	n.Must("head", http.MethodDelete, n.ofOrdinary("/team/"+string(n.helper)), nil, nil)
+	n.Must("head", http.MethodDelete, n.houseStaff+"/"+string(n.nurse), nil, nil)
 	n.Must("admin", http.MethodDelete, "/tokens/"+n.token, nil, nil)
 	n.Must("admin", http.MethodPatch, "/users/"+string(n.leaves), nodetest.At{Version: 1, Body: map[string]bool{"disabled": true}}, nil)
 	n.WaitKept()
@@ -92,6 +98,7 @@ func (n *noes) undone() (all []string) {
 		"do not look for me":     strings.Contains(n.read("worker", n.ofOrdinary("/tracing")), `"obstacle":"unwilling"`),
 		"end of a grant":         strings.Contains(n.read("dpo", "/grants"), `"ended"`),
 		"end in a team":          !strings.Contains(n.read("head", n.ofOrdinary("/team")), string(n.helper)),
+		"end of an assignment":   strings.Contains(n.read("head", n.houseStaff), `"staff":[]`),
 		"end of a token":         client.IsStatus(n.Do("pembantu", http.MethodGet, "/me", nil, nil), http.StatusUnauthorized),
 		"end of an account":      n.Do("", http.MethodPost, "/sign-in", map[string]string{"login": "keluar", "password": nodetest.Password}, nil) != nil,
 		"what was never refused": strings.Contains(seen, "Zqbiasa") && !strings.Contains(n.read("head", n.ofOrdinary("/restriction")), `"since"`),
@@ -115,7 +122,7 @@ func testANoOutlivesEveryWayBack(t *testing.T) {
 	mgl.Stop()
 	image := mgl.Image()
 	mgl.Start()
-	if undone := n.undone(); len(undone) != 10 {
+	if undone := n.undone(); len(undone) != 11 {
 		t.Fatalf("before anybody said no, only these do not hold: %q", undone)
 	}
 	n.say()
@@ -171,7 +178,7 @@ func testANoOutlivesEveryWayBack(t *testing.T) {
 	})
 	mgl.Must("head", http.MethodPost, "/keepers/give-up", nil, nil)
 	mgl.WaitKept()
-	if undone := n.undone(); len(undone) != 10 {
+	if undone := n.undone(); len(undone) != 11 {
 		t.Errorf("only these are undone: %q", undone)
 	}
 	c.Check()

@@ -18,15 +18,7 @@ import (
 const maxCoursePlaces = 200
 
 // CourseDetails are what people write about a course. All but Instructor is public.
-type CourseDetails struct {
-	Name       string       `json:"name"`
-	Trade      string       `json:"trade" doc:"A standard name such as menjahit, or lainnya"`
-	From       casework.Day `json:"from"`
-	Until      casework.Day `json:"until"`
-	Places     int          `json:"places"`
-	Instructor string       `json:"instructor,omitempty"`
-	Cancelled  bool         `json:"cancelled,omitempty"`
-}
+type CourseDetails care.CourseDetails
 
 // A Course is a row of Courses.
 type Course struct {

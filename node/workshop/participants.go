@@ -16,7 +16,7 @@ import (
 )
 
 // Attending is the state of a training that has no result yet.
-const Attending = "mengikuti"
+const Attending = care.TrainingAttended
 
 // stopped is the one result that needs no course that has begun.
 const stopped = "berhenti"

@@ -178,3 +178,9 @@ type Admission struct {
 	// A pointer keeps the Go client's Admission comparable, as it was released.
 	FamilyBeds *[]ID `json:"familyBeds,omitempty" doc:"Further beds, at most one for each other member of the family"`
 }
+
+// BedUse says who has a bed. The access check reads it, and package caseload writes it.
+type BedUse struct {
+	Case casework.CaseID `json:"case"`
+	Stay ID              `json:"stay"`
+}

@@ -2,6 +2,9 @@ package care
 
 import "serasi/node/casework"
 
+// TrainingAttended is the state of a training that has no result yet.
+const TrainingAttended = "mengikuti"
+
 // The states of a training that tell whether it was completed.
 const (
 	TrainingPassed = "lulus"
@@ -25,4 +28,15 @@ func (p Provision) WithResult(state string, day casework.Day) Provision {
 		p.Passed = min(passed, day)
 	}
 	return p
+}
+
+// CourseDetails describe a course. The access check reads them, and package workshop writes them.
+type CourseDetails struct {
+	Name       string       `json:"name"`
+	Trade      string       `json:"trade" doc:"A standard name such as menjahit, or lainnya"`
+	From       casework.Day `json:"from"`
+	Until      casework.Day `json:"until"`
+	Places     int          `json:"places"`
+	Instructor string       `json:"instructor,omitempty"`
+	Cancelled  bool         `json:"cancelled,omitempty"`
 }

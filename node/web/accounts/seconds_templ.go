@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func secondsBody(v *visit, open, done []access.Second, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -61,8 +59,6 @@ func secondsBody(v *visit, open, done []access.Second, rest parts.Rest) templ.Co
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func secondGroup(v *visit, title string, list []access.Second) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -201,8 +197,6 @@ func secondGroup(v *visit, title string, list []access.Second) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func secondState(v *visit, s access.Second) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

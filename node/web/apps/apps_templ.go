@@ -33,8 +33,6 @@ func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func portNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -80,8 +78,6 @@ func portNotice(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -363,8 +359,6 @@ func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func termsFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -394,8 +388,6 @@ func termsFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -575,8 +567,6 @@ func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) tem
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -893,8 +883,6 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func keyBody(v *visit, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,8 +22,6 @@ import (
 // sheetColleagues says who is asked for which section, and asks for another. Links reach it as ?minta=1#rekan.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -114,8 +112,6 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -225,8 +221,6 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -386,9 +380,9 @@ func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, re
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var16 string
-					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(formparts.ResultWords(v.Visit, score))
+					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(v.resultWords(score))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 81}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 64}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 					if templ_7745c5c3_Err != nil {

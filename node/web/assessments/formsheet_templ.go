@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,8 +151,6 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -220,8 +216,6 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 // sectionAnswers is a section to read. Secret answers come only when the reader asks for that section.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -281,8 +275,6 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -436,8 +428,6 @@ func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 
 // afterSheet is what remains of the stage that a sheet belongs to.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

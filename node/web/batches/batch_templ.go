@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func listBody(v *visit, page casework.Page[batch.ListedBatch]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,8 +76,6 @@ func listBody(v *visit, page casework.Page[batch.ListedBatch]) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -266,8 +262,6 @@ func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func receiptBody(v *visit, list batch.ReceiptList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -19,8 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func noSelectionBody(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -63,8 +61,6 @@ func noSelectionBody(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func formBody(v *visit, f *ui.Form, action string, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -175,8 +171,6 @@ func formBody(v *visit, f *ui.Form, action string, options []ui.Option) templ.Co
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func actionFields(v *visit, f *ui.Form, action string, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -263,8 +257,6 @@ func actionFields(v *visit, f *ui.Form, action string, options []ui.Option) temp
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func proposalFields(v *visit, f *ui.Form, offices []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -342,8 +334,6 @@ func proposalFields(v *visit, f *ui.Form, offices []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func recordField(v *visit, f *ui.Form, prefix string, in careparts.Input) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -32,6 +32,10 @@ func (v *visit) assistedPage() error {
 	if err != nil {
 		return err
 	}
+	places, err := v.cases.Assistance().Workplaces(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
 	busy := slices.DeleteFunc(slices.Clone(people), func(p caseload.Assisted) bool { return len(p.Tasks) == 0 })
 	onlyBusy := v.Query("saring") == "tugas"
 	chips := []ui.NavItem{
@@ -44,8 +48,11 @@ func (v *visit) assistedPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(caseload.AssistedTable(people, v.Lang), nil)
 	}
+	if !onlyBusy {
+		people = slices.DeleteFunc(people, func(p caseload.Assisted) bool { return careparts.LivesAt(places, p) })
+	}
 	page, rest := parts.PageOf(v.Visit, people, func(p caseload.Assisted) string { return string(p.Case) })
-	return v.Show(ui.PageProps{Title: v.T("assist.nav")}, assistedBody(v, chips, page, rest))
+	return v.Show(ui.PageProps{Title: v.T("assist.nav")}, assistedBody(v, chips, places, page, rest))
 }
 
 // ownPart is what a profession does beside its notes.

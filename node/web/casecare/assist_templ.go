@@ -10,19 +10,19 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/letter"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
-func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest parts.Rest) templ.Component {
+func assistedBody(v *visit, chips []ui.NavItem, places []access.Workplace, people []caseload.Assisted, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -43,11 +43,21 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.AssistedLines(v.Visit, people).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.Workplaces(v.Visit, places).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if len(people) > 0 || len(places) == 0 {
+			templ_7745c5c3_Err = careparts.AssistedLines(v.Visit, people).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		templ_7745c5c3_Err = v.ListEnd(rest.Next, rest.Total).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
+		templ_7745c5c3_Err = ui.More(paths.GroupSession, v.T("house.session")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -55,8 +65,6 @@ func assistedBody(v *visit, chips []ui.NavItem, people []caseload.Assisted, rest
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -230,8 +238,6 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -316,8 +322,6 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -351,8 +355,6 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func dispatchForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,8 +24,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -187,8 +185,6 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -260,12 +256,17 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if v.May(casework.ReadCase) {
+			shift, staff := ui.GoTo(paths.House(h.House.ID), v.T("house.open.house")), ui.GoTo(paths.Staff(h.House.ID), v.T("house.staff"))
+			templ_7745c5c3_Err = ui.Buttons(shift.About(houseName(h.House)), staff.About(houseName(h.House))).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		return nil
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -317,7 +318,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 					var templ_7745c5c3_Var13 string
 					templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(format.Number(free[limits]))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 69, Col: 36}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 73, Col: 36}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 					if templ_7745c5c3_Err != nil {
@@ -432,8 +433,6 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -23,8 +23,6 @@ import (
 // whyReadOnly says why a page about care has no form, unless the frame says so.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func whyReadOnly(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -54,8 +52,6 @@ func whyReadOnly(v *visit, file care.File) templ.Component {
 
 // careFormBody is a form about care.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func careFormBody(v *visit, p careFormProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -188,8 +184,6 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 // careConflict shows what a colleague wrote meanwhile, unless both is nil.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -225,8 +219,6 @@ func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) tem
 
 // careFields are the fields of a form: what most people need, then the rest folded.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -276,8 +268,6 @@ func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -335,8 +325,6 @@ func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.Fil
 
 // careField is one field of a form about care.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -210,8 +208,6 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func servicesGiven(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -297,8 +293,6 @@ func servicesGiven(v *visit, t servicesTab) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func bedAtSide(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -483,8 +477,6 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 
 // recordsAtSide lists devices or programmes. Its children stand below them.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func recordsAtSide(v *visit, k careparts.Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

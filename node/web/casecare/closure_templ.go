@@ -22,8 +22,6 @@ import (
 // contactFields are offered for every case, so that a request does not tell of a risk that is confidential.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -79,8 +77,6 @@ func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -108,8 +104,6 @@ func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -156,8 +150,6 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 // reopenLinks stand under the record of termination. A death is taken back on its own page.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -201,8 +193,6 @@ func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -272,8 +262,6 @@ func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func reopenBody(v *visit, f *ui.Form, c casework.Case, others []caseload.CaseLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

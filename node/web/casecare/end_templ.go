@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -203,8 +201,6 @@ func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []we
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -365,8 +361,6 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func settleBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

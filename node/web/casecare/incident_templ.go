@@ -22,8 +22,6 @@ import (
 // incidentGroup shows what is open, or else the last one, and folds the rest.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -96,8 +94,6 @@ func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,8 +159,6 @@ func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) temp
 
 // incidentFormBody is the one form for an incident, whoever writes it.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -268,8 +262,6 @@ func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func reportedIncidentBody(v *visit, form *ui.Form, f web.CaseFile, i caseload.ReportedIncident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

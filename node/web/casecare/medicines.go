@@ -63,6 +63,8 @@ func (m medicineDay) list(day casework.Day, ended bool) []care.Record[care.Medic
 	return sliceutil.Filter(m.List, func(r care.Record[care.Medicine]) bool { return r.Data.EndedBefore(day) == ended })
 }
 
+func (m medicineDay) hasAllergy() bool { return m.Allergies != nil && m.Allergies.Data.To != "" }
+
 func (v *visit) allergyWords(m medicineDay) string {
 	switch {
 	case m.Allergies == nil:
@@ -95,7 +97,11 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 	switch {
 	case !m.Keeps:
 	case slices.Contains(m.Brought, d.Line) && !slices.Contains(m.Allergic, d.Line):
-		p.Href, p.Act = at, ui.PostTo(at, v.T("medicine.continue"), "cara", "lanjut", "_versi", strconv.FormatUint(d.Step, 10))
+		label := v.T("medicine.continue")
+		if m.hasAllergy() {
+			label = v.T("house.allergy.continue")
+		}
+		p.Href, p.Act = at, ui.PostTo(at, label, "cara", "lanjut", "_versi", strconv.FormatUint(d.Step, 10))
 	case d.Stopped != "":
 		p.Act = ui.GoTo(at, v.T("medicine.again"))
 	default:
@@ -155,6 +161,7 @@ func readPrescription(f *ui.Form) (in caseload.NewPrescription, err error) {
 		From: casework.Day(f.Date("from")), Until: casework.Day(f.Date("until")),
 	}
 	in.DespiteAllergy = f.Value("despiteAllergy") != ""
+	in.AllergiesCompared = new(f.Value("allergiesCompared") != "")
 	in.Times = slices.DeleteFunc(ui.Chosen[string](f, "times"), func(t string) bool { return t == asNeeded })
 	for _, typed := range strings.FieldsFunc(f.Value("other"), func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
 		in.Times = append(in.Times, parts.TypedTimeOfDay(typed))
@@ -198,7 +205,11 @@ func (v *visit) setAllergies() error {
 		web.Rebase(f, now.Step, v.T("medicine.stale"))
 		return v.showMedicines(f)
 	}
-	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.Visit, "obat"), v.T("care.saved"))
+	told := v.T("care.saved")
+	if f.Trim("to") != "" {
+		told = words.Sentences(v.T("house.allergy.saved"), v.T("house.allergy.limits"))
+	}
+	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.Visit, "obat"), told)
 }
 
 func (v *visit) medicinePage() error { return v.showMedicine(nil) }

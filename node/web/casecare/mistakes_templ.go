@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -51,8 +49,6 @@ func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -121,8 +117,6 @@ func closureReasonBody(v *visit, f *ui.Form, c casework.Case) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func mistakenRegistrationBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

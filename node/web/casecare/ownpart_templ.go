@@ -23,8 +23,6 @@ import (
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -133,8 +131,6 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -250,8 +246,6 @@ func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Componen
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -314,8 +308,6 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 
 // ownWork is the goals and the sessions of a profession.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -392,8 +384,6 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -482,8 +472,6 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 
 // ownRequests are the sections that the reader is asked for.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func ownRequests(v *visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,8 +24,6 @@ import (
 // planStep says what the plan lacks or whom it waits for, and has the one button that takes it on.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func planStep(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -138,8 +136,6 @@ func planStep(v *visit, t planTab) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func planGroups(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -257,8 +253,6 @@ func planGroups(v *visit, file care.File) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func addGoalLink(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -288,8 +282,6 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 
 // goalLines shows the goals of one version. Those of the draft can be changed.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,8 +24,6 @@ import (
 // planTabBody is in the order of the work, but a plan stands first once there is one.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func planTabBody(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -179,8 +177,6 @@ func planTabBody(v *visit, t planTab) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sheetsGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -286,8 +282,6 @@ func sheetsGroup(v *visit, t planTab) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func conferencesGroup(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -382,8 +376,6 @@ func conferencesGroup(v *visit, file care.File) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func endingGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -472,8 +464,6 @@ func endingGroup(v *visit, t planTab) templ.Component {
 
 // deathLink leads from the end of a case, also a closed one, to where a death is recorded.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func deathLink(v *visit, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ import (
 // tasksGroup has all tasks of a case, and the form for one more.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -166,8 +164,6 @@ func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func taskResultForm(v *visit, f *ui.Form, takesVisit bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,8 +102,6 @@ func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,8 +172,6 @@ func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func otherWays(ways []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -15,6 +15,7 @@ import (
 
 func caseRoutes(r router) {
 	r.Page("GET /kasus/{id}", (*visit).casePage, "getCase timeline readiness", casework.ReadCase, casework.FollowUp)
+	r.Page("POST /kasus/{id}/cari", (*visit).searchHistory, "searchTimeline", casework.ReadCase)
 	r.Page("GET /kasus/{id}/ubah", (*visit).editCasePage, "getCase", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /kasus/{id}/ubah", (*visit).editCase, "editCase", casework.WriteCase, casework.Assign, casework.GrantSecrecy)
 	r.Page("GET /kasus/{id}/tugaskan", web.Unfilled((*visit).showAssign), web.OnlyForm, casework.Assign)

@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -41,6 +39,10 @@ func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		}
+		templ_7745c5c3_Err = historySearch(v, v.historySearchForm()).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		templ_7745c5c3_Err = ui.Filters(v.T("casefile.kind"), v.historyFilters()).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
@@ -82,8 +84,6 @@ func historyBody(v *visit, f web.CaseFile, page casework.Page[caseload.Moment]) 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -138,8 +138,6 @@ func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Compon
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -192,7 +190,7 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 				var templ_7745c5c3_Var8 string
 				templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(e.title)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `casefile/casestory.templ`, Line: 40, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `casefile/casestory.templ`, Line: 41, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 				if templ_7745c5c3_Err != nil {
@@ -238,8 +236,6 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -320,8 +316,6 @@ func noteEntry(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func noteText(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -383,7 +377,7 @@ func noteText(v *visit, f web.CaseFile, n casework.Note) templ.Component {
 			var templ_7745c5c3_Var13 string
 			templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("casefile.hidden"))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `casefile/casestory.templ`, Line: 85, Col: 29}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `casefile/casestory.templ`, Line: 86, Col: 29}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 			if templ_7745c5c3_Err != nil {

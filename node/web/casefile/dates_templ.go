@@ -21,8 +21,6 @@ import (
 // dayOfLife is a day, marked if it is of a clock that was wrong.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -56,8 +54,6 @@ func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 
 // stepDay says on which day a step happened, if it was written down later or by a wrong clock.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func stepDay(v *visit, s casework.Step) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -100,8 +96,6 @@ func stepDay(v *visit, s casework.Step) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func dateBody(v *visit, form *ui.Form, f web.CaseFile, s *casework.Step) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

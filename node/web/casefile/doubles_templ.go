@@ -22,8 +22,6 @@ import (
 // doublesGroup is drawn twice in its tab: it stands first if it is pressing, and else last.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,8 +73,6 @@ func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func doubleToJudge(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[casework.UserID]string, unreached []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -142,8 +140,6 @@ func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[casework.UserID]s
 // workerBody tells no more of a case than that it waits.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func workerBody(v *visit, f *ui.Form, e waits.Errand, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -209,8 +205,6 @@ func workerBody(v *visit, f *ui.Form, e waits.Errand, leads []ui.Option) templ.C
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func classesBody(v *visit, page waits.Errands) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 // to call, and what is left to do here.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func goneBody(v *visit, f web.CaseFile, late casework.Page[casework.Note]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -76,8 +74,6 @@ func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -163,8 +159,6 @@ func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func followUps(v *visit, list []caseload.RiskFollowedUp) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

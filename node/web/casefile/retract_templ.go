@@ -19,8 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -119,8 +117,6 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, entries casework.Page[caseload.FileEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -264,8 +260,6 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -324,8 +318,6 @@ func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func exposure(v *visit, r caseload.Retraction) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func personSummary(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -92,8 +90,6 @@ func personSummary(v *visit, f web.CaseFile) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func summaryText(text string, link ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -125,8 +121,6 @@ func summaryText(text string, link ui.NavItem) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func unknownFacts(facts []ui.NavItem, linked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,8 +331,6 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 // balaiBody is all that is known of one balai.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -443,8 +439,6 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sitesBody(v *visit, sites []directory.SiteCheck, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -100,8 +98,6 @@ func sitesBody(v *visit, sites []directory.SiteCheck, chips []ui.NavItem) templ.
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func siteCheckBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -233,8 +229,6 @@ func siteCheckBody(v *visit, f *ui.Form) templ.Component {
 // balaiRegisters are what the records of a balai say, for other balai and for the public.
 // The public gets no exact counts: a small number that changes could point to one person.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func balaiRegisters(v *visit, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -104,8 +102,6 @@ func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func group(v *web.Visit, title string, list []circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,8 +147,6 @@ func group(v *web.Visit, title string, list []circular.Circular) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -398,8 +392,6 @@ func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 // standing says what the circular means for this balai.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -459,8 +451,6 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func changes(v *web.Visit, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

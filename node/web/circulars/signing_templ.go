@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func newBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,8 +161,6 @@ func newBody(v *web.Visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func signStep(v *web.Visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -218,8 +214,6 @@ func signStep(v *web.Visit) templ.Component {
 
 // signingSteps tell how one more signature comes to a circular.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -369,8 +363,6 @@ func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -509,8 +501,6 @@ func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func handInBody(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

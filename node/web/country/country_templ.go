@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func countryBody(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -352,8 +350,6 @@ func meanings(p sheet) (facts []ui.Fact) {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -451,8 +447,6 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func charts(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -521,8 +515,6 @@ func charts(v *visit, p sheet) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func shares(caption, note string, rows []ui.Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -550,8 +542,6 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func amounts(v *visit, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -582,8 +572,6 @@ func amounts(v *visit, f national.Figures) templ.Component {
 
 // balaiTable gives a province a row of its own where it has several balai.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -771,8 +759,6 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func about(v *visit, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -881,8 +867,6 @@ func about(v *visit, p sheet) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1014,8 +998,6 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1223,8 +1205,6 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, optional bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1272,8 +1252,6 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

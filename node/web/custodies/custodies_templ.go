@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -251,8 +249,6 @@ func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func signatures(v *web.Visit, s membership.CustodySheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -187,7 +187,10 @@ func (v *visit) teamLine(c circleView, m access.TeamMember) ui.SomeoneProps {
 	if !m.Until.IsZero() {
 		line.HearsNote = v.T("front.until", "day", words.Date(v.Ctx, m.Until))
 	}
-	if c.Can(casework.Assign) {
+	if m.Through.ID != "" {
+		line.Is = words.Dotted(line.Is, m.Through.Name)
+		line.Act = ui.GoTo(paths.Staff(m.Through.ID), v.T("house.staff"))
+	} else if c.Can(casework.Assign) {
 		line.Act = ui.PostTo(v.CasePath("tim", "keluar"), v.T("team.drop.do"), "user", string(m.User))
 	}
 	return line

@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,8 +273,6 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 // to everybody else those that a case begins with.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -436,8 +432,6 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 // settleButtons leave out the service where a balai only informs and refers.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -469,8 +463,6 @@ func settleButtons(v *visit, mode casework.Mode) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -577,8 +569,6 @@ func queueLengths(v *visit, queues []counter.DeskQueue) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func expectedVisitors(v *visit, list []counter.ExpectedVisitor) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,8 +22,6 @@ import (
 // ticketBody prints the slip alone.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -339,8 +337,6 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 // missedCall offers the way back into the queue, and asks after somebody urgent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -428,8 +424,6 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -539,8 +533,6 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -588,8 +580,6 @@ func ticketTags(v *visit, t counter.Ticket) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[counter.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -26,8 +26,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -263,8 +261,6 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 // firstQuestions are those that the short and the full form share.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -347,8 +343,6 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 // secrecyAndAlert are folded, because others can see the screen of a counter.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -393,8 +387,6 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -424,8 +416,6 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func identityQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -593,8 +583,6 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -659,8 +647,6 @@ func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func caseQuestions(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -704,8 +690,6 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 
 // topicList has the open topics, and a button for each other one.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -773,8 +757,6 @@ func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) te
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -862,8 +844,6 @@ func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Com
 // suspectList shows who may be registered already, before anything is opened. One press
 // says which of them it is, and goes on with what was typed.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1004,8 +984,6 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func suspectLine(v *visit, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1103,8 +1081,6 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func registeredBody(v *visit, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1208,8 +1184,6 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 // toldOf says who knows that somebody has come.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func toldOf(told []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1242,8 +1216,6 @@ func toldOf(told []string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func knownLines(v *visit, found []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

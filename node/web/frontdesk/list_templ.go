@@ -30,8 +30,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func listBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -164,8 +162,6 @@ func listBody(v *listVisit, view listView) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -199,8 +195,6 @@ func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func searchBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -251,8 +245,6 @@ func searchBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func caseTable(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -313,8 +305,6 @@ func caseTable(v *listVisit, view listView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -403,8 +393,6 @@ func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseListRow, worker string, selectable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -583,8 +571,6 @@ func caseRow(v *listVisit, columns []caselist.CaseAttribute, row caselist.CaseLi
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -677,8 +663,6 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 
 // foundRequests stand in the search for cases when it has found none.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func foundRequests(v *listVisit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

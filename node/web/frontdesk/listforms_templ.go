@@ -17,8 +17,6 @@ import (
 // passOn keeps the rest of an address when a form changes a part of it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func passOn(a listAddress, shown ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -46,8 +44,6 @@ func passOn(a listAddress, shown ...string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -123,8 +119,6 @@ func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkG
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func linkGroups(groups []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -171,8 +165,6 @@ func linkGroups(groups []linkGroup) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -202,8 +194,6 @@ func questionsBody(v *listVisit, a listAddress, sections []linkGroup) templ.Comp
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func attributeBody(v *listVisit, a listAddress, field filterField) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -277,8 +267,6 @@ func attributeBody(v *listVisit, a listAddress, field filterField) templ.Compone
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -326,8 +314,6 @@ func rangeFields(v *listVisit, f *ui.Form, name string, props ui.FieldProps) tem
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func countBody(v *listVisit, view countView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -434,8 +420,6 @@ func countBody(v *listVisit, view countView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func savedBody(v *listVisit, a listAddress, f *ui.Form, saved []caselist.SavedList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -100,6 +100,10 @@ var tasksOfPages = map[string]string{
 	"/v":                      "menandatangani",
 
 	"/dampingan":               "dampingan",
+	"/wisma":                   "jaga",
+	"/penugasan":               "jaga",
+	"/sesi-kelompok":           "jaga",
+	"/kursus/{row}/hadir":      "jaga",
 	"/dampingan/{id}/obat":     "obat",
 	"/dampingan/{id}/kejadian": "bahaya",
 	"/lapangan":                "kunjungan",

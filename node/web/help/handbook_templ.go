@@ -15,8 +15,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -127,8 +125,6 @@ func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -293,8 +289,6 @@ func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -331,8 +325,6 @@ func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -368,8 +360,6 @@ func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func handbookPartBody(v *visit, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func keysHelp() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,8 +149,6 @@ func keysHelp() templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func wordsBody(v *visit, terms []casework.Term, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -291,8 +287,6 @@ func wordsBody(v *visit, terms []casework.Term, rest parts.Rest) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func lawsBody(v *visit, laws []letter.Law) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

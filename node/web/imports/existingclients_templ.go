@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -48,8 +46,6 @@ func servedQuestion(f *ui.Form, u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -88,8 +84,6 @@ func valueQuestionField(f *ui.Form, i int, q exchange.ImportQuestion) templ.Comp
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func importForecast(u exchange.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -146,8 +140,6 @@ func importForecast(u exchange.Upload) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func earlierImportsBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func body(v *web.Visit, f *ui.Form, k health.Keepers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func letterFormBody(v *visit, f *ui.Form, got letter.View, s letter.Settings) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -162,8 +160,6 @@ func letterFormBody(v *visit, f *ui.Form, got letter.View, s letter.Settings) te
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func letterPartForm(f *ui.Form, i int, p letter.Part) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casework.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -410,8 +408,6 @@ func letterSettingsBody(v *visit, f *ui.Form, s letter.Settings, people []casewo
 // letterSettingsPart is one list with its rows, and the form for one more.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all map[string][][2]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -532,8 +528,6 @@ func letterSettingsPart(f *ui.Form, s letter.Settings, part, title string, all m
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func letterSettingsForm(f *ui.Form, s letter.Settings, part, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

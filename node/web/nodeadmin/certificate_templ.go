@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func certificateBody(v *visit, a trust.BalaiAuthority, waits bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -186,8 +184,6 @@ func certificateBody(v *visit, a trust.BalaiAuthority, waits bool) templ.Compone
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func installSteps(device string, steps ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -19,8 +19,6 @@ import (
 // waitingHours says when handoffs will wait: those of all balai, and those with each one.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func waitingHours(v *visit, w health.Watch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,8 +138,6 @@ func waitingHours(v *visit, w health.Watch) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -225,8 +221,6 @@ func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func maintenanceBody(v *visit, f *ui.Form, announced bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

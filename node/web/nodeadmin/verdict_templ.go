@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func verdictBody(v *visit, f *ui.Form, x membership.Motion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -118,8 +116,6 @@ func verdictBody(v *visit, f *ui.Form, x membership.Motion) templ.Component {
 
 // signingSteps tells how an officer's signature on a motion comes to a page.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func signingSteps(v *visit, x membership.Motion, file string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

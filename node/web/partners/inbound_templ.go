@@ -26,8 +26,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -103,8 +101,6 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 
 // inboundFields ask about the person. Children stand before the folds.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func inboundFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -232,8 +228,6 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -277,8 +271,6 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -534,8 +526,6 @@ func inboundBody(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Op
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -645,8 +635,6 @@ func inboundDecisionForm(v *visit, f *ui.Form, r district.InboundReferral, known
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -778,8 +766,6 @@ func inboundConsentPanel(v *visit, f *ui.Form, r district.InboundReferral) templ
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -809,8 +795,6 @@ func inboundStationLine(v *visit, r district.InboundReferral) templ.Component {
 
 // inboundContent is what both sides have written, the latest first.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func inboundContent(v *visit, r district.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -23,8 +23,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, warnings []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -133,8 +131,6 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -247,8 +243,6 @@ func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Co
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, editable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -336,8 +330,6 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -428,8 +420,6 @@ func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []distric
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -550,8 +540,6 @@ func partnerAccountFold(v *visit, f *ui.Form, a district.PartnerAccount) templ.C
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func publicPortOffNotice(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -579,8 +567,6 @@ func publicPortOffNotice(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

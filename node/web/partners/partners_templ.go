@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -126,8 +124,6 @@ func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, rest 
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -527,8 +523,6 @@ func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) te
 // replyBody is the public page: a code, then an answer. It shows nothing of the person.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -635,8 +629,6 @@ func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ
 
 // replyForm takes the answer of a partner. At the desk it is known who answers, and to which letter.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func replyForm(v *visit, f *ui.Form, about parts.Facts, atDesk bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

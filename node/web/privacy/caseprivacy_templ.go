@@ -24,8 +24,6 @@ import (
 // casePrivacyBody is the tab Privasi: what the person agreed to, their rights, and who may see the case.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -333,8 +331,6 @@ func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func consentsGroup(v *visit, f web.CaseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -408,8 +404,6 @@ func consentsGroup(v *visit, f web.CaseFile, list []casework.Consent) templ.Comp
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func secrecyAside(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -501,8 +495,6 @@ func secrecyAside(v *visit, f web.CaseFile) templ.Component {
 
 // subjectRequestForm is open for somebody who has nothing else to do on the page.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -614,8 +606,6 @@ func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
 
 // rarePrivacyActs are folded. The one that was sent with a fault is open.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func rarePrivacyActs(v *visit, f *ui.Form, restricted, held, inCare bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

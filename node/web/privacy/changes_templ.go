@@ -22,8 +22,6 @@ import (
 // correctionForm puts what has changed above the answer, because the answer confirms it. changes is nil without the grant.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func correctionForm(v *visit, f *ui.Form, r access.SubjectRequest, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,8 +18,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func consentForm(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -166,8 +164,6 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -239,8 +235,6 @@ func consentLines(v *visit, f web.CaseFile, list []casework.Consent) templ.Compo
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func consentTag(v *visit, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -329,8 +323,6 @@ func consentTag(v *visit, c casework.Consent) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func withdrawBody(v *visit, form *ui.Form, c casework.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

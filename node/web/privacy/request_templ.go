@@ -19,8 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func findBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -68,8 +66,6 @@ func findBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -296,8 +292,6 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, chan
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -347,8 +341,6 @@ func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component 
 
 // requestForms offers the answer before a copy is made too, because a download does not reload the page.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -466,8 +458,6 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func answerForm(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -17,8 +17,6 @@ import (
 // documentProgress shows both balai how many documents have followed the record.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func documentProgress(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,8 +19,6 @@ import (
 // familyNotice says who belongs to the person of a handoff, and leads to the step for all of them.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func familyNotice(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,8 +76,6 @@ func familyNotice(v *visit, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func familyList(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -161,8 +157,6 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -211,8 +205,6 @@ func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) tem
 // separationField asks for the reason if one of the acts behind a step would part a child from their carer.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -240,8 +232,6 @@ func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func separationText(v *visit, f *ui.Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,8 +202,6 @@ func handoffBody(v *visit, f *ui.Form, heading string, h handoffView) templ.Comp
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handoffTags(h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -243,8 +239,6 @@ func handoffTags(h referral.Handoff) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func handoffNotices(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -330,8 +324,6 @@ func handoffNotices(v *visit, h handoffView) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func handoffNext(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -389,8 +381,6 @@ func handoffNext(v *visit, h handoffView) templ.Component {
 
 // handoffSummary is all that the two balai have written to each other.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func handoffSummary(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -534,8 +524,6 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -724,8 +712,6 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -800,8 +786,6 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -829,8 +813,6 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func carerField(v *visit, f *ui.Form, id casework.HandoffID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -19,8 +19,6 @@ import (
 // delayNotices say why a handoff does not go on, or that its stage may be out of date.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func delayNotices(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -57,8 +55,6 @@ func delayNotices(v *visit, h referral.Handoff) templ.Component {
 // warnBeforeSending belongs on each form that sends a referral to a balai which is already chosen.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -88,8 +84,6 @@ func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 
 // warnOfUnreachable belongs below a list from which the destination is chosen.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func warnOfUnreachable(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -164,8 +158,6 @@ func warnOfUnreachable(v *visit) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func outageNotice(v *visit, title, advice string, other casework.BalaiCode, o referral.Outage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.Card, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -220,8 +218,6 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.C
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func checkList(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -105,8 +103,6 @@ func checkList(v *visit, r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.ChangedCases) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -281,8 +277,6 @@ func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.Change
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -366,8 +360,6 @@ func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func earlierRevisions(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -416,8 +408,6 @@ func earlierRevisions(v *visit, r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func revisionBody(v *visit, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

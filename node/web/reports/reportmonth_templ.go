@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func reportBody(v *visit, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -275,8 +273,6 @@ func reportBody(v *visit, p monthPage) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -322,8 +318,6 @@ func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func reportSide(v *visit, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -502,8 +496,6 @@ func reportSide(v *visit, r report.Report) templ.Component {
 // chapterFigures puts text below the table, because it does not fit a column of numbers.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -576,8 +568,6 @@ func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func figureRow(v *visit, p monthPage, f report.Figure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -24,8 +24,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -185,8 +183,6 @@ func reportsBody(v *visit, months []report.MonthLine) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func correctionTable(r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -266,8 +262,6 @@ func correctionTable(r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -361,8 +355,6 @@ func breakdownBody(v *visit, r report.Report, by string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -461,8 +453,6 @@ func flowRow(r report.Report, by string, f report.Flow) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func flowCell(r report.Report, by string, f report.Flow, column string, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -556,8 +546,6 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func behindBody(v *visit, b report.Behind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -767,8 +755,6 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -876,8 +862,6 @@ func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -910,8 +894,6 @@ func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1019,8 +1001,6 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func inboxBody(v *visit, b boxView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -233,8 +231,6 @@ func inboxBody(v *visit, b boxView) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -329,8 +325,6 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 
 // handoffTools narrow a list of handoffs, and do one thing to several.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func handoffTools(v *visit, b boxView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

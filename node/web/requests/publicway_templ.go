@@ -18,8 +18,6 @@ import (
 // publicWay says what keeps visitors from the public port, and lets the head accept the risk of a carrier.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func publicWay(v *visit, f *ui.Form, port request.PublicPort) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

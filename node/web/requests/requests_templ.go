@@ -26,8 +26,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []request.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -307,8 +305,6 @@ func publicRequestBody(v *visit, f *ui.Form, r request.PublicRequest, others []r
 // requestStep is one thing that staff can do with a request. Its fields are the children.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,8 +367,6 @@ func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func requestToCaseOrBalai(v *visit, f *ui.Form, r request.PublicRequest, others []request.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -478,8 +472,6 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r request.PublicRequest, others 
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func requestEndingStep(v *visit, f *ui.Form, r request.PublicRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -560,8 +552,6 @@ func requestEndingStep(v *visit, f *ui.Form, r request.PublicRequest) templ.Comp
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func takeDownBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -605,8 +595,6 @@ func takeDownBody(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func publicPortBody(v *visit, f *ui.Form, port request.PublicPort) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -19,8 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -141,8 +139,6 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,8 +200,6 @@ func fieldVisitForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -273,8 +267,6 @@ func offlineBody(v *visit, f *ui.Form, p ui.OfflineProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func unfiledVisits(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -320,8 +312,6 @@ func unfiledVisits(v *visit, state fieldState) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func offlineRule(v *visit, state fieldState) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/letter"
@@ -19,6 +20,7 @@ type ownDay struct {
 	atRisk  []caseload.Assisted // with a task; never cut
 	busy    []caseload.Assisted // the others with a task, the soonest first
 	idle    []caseload.Assisted
+	places  []access.Workplace
 	letters []letter.Dispatch
 
 	allPeople, allBusy, allTasks, allLetters int
@@ -29,6 +31,12 @@ const leastOwnRows = 5
 
 func (v *visit) ownDay(listed waits.Day) (day ownDay, err error) {
 	room := max(spareRows(listed), leastOwnRows)
+	if access.ProfessionOf(v.By.Roles) != "" {
+		day.places, err = v.cases.Assistance().Workplaces(v.Ctx, v.By)
+		if err != nil {
+			return day, err
+		}
+	}
 	if v.onlyAssists() {
 		people, err := v.cases.Assistance().People(v.Ctx, v.By)
 		if err != nil {
@@ -65,7 +73,7 @@ func (day *ownDay) addPeople(people []caseload.Assisted, hasRow map[casework.Cas
 			day.busy = append(day.busy, p)
 		case p.Danger.Stands():
 			idleAtRisk = append(idleAtRisk, p)
-		default:
+		case !careparts.LivesAt(day.places, p):
 			day.idle = append(day.idle, p)
 		}
 	}

@@ -25,8 +25,6 @@ import (
 // dayPart is absent without rows. Children are further lines.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string, p ui.GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -108,8 +106,6 @@ func dayPart(v *visit, day waits.Day, own ownDay, part waits.Part, title string,
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func foldedRow(v *visit, row waits.DayRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -157,8 +153,6 @@ func foldedRow(v *visit, row waits.DayRow) templ.Component {
 
 // personRow takes assisted from a profession's own list. For other users it is empty.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -211,8 +205,6 @@ func personRow(v *visit, tasks []waits.Errand, assisted caseload.Assisted, worke
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -267,8 +259,6 @@ func furtherTasks(v *visit, tasks []waits.Errand, assisted caseload.Assisted, wo
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func dangersOf(v *visit, e waits.Errand) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -296,8 +286,6 @@ func dangersOf(v *visit, e waits.Errand) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -368,8 +356,6 @@ func otherTasks(v *visit, tasks []waits.Errand, workers []waits.Carer) templ.Com
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -447,8 +433,6 @@ func moreErrandsBody(v *visit, q waits.ErrandQuery, page waits.Errands) templ.Co
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -501,8 +485,6 @@ func backlogs(v *visit, workers []waits.Carer) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func backlogTable(v *visit, caption string, workers []waits.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -25,8 +25,6 @@ type AlarmReader struct {
 // Alarm is the red band about a person in danger. Children say since when, and where it is written.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Alarm(title string, p AlarmProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,8 +18,6 @@ import (
 // labels. In size a line of text is 12 high. Without marks it is absent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Atlas(description, caption, land string, size image.Point, marks []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,8 +281,6 @@ func Atlas(description, caption, land string, size image.Point, marks []Mark) te
 // A screen reader says the sentence instead.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Spare(free int, none, sentence string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -342,8 +338,6 @@ func Spare(free int, none, sentence string) templ.Component {
 // Directory flows its DirectoryGroup children into up to three columns.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Directory() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -384,8 +378,6 @@ func Directory() templ.Component {
 
 // DirectoryGroup holds the NewsItem lines of one region.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func DirectoryGroup(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // House holds the Room items of one building.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func House(name, forWhom, free string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -94,8 +92,6 @@ func House(name, forWhom, free string) templ.Component {
 // Room holds Bed items under its label, which may be empty.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Room(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,8 +161,6 @@ const (
 
 // Bed is one bed. Text says who has it, or its state. href may be empty.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Bed(state BedState, number, text, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func buttons(acts []Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -60,8 +58,6 @@ func buttons(acts []Act) templ.Component {
 
 // Button draws an Act.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Button(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -192,8 +188,6 @@ func Button(a Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func actButton(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -296,8 +290,6 @@ func actButton(a Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func actLabel(a Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -360,8 +352,6 @@ func actLabel(a Act) templ.Component {
 // PrintButton prints the page. It needs script, and is hidden without it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func PrintButton(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -403,8 +393,6 @@ func PrintButton(label string) templ.Component {
 // Submit is the main button of a form.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Submit(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -445,8 +433,6 @@ func Submit(label string) templ.Component {
 
 // SubmitAs is a button that says what is meant: name=value goes along.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func SubmitAs(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -515,8 +501,6 @@ func SubmitAs(name, value, label string) templ.Component {
 // Danger is a button for what cannot be taken back.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Danger(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -584,8 +568,6 @@ func Danger(name, value, label string) templ.Component {
 // LinkButton leads to the page of the main action.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LinkButton(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -642,8 +624,6 @@ func LinkButton(href, label string) templ.Component {
 // Link is a link.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Link(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -699,8 +679,6 @@ func Link(href, label string) templ.Component {
 
 // Name is the name of what a link leads to. It stays where the link is of no use.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Name(href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -759,8 +737,6 @@ func Name(href string) templ.Component {
 // NamedLink is a Name of plain text.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func NamedLink(href, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -811,8 +787,6 @@ func NamedLink(href, name string) templ.Component {
 
 // Back leads to where the reader came from.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Back(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -870,8 +844,6 @@ func Back(href, label string) templ.Component {
 // More is the link below a list that shows only its beginning. Without href it is absent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func More(href, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -927,8 +899,6 @@ func More(href, label string) templ.Component {
 
 // Links is a short list of other pages, and absent without any.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Links(links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -997,8 +967,6 @@ func Links(links []NavItem) templ.Component {
 
 // LinkSection is a Section of nothing but Links.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func LinkSection(title string, links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

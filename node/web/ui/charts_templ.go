@@ -43,8 +43,6 @@ func longestBar(bars []Bar) int {
 // Last thin and says the difference.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Bars(caption, legend string, bars []Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -205,8 +203,6 @@ type Term struct{ Label, Value string }
 // Sum is a line that adds up to its last term. A Trend may be its child.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Sum(terms []Term) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -283,8 +279,6 @@ func Sum(terms []Term) templ.Component {
 
 // Trend is a column for each period, the present one last.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Trend(description string, periods []Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

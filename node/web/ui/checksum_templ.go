@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Checksum keeps a hash behind a fold, because few readers compare one. A page for paper passes open.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Checksum(label, hash string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -14,8 +14,6 @@ import "serasi/node/web/words"
 // Circle holds Someone items. It stands under an h2.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Circle() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,8 +70,6 @@ type SomeoneProps struct {
 
 // Someone says who somebody is, what they may know and how to reach them. Children take the whole width below.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Someone(name string, p SomeoneProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -351,8 +347,6 @@ func Someone(name string, p SomeoneProps) templ.Component {
 
 // Given lists what was agreed: each Fact is a matter, and how it came about.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Given(list []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -18,8 +18,6 @@ type ConsentProps struct {
 // Consent is a question to read out to the person. The fields for the answer are the children.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Consent(question string, p ConsentProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -70,8 +70,6 @@ func cross(at image.Point) string { return fmt.Sprintf("M%d %dl6 6m0-6l-6 6", at
 // CountryMap is the whole country with a circle for each of its parts, and a cross for each gap.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func CountryMap(description, caption, land string, blobs []Blob, gaps []Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -373,8 +371,6 @@ type Amount struct {
 // AmountCell is a Num for an Amount.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func AmountCell(a Amount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -477,8 +473,6 @@ func longestShare(rows []Share) int {
 
 // Shares is Bars for numbers that may be bounds, between which no difference can be told.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Shares(caption, note string, rows []Share) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -613,8 +607,6 @@ func Shares(caption, note string, rows []Share) templ.Component {
 // Halves puts its children two beside each other, where there is room.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Halves() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -656,8 +648,6 @@ func Halves() templ.Component {
 // SumRow is a row of Figures that adds up the rows above it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SumRow() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -698,8 +688,6 @@ func SumRow() templ.Component {
 
 // WordsCell stands across several columns, in place of their numbers.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func WordsCell(columns int, kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -14,8 +14,6 @@ import "serasi/node/web/words"
 // Counts holds Count items.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Counts(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -65,8 +63,6 @@ func Counts(label string) templ.Component {
 
 // Count is a large number and what it counts. href may be empty.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Count(kind string, n int, label, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -30,8 +30,6 @@ const mostBeads = 24
 // Goal is an item of Lines: a goal, with a bead for each planned service that is filled once it was given.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Goal(aim string, p GoalProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -249,8 +247,6 @@ type Dose struct {
 
 // Doses is the medicines of a day. corner stands above their names.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -473,8 +469,6 @@ func Doses(caption, corner string, columns []DoseColumn, rows []DoseRow) templ.C
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func dose(d Dose) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -605,8 +599,6 @@ func dose(d Dose) templ.Component {
 // Beds is one Room by itself, in the Side.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Beds() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -665,8 +657,6 @@ func Beds() templ.Component {
 
 // SideLine is an item of News that has a sentence below its title. Of act, only a link is drawn.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func SideLine(title, href, what string, act Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

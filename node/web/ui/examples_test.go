@@ -26,7 +26,19 @@ func text(s string) templ.Component { return templ.Raw(templ.EscapeString(s)) }
 
 func examples(f *ui.Form) []example {
 	return slices.Concat(pageExamples(f), listExamples(), caseExamples(f), formExamples(f), pictureExamples(), paperExamples(),
-		doseExamples(), watchExamples(), selectionExamples(f))
+		doseExamples(), watchExamples(), rosterExamples(f), selectionExamples(f))
+}
+
+func rosterExamples(f *ui.Form) []example {
+	return []example{
+		show("The list of a house",
+			ui.RosterProgress("Selesai:", 12, 39),
+			with(ui.Roster("Kamar 4"), with(ui.RosterRow("Paimin", ui.ResidentProps{ID: "pm-1", Bed: "4B", Note: "71 tahun", Href: "#"}),
+				ui.RosterChoice(f, "hadir-1", "Kehadiran Paimin", []ui.Option{{Value: "hadir", Label: "Hadir"}}),
+				ui.RosterNote(f, "catatan-1", "Catatan tentang Paimin"))),
+			ui.PaperGrid("Wisma Cempaka", []string{"Penghuni", "Kehadiran", "Catatan"}, [][]string{{"4B\nPaimin", "☐", ""}}),
+		),
+	}
 }
 
 func selectionExamples(f *ui.Form) []example {

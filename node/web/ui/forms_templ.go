@@ -15,8 +15,6 @@ import "serasi/node/web/words"
 // what is typed. It ends in its acts, unless the children draw the buttons.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func PostForm(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,8 +70,6 @@ func PostForm(f *Form, acts ...Act) templ.Component {
 // SendForm is a PostForm that ends in its filled button, and other ways on behind it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SendForm(f *Form, button string, others ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -120,8 +116,6 @@ func SendForm(f *Form, button string, others ...Act) templ.Component {
 
 // Multipart is a PostForm with files.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Multipart(f *Form, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -175,8 +169,6 @@ func Multipart(f *Form, acts ...Act) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func formOf(f *Form, enc string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -348,8 +340,6 @@ func formOf(f *Form, enc string) templ.Component {
 // GetForm is for filters and searching.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func GetForm(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -400,8 +390,6 @@ func GetForm(action string) templ.Component {
 // Search is one box with its button. With post, the search is not put into the address:
 // use that wherever somebody may type a name. Hidden fields are the children.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Search(f *Form, name, label string, post bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -585,8 +573,6 @@ func method(post bool) string {
 // Pair puts fields that belong together beside each other, as far as there is room.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Pair() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -624,8 +610,6 @@ func Pair() templ.Component {
 // Picks is a choice of one from a few short answers, beside each other.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -655,8 +639,6 @@ func Picks(f *Form, name, legend string, options []Option, p FieldProps) templ.C
 // CodeField takes a short code, such as the six digits from a telephone.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func CodeField(f *Form, name, label, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -684,8 +666,6 @@ func CodeField(f *Form, name, label, hint string) templ.Component {
 
 // FieldError says what is wrong where no field can say it. Without text it is absent.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func FieldError(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -729,8 +709,6 @@ func FieldError(text string) templ.Component {
 
 // Saved says that something is stored.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Saved(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -780,8 +758,6 @@ func Saved(text string) templ.Component {
 
 // Versus shows the two texts of a stale edit beside each other.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Versus(label, theirs, yours string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Contents lists pages to read, with numbers if their order matters.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Contents(caption string, links []NavItem, ordered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -88,8 +86,6 @@ func Contents(caption string, links []NavItem, ordered bool) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func contentsLines(links []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -146,8 +142,6 @@ func contentsLines(links []NavItem) templ.Component {
 // HowTo is one task of the handbook: its steps, a picture beside them, and tables below. With a
 // title it is one of several, and begins a new sheet of paper.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func HowTo(id, title string, text templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

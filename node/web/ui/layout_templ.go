@@ -15,8 +15,6 @@ import "serasi/node/web/words"
 // such as Search, stand at the right.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Head(heading, lead string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,8 +137,6 @@ func Head(heading, lead string, acts ...Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func columns(near bool, main, side string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -219,8 +215,6 @@ func columns(near bool, main, side string) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func side(label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -270,8 +264,6 @@ func side(label string) templ.Component {
 
 // SidePanel is a Side of one Panel.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func SidePanel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -335,8 +327,6 @@ func SidePanel(title string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func section(id, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -410,8 +400,6 @@ func section(id, title string) templ.Component {
 // Panel is a Section on a quiet tint.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Panel(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -467,8 +455,6 @@ type GroupProps struct {
 	Empty string // what a LineGroup without lines says
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func group(title string, p GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -574,8 +560,6 @@ func group(title string, p GroupProps) templ.Component {
 // ScreenOnly holds what is not printed.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func ScreenOnly() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -619,8 +603,6 @@ type FoldProps struct {
 	ID   string
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func fold(title string, p FoldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -730,8 +712,6 @@ func fold(title string, p FoldProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func doneMark() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -772,8 +752,6 @@ type Fact struct {
 
 // FactList says what is so, a line a fact. It is absent without any.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func FactList(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -10,8 +10,6 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 //go:noinline
-//go:noinline
-//go:noinline
 func letterSheet(label, lang string, lines int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,8 +113,6 @@ func letterSheet(label, lang string, lines int) templ.Component {
 // Letterhead names the sender below the bodies that it belongs to.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Letterhead(above []string, sender, address string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -194,8 +190,6 @@ func Letterhead(above []string, sender, address string) templ.Component {
 // LetterNumber is the number and subject of a letter, with its date at the right.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterNumber(facts []Fact, date string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -245,8 +239,6 @@ func LetterNumber(facts []Fact, date string) templ.Component {
 // LetterFacts is the table in the body of a letter.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterFacts(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -280,8 +272,6 @@ func LetterFacts(facts []Fact) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func letterTable(facts []Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -346,8 +336,6 @@ func letterTable(facts []Fact) templ.Component {
 
 // Signature ends a letter. Its children, a QR and its words, stand beside it.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Signature(office, name, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -425,8 +413,6 @@ func Signature(office, name, number string) templ.Component {
 // LetterCopies lists who gets a copy.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterCopies(label string, recipients []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -493,8 +479,6 @@ func LetterCopies(label string, recipients []string) templ.Component {
 // LetterPart is a passage of a letter; title may be empty. A QR among its children stands at the right.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterPart(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -551,8 +535,6 @@ func LetterPart(title string) templ.Component {
 // LetterStamp is one word across a letter that is no longer valid.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterStamp(word string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -593,8 +575,6 @@ func LetterStamp(word string) templ.Component {
 
 // LetterAnnex is printed on a sheet of its own, so that it can be sealed apart.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func LetterAnnex(title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -645,8 +625,6 @@ func LetterAnnex(title string) templ.Component {
 
 // SignatureBoxes leave room for the people who sign on the paper, above a blank for their names.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func SignatureBoxes(roles []string, blank string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

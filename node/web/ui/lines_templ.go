@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func lines() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -71,8 +69,6 @@ type LineProps struct {
 
 // Line says who, what and by when, and offers one act. Children stand below What.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Line(title string, p LineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -266,8 +262,6 @@ func Line(title string, p LineProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func news() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -311,8 +305,6 @@ type NewsProps struct {
 
 // NewsItem is one short line. Children stand at the right.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func NewsItem(title string, p NewsProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -367,8 +359,6 @@ func NewsItem(title string, p NewsProps) templ.Component {
 // Filters is a row of chips: the views of a list, or the pages of one area.
 // A count of zero is left out.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Filters(label string, chips []NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -484,8 +474,6 @@ func Filters(label string, chips []NavItem) templ.Component {
 // Pager leads through a long list; an empty address is left out.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Pager(first, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -513,8 +501,6 @@ func Pager(first, next string) templ.Component {
 
 // CountedPager is a Pager that says how long the whole list is, unless total is 0.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func CountedPager(first, next string, total int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -28,8 +28,6 @@ type OfflineProps struct {
 // its children, with the fields "who" and "text", is sealed and kept whenever there is a Key.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func OfflineVisits(p OfflineProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

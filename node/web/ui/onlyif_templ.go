@@ -20,8 +20,6 @@ import (
 // numbers. On paper and in a browser that cannot hide it, it says when it is asked.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func OnlyIf(numbers []int, when string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -24,8 +24,6 @@ type Reason struct {
 // OptionCards holds OptionCard items: a choice that needs reasons.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func OptionCards(f *Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -80,8 +78,6 @@ func OptionCards(f *Form, name, legend string) templ.Component {
 
 // OptionCard is one choice with its reasons. Children, such as Dots, stand at the right.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func OptionCard(f *Form, name string, o Option, reasons []Reason) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -262,8 +258,6 @@ const maxDots = 40
 // Dots is a number, what it counts, and one dot for each.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Dots(n int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -350,8 +344,6 @@ func Dots(n int, label string) templ.Component {
 // Answers holds Answer lines.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Answers() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -392,8 +384,6 @@ func Answers() templ.Component {
 
 // Answer is a field, its child, with a button of its own.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Answer(act Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -439,8 +429,6 @@ func Answer(act Act) templ.Component {
 
 // OptionNote follows an OptionCard, and shows while that is chosen.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func OptionNote(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

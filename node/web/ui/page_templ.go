@@ -17,8 +17,6 @@ import (
 // Page is the frame around every page.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Page(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -603,8 +601,6 @@ func Page(p PageProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func topLine(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -711,8 +707,6 @@ const kawung = "M11 11C4 11 3 7 3 3c4 0 8 1 8 8zm2 0c0-7 4-8 8-8 0 4-1 8-8 8zm-2
 
 // menu draws twice the entries that only a wide screen has room for: in the line, and folded.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func menu(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -889,8 +883,6 @@ func menu(p PageProps) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func navLink(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -963,8 +955,6 @@ func navLink(n NavItem) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func navCount(n NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1018,8 +1008,6 @@ func navCount(n NavItem) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func errorSummary(f *Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

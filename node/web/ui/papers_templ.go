@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Papers holds Paper items, as many beside each other as there is room for.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Papers() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -55,8 +53,6 @@ func Papers() templ.Component {
 // Paper is a document with its thumbnail. Where there is none, or it does not load, format
 // stands in its place: "PDF". Children stand below the title.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Paper(title, href, thumbnail, format string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -157,8 +153,6 @@ func Paper(title, href, thumbnail, format string) templ.Component {
 // Player plays the sound of a recording below its Paper. It loads nothing until somebody presses it,
 // because each hearing is a line in the audit trail.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Player(title, href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

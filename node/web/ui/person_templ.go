@@ -27,8 +27,6 @@ type PersonProps struct {
 // Person is the head of a case, with its h1: use it with PageProps.OwnHead.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Person(name string, p PersonProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,8 +138,6 @@ type Stage struct {
 // Stages is a line of seven, four or any few stations. now counts from 1; beyond the
 // last station, all are done.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Stages(label string, now int, stages []Stage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -316,8 +312,6 @@ func Stages(label string, now int, stages []Stage) templ.Component {
 // NoteBox is a form for a few lines. Its children stand in one row below the text.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func NoteBox(f *Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -397,8 +391,6 @@ func NoteBox(f *Form, name, label string) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func story() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -439,8 +431,6 @@ func story() templ.Component {
 
 // StoryEntry is one thing that happened. The children say what; links stand behind who.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -557,8 +547,6 @@ func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 
 // PrintedInPart says, on paper only, that a Story goes on elsewhere.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func PrintedInPart() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

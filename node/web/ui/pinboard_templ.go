@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Pinboard holds Pinned items, as many beside each other as there is room for. It stands under an h2.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Pinboard() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -61,8 +59,6 @@ type PinnedProps struct {
 
 // Pinned is a notice without a name. Children stand at its foot.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Pinned(title string, p PinnedProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

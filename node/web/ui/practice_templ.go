@@ -14,8 +14,6 @@ import "serasi/node/web/words"
 // PracticeBanner says that all on a page is invented. On paper it stands across every sheet.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func PracticeBanner() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,8 +19,6 @@ import (
 // exit. A partner who is signed in gets Nav, and a button that posts to SignOut.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func publicLine(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -204,8 +202,6 @@ func publicLine(p PageProps) templ.Component {
 
 // EmergencyCall sends whoever cannot wait to the national emergency number.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func EmergencyCall(question, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

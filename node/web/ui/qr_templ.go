@@ -15,8 +15,6 @@ import "strconv"
 // What it says must stand beside it as text too.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func QR(text, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -112,8 +110,6 @@ func QR(text, label string) templ.Component {
 
 // Scan is a QR beside what to do with it, its children. Key says the same in letters.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Scan(text, label, keyLabel, key string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

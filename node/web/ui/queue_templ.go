@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Queue shows the number that a counter serves, and calls the next one. Children stand below.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Queue(title, number string, next Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -84,8 +82,6 @@ func Queue(title, number string, next Act) templ.Component {
 
 // Slip is the number that a visitor takes along. It fits the paper of a receipt printer.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Slip(balai, number string, lines ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -20,8 +20,6 @@ type Column struct {
 // SortedList is a List whose headings sort it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SortedList(caption string, columns []Column) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,8 +152,6 @@ func SortedList(caption string, columns []Column) templ.Component {
 // RowCheck selects its row of a SortedList, for the SelectionBar of the page.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func RowCheck(name, value, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -223,8 +219,6 @@ func RowCheck(name, value, label string) templ.Component {
 // SelectionBar holds the actions on the selected rows. It stands outside the list, whose rows may have forms of their own.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SelectionBar(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -278,8 +272,6 @@ func SelectionBar(action string) templ.Component {
 
 // SubmitTo sends its form to another address.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func SubmitTo(action, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -341,8 +333,6 @@ type CountLine struct {
 
 // CountTable shows figures that lead to what they count. Its last line is the total. A wide one scrolls sideways.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func CountTable(caption string, columns []string, lines []CountLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -526,8 +516,6 @@ func CountTable(caption string, columns []string, lines []CountLine) templ.Compo
 
 // QueryForm is a GetForm for many fields, one below the other.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func QueryForm(action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ type SettingGroup struct {
 // Settings says how each thing is set, and leads to where it is changed.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Settings(groups []SettingGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

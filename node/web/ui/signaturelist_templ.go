@@ -18,8 +18,6 @@ type Signer struct {
 // SignatureList is a numbered table for paper. Its last column leaves room for a signature or a thumbprint.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SignatureList(caption string, columns [3]string, rows []Signer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,8 +19,6 @@ import (
 // heading, what the large sentence. Children stand below it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func NextStep(title, what string, acts ...Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -96,8 +94,6 @@ func NextStep(title, what string, acts ...Act) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func ticks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -134,8 +130,6 @@ func ticks() templ.Component {
 
 // Tick is one thing that is done or still missing. href may be empty.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Tick(label, href string, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -220,8 +214,6 @@ func Tick(label, href string, done bool) templ.Component {
 // Instructions numbers its li children.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Instructions() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -267,8 +259,6 @@ const (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func route() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -305,8 +295,6 @@ func route() templ.Component {
 
 // Stop is one place or step of a Route.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Stop(progress Progress, title, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -409,8 +397,6 @@ func Stop(progress Progress, title, note string) templ.Component {
 
 // MiniStages is a small line of steps, of which number now (from 1) is the present one.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func MiniStages(now, of int, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 // Table compares records. On a narrow screen each Td repeats the name of its column.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Table(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -61,8 +59,6 @@ func Table(caption string, columns ...string) templ.Component {
 // List is a dense table whose whole row is the link in its Th. On a narrow screen
 // its cells run on without the names of their columns.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func List(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -112,8 +108,6 @@ func List(caption string, columns ...string) templ.Component {
 // numbers, and it stays a table on a narrow screen.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Figures(caption string, columns ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -158,8 +152,6 @@ func Figures(caption string, columns ...string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func table(class, caption string, columns []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -270,8 +262,6 @@ func table(class, caption string, columns []string) templ.Component {
 // Tr is a row of a Table.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Tr() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -308,8 +298,6 @@ func Tr() templ.Component {
 
 // Th is the cell that names its row.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Th(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -361,8 +349,6 @@ func Th(column string) templ.Component {
 // Td is a cell of the column with a name.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Td(column string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -412,8 +398,6 @@ func Td(column string) templ.Component {
 
 // Num is a cell that holds a number.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Num(column, value string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -469,8 +453,6 @@ func Num(column, value string) templ.Component {
 // Cell is a Td of plain text.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Cell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -524,8 +506,6 @@ func Cell(column, text string) templ.Component {
 
 // HeadCell is a Th of plain text.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func HeadCell(column, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

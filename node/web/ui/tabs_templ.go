@@ -22,8 +22,6 @@ type Tab struct {
 // Tabs are the parts of a case.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Tabs(label string, tabs []Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -137,8 +135,6 @@ type OpensProps struct {
 
 // Opens is a button that unfolds its form in place.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Opens(label string, p OpensProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -27,8 +27,6 @@ const (
 // Tag is a short word about a state. Without the word there is no colour either.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Tag(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -121,8 +119,6 @@ func Tag(kind, text string) templ.Component {
 // TagLine is a Tag in a paragraph of its own.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func TagLine(kind, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -163,8 +159,6 @@ func TagLine(kind, text string) templ.Component {
 
 // Notice is something to know before reading on.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Notice(kind, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -265,8 +259,6 @@ func Notice(kind, title string) templ.Component {
 // ShortNotice is a Notice that begins with a paragraph.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func ShortNotice(kind, title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -331,8 +323,6 @@ func ShortNotice(kind, title, text string) templ.Component {
 // Empty stands where a list has nothing to show, and says what to do. Without text it is absent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Empty(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,8 +375,6 @@ func Empty(text string) templ.Component {
 // Text is what somebody wrote, with its line breaks. Without text it is absent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Text(s string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -429,8 +417,6 @@ func Text(s string) templ.Component {
 
 // When is a point in time in the node's zone.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func When(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -488,8 +474,6 @@ func When(t time.Time) templ.Component {
 // OnDay is a day.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func OnDay(t time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -546,8 +530,6 @@ func OnDay(t time.Time) templ.Component {
 // Hint is a paragraph of second importance. Without text it is absent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Hint(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -590,8 +572,6 @@ func Hint(text string) templ.Component {
 
 // Refusal shows the words of an error, which begin in small letters, as a sentence.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Refusal(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -636,8 +616,6 @@ func Refusal(text string) templ.Component {
 // Soft is words of second importance inside a line.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Soft(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -681,8 +659,6 @@ func Soft(text string) templ.Component {
 // Spoken is words for screen readers only.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Spoken(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -724,8 +700,6 @@ func Spoken(text string) templ.Component {
 // Warning is a red sentence about a person's safety or health.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Warning(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -754,8 +728,6 @@ func Warning(text string) templ.Component {
 // Caution is a brown sentence about anything else that must not be overlooked.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Caution(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -781,8 +753,6 @@ func Caution(text string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func warning(class, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -878,8 +848,6 @@ const (
 // icon is not exported, because an icon never stands without words.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func icon(path string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -928,8 +896,6 @@ func attr(name, value string) templ.Attributes {
 
 // CopyText is a text to pass on. Its button needs script, and is hidden without it.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func CopyText(id, text, label, done string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -27,8 +27,6 @@ var timelineBars = []struct {
 // Timeline draws rows above one time axis. Ticks label its start, middle and end. Meanings explain the letters ".omG|-".
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Timeline(label string, ticks [3]string, rows []TimelineRow, meanings [6]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -173,8 +171,6 @@ func Timeline(label string, ticks [3]string, rows []TimelineRow, meanings [6]str
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func timelineBar(slices string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

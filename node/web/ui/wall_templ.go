@@ -27,8 +27,6 @@ type Call struct {
 // Its script fetches each new call and speaks it.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Wall(calls []Call, clock string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -270,8 +268,6 @@ func WriteWallPage(ctx context.Context, w io.Writer, style string, practice bool
 	return wallPage(style, practice, wall).Render(ctx, w)
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func wallPage(style string, practice bool, wall templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

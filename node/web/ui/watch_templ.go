@@ -30,8 +30,6 @@ type WatchRow struct {
 // Watch compares balai. Its first column names them, and its last has their days. With every, a telephone shows all figures.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -191,8 +189,6 @@ func Watch(caption string, columns []string, rows []WatchRow, every bool) templ.
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func watchRow(columns []string, r WatchRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -460,8 +456,6 @@ func watchRow(columns []string, r WatchRow) templ.Component {
 // Tiles are many balai of which little must be said: of each row the name, the note and the days. A telephone leaves them out.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Tiles(label string, rows []WatchRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -552,8 +546,6 @@ func Tiles(label string, rows []WatchRow) templ.Component {
 
 // Strip draws a bar a day, the higher the worse. Days are letters: "." well, "m" something to mend, "G" grave, any other not known.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Strip(days, description string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -654,8 +646,6 @@ func Strip(days, description string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func stripBars(days string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -765,8 +755,6 @@ func runsOf(days, letter string, y float64) (path string) {
 // StripKey explains a Strip: meanings are those of well, something to mend, grave and not known.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func StripKey(lead string, meanings [4]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -842,8 +830,6 @@ func StripKey(lead string, meanings [4]string) templ.Component {
 
 // Abreast sets short Sections beside each other, as many as there is room for.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func Abreast() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func part(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,8 +109,6 @@ func part(v *visit, w webhook.Webhook) templ.Component {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func addressField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -138,8 +134,6 @@ func addressField(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -340,8 +334,6 @@ func body(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.Web
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -501,8 +493,6 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log casework.Page[webhook
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func secretBody(v *visit, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

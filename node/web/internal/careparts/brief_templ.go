@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -71,8 +69,6 @@ func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
 
 // BusyLines has one line for each person, with their soonest task. All must have one.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -127,8 +123,6 @@ func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 
 // TaskItems adds a person's tasks to a line that names them.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -194,8 +188,6 @@ func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -272,8 +264,6 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 // BriefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -307,8 +297,6 @@ func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -19,8 +19,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func bookedBody(v *web.Visit, again *ui.Form, booked []care.Booking, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -92,8 +90,6 @@ func bookedBody(v *web.Visit, again *ui.Form, booked []care.Booking, back string
 
 // AnywayCheck stands in a form whose appointment was doubted.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func AnywayCheck(v *web.Visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

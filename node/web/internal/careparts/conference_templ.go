@@ -16,8 +16,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func conferenceForm(v *web.Visit, form *ui.Form, circle conferenceCircle) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -173,8 +171,6 @@ func conferenceForm(v *web.Visit, form *ui.Form, circle conferenceCircle) templ.
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func decisionLine(v *web.Visit, form *ui.Form, circle conferenceCircle, line int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

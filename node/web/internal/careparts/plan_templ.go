@@ -21,8 +21,6 @@ import (
 // SendPlanForm asks for what a plan lacks, and sends it. Away from the tab it shows the goals so far.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func SendPlanForm(v *web.Visit, file care.File, f *ui.Form, withGoals bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,8 +22,6 @@ import (
 // RecordsGroup lists the records of one kind in a tab, newest first. Its children stand below them.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -110,8 +108,6 @@ func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
 
 // PeopleField are the lines for those who took part.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func PeopleField(v *web.Visit, f *ui.Form, in Input) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -25,8 +25,6 @@ import (
 // TeamDanger is the band for a profession that helps with a case.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,8 +60,6 @@ func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
 // DangerTag stands in a row of a list. Others may see the screen, so it does not say what is feared.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func DangerTag(kinds []danger.Kind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -93,8 +89,6 @@ func DangerTag(kinds []danger.Kind) templ.Component {
 
 // StateTag says where a case is, unless it is simply open.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func StateTag(v *web.Visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -161,8 +155,6 @@ func StateTag(v *web.Visit, c casework.Card) templ.Component {
 // CaseCard is the least that tells cases apart. It stands in ui.Lines.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -214,8 +206,6 @@ func CaseCard(v *web.Visit, c casework.Card, more ...string) templ.Component {
 // CardActions is what somebody can do with a case that they may not open.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func CardActions(v *web.Visit, c casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -258,8 +248,6 @@ func CardActions(v *web.Visit, c casework.Card) templ.Component {
 // FindForm looks for people.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func FindForm(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -286,8 +274,6 @@ func FindForm(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func UrgencyTag(u casework.Urgency) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -21,8 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func LetterLine(v *web.Visit, k letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -115,8 +113,6 @@ func LetterLine(v *web.Visit, k letter.Card) templ.Component {
 
 // ProposalLinks stand below the programmes and the identity papers of a case.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func ProposalLinks(v *web.Visit, proposals *programme.Service, id casework.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

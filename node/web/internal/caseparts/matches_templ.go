@@ -24,8 +24,6 @@ const (
 // MoreMatches ends the list of a picker that does not show everybody who matches.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func MoreMatches(v *web.Visit, shown, found int, showAll ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

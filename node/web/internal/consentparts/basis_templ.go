@@ -20,8 +20,6 @@ import (
 // BasisFields say what a sending rests on, if not on a consent.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func BasisFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -72,8 +70,6 @@ func BasisFields(f *ui.Form) templ.Component {
 // Fields ask for what the sending rests on, where it is missing.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Fields(v *web.Visit, f *ui.Form, to, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -103,8 +99,6 @@ func Fields(v *web.Visit, f *ui.Form, to, hint string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func OtherBasis(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

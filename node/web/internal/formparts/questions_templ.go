@@ -24,8 +24,6 @@ import (
 // that it may.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -76,8 +74,6 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -158,8 +154,6 @@ func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s form
 // and go without script. The first button of all is not to be seen: it is the
 // one that the Enter key presses.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func rowsField(v *web.Visit, form *ui.Form, name string, def forms.Form, f forms.Field, p ui.FieldProps, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

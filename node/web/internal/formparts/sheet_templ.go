@@ -22,8 +22,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -57,8 +55,6 @@ func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -168,8 +164,6 @@ func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -230,8 +224,6 @@ func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Com
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -291,8 +283,6 @@ func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix st
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func AskAuthor(v *web.Visit, f web.CaseFile, a *forms.Answer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

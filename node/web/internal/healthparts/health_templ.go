@@ -21,8 +21,6 @@ import (
 // ailmentSteps says what to do first, whom to telephone, and how the fault is known.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -165,8 +163,6 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 // Ailment is one thing that is wrong, on a page about something else.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -216,8 +212,6 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 
 // ReadinessList is the whole readiness list, the open items first. It starts unfolded if unfold is set and one is open.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -314,8 +308,6 @@ func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) temp
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func readinessItem(v *web.Visit, item health.ReadinessItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

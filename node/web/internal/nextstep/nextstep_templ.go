@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func nextServices(v *web.Visit, work careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -70,8 +68,6 @@ func nextServices(v *web.Visit, work careparts.SessionWork) templ.Component {
 
 // AgreementForm takes the consent to be served, and asks nothing that is known.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func AgreementForm(v *web.Visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -30,8 +30,6 @@ func BidangOptions(ctx context.Context) (options []ui.Option) {
 }
 
 //go:noinline
-//go:noinline
-//go:noinline
 func BidangField(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

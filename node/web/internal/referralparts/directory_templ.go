@@ -17,8 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func FreePlacesPanel(v *web.Visit, p directory.Profile, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -109,8 +107,6 @@ func FreePlacesPanel(v *web.Visit, p directory.Profile, note string) templ.Compo
 // PublicText is absent where the balai has said nothing.
 //
 //go:noinline
-//go:noinline
-//go:noinline
 func PublicText(title, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -156,8 +152,6 @@ func PublicText(title, text string) templ.Component {
 	})
 }
 
-//go:noinline
-//go:noinline
 //go:noinline
 func WorkshopQueues(v *web.Visit, title string, queues []directory.WorkshopQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

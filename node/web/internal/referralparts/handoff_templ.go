@@ -12,8 +12,6 @@ import templruntime "github.com/a-h/templ/runtime"
 import "serasi/node/web/ui"
 
 //go:noinline
-//go:noinline
-//go:noinline
 func RouteSection(title string, stops []RouteStop) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

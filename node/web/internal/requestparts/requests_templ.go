@@ -23,8 +23,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
-//go:noinline
 func issuedCodeBody(v *web.Visit, requests *request.Service, issued request.IssuedCode, back ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -62,8 +60,6 @@ func issuedCodeBody(v *web.Visit, requests *request.Service, issued request.Issu
 
 // CodeSlip is what somebody keeps or prints.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func CodeSlip(v *web.Visit, requests *request.Service, code, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -149,8 +145,6 @@ func CodeSlip(v *web.Visit, requests *request.Service, code, number string) temp
 
 // WhereRequestWent answers a number whose request is not on the list any more.
 //
-//go:noinline
-//go:noinline
 //go:noinline
 func WhereRequestWent(v *web.Visit, dir *directory.Directory, to casework.BalaiCode, cases []casework.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

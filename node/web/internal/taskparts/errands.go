@@ -81,7 +81,7 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 	case e.Kind == waits.MonthToSign:
 		return v.T("month.sign", "month", format.MonthName(v.Ctx, report.Month(e.Words)))
 	case e.Kind == waits.ToGiveDose:
-		return v.T("dose.errand", "time", v.HourAndMinute(e.At))
+		return words.Dotted(e.Words, v.T("dose.errand", "time", v.HourAndMinute(e.At)))
 	case strings.HasPrefix(e.Kind, "section "):
 		return v.T("ask.errand."+e.Kind, "name", e.Words)
 	case e.Stage != 0:

@@ -1,0 +1,141 @@
+package access
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A WorkplaceKind says whether access follows a bed or an enrolment.
+type WorkplaceKind string
+
+// The kinds of Workplace.
+const (
+	AtHouse  WorkplaceKind = "house"
+	AtCourse WorkplaceKind = "course"
+)
+
+// A Workplace is a house or a course, to which staff can be assigned.
+type Workplace struct {
+	ID   care.ID       `json:"id"`
+	Kind WorkplaceKind `json:"kind" doc:"house or course"`
+	Name string        `json:"name"`
+
+	accessEnds time.Time // of a course
+}
+
+// resultDays is how long the staff of a course have for entering its results.
+const resultDays = 30
+
+// Professions returns who can be assigned. A house takes only the professions that may know where somebody sleeps.
+func (w Workplace) Professions() []casework.Role {
+	if w.Kind == AtHouse {
+		return []casework.Role{Nurse, Carer, Psychologist, Therapist}
+	}
+	return []casework.Role{Instructor, Companion, Psychologist, Therapist, Nurse, Carer}
+}
+
+// WorkplaceOf finds a house or a course. The error is NotFound.
+func WorkplaceOf(tx casework.Tx, id care.ID) (Workplace, error) {
+	missing := casework.NotFound.Because("there is no such record")
+	if !casework.IsID(string(id)) {
+		return Workplace{}, missing
+	}
+	var house care.House
+	if found, err := tx.Get(table.Houses, casework.NodeOwner, string(id), &house); found || err != nil {
+		return Workplace{ID: id, Kind: AtHouse, Name: house.Name}, err
+	}
+	var row care.CourseDetails
+	if found, err := tx.Get(table.Courses, casework.NodeOwner, string(id), &row); !found || err != nil {
+		return Workplace{}, cmp.Or(err, missing)
+	}
+	course := Workplace{ID: id, Kind: AtCourse, Name: row.Name, accessEnds: row.Until.Plus(resultDays).In(time.UTC)}
+	if row.Cancelled {
+		course.accessEnds = time.Unix(0, 0).UTC()
+	}
+	return course, nil
+}
+
+// Workplaces returns the houses and courses to which by is assigned now, houses first.
+func (g Gate) Workplaces(tx casework.Tx, by casework.Actor) ([]Workplace, error) {
+	places := []Workplace{}
+	if ProfessionOf(by.Roles) == "" {
+		return places, nil
+	}
+	all, err := assignmentsWith(tx, "")
+	for _, s := range all {
+		if s.User != by.User || !slices.Contains(by.Roles, s.As) {
+			continue
+		}
+		place, err := WorkplaceOf(tx, s.Place)
+		if err != nil {
+			return nil, err
+		}
+		if s.memberAt(place).Holds(g.now()) {
+			places = append(places, place)
+		}
+	}
+	slices.SortFunc(places, func(a, b Workplace) int { return cmp.Or(cmp.Compare(b.Kind, a.Kind), cmp.Compare(a.Name, b.Name)) })
+	return places, err
+}
+
+// Cases returns the cases that have a bed in w, or were ever enrolled in it. The caller asks the gate about each.
+func (w Workplace) Cases(tx casework.Tx) (ids []casework.CaseID, _ error) {
+	if w.Kind == AtCourse {
+		return stored.WithPrefix[casework.CaseID](tx, table.Enrolments, casework.NodeOwner, string(w.ID)+"/")
+	}
+	house, err := stored.Row[care.House](tx, table.Houses, casework.NodeOwner, w.ID)
+	for _, bed := range house.Beds {
+		use, failed := stored.Row[care.BedUse](tx, table.Beds, casework.NodeOwner, bed.ID)
+		err = cmp.Or(err, failed)
+		if use.Case != "" {
+			ids = append(ids, use.Case)
+		}
+	}
+	return ids, err
+}
+
+// houseOfCase returns "" for a person without a bed. Stays also come from other balai, so this balai's own
+// table of beds must agree.
+func houseOfCase(tx casework.Tx, id casework.CaseID) (care.ID, error) {
+	stays, err := stored.Rows[care.Record[care.Stay]](tx, table.Stays, id)
+	for _, stay := range stays {
+		if stay.Data.Until != "" {
+			continue
+		}
+		use, err := stored.Row[care.BedUse](tx, table.Beds, casework.NodeOwner, stay.Data.Bed)
+		if err != nil || use == (care.BedUse{Case: id, Stay: stay.ID}) {
+			return stay.Data.House, err
+		}
+	}
+	return "", err
+}
+
+// coursesOfCase returns the courses of this balai in which a person in its care has no result yet.
+func coursesOfCase(tx casework.Tx, id casework.CaseID) (courses []care.ID, _ error) {
+	provisions, err := stored.Rows[care.Record[care.Provision]](tx, table.Provisions, id)
+	for _, p := range care.CurrentProvisions(provisions) {
+		if p.Data.Course == "" || p.Data.State != care.TrainingAttended {
+			continue
+		}
+		enrolled, failed := stored.Row[casework.CaseID](tx, table.Enrolments, casework.NodeOwner, p.Data.Course+"/"+p.ID)
+		err = errors.Join(err, failed)
+		if enrolled == id {
+			courses = append(courses, p.Data.Course)
+		}
+	}
+	if err != nil || len(courses) == 0 {
+		return nil, err
+	}
+	c, err := casework.CaseOf(tx, id)
+	if c.State != casework.Open && c.State != casework.OnOffer {
+		return nil, err
+	}
+	return courses, err
+}

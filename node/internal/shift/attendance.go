@@ -1,0 +1,215 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/workshop"
+)
+
+// vocational is the component of ATENSI under which a course counts.
+const vocational = "K5"
+
+// An AttendanceList is a course on one day.
+type AttendanceList struct {
+	Name   string       `json:"name"`
+	Day    casework.Day `json:"day"`
+	People []Attendee   `json:"people" doc:"The participants whom you help or lead, by name"`
+}
+
+// An Attendee is one participant.
+type Attendee struct {
+	Person  caseload.Assisted `json:"person"`
+	Present bool              `json:"present,omitempty" doc:"The service of that day is recorded"`
+}
+
+// Attendance says who came to a course. It leaves alone whoever is in neither list.
+type Attendance struct {
+	Day     casework.Day      `json:"day,omitempty" doc:"Without it: today"`
+	Present []casework.CaseID `json:"present,omitempty" doc:"Each gets one service for that day"`
+	Absent  []casework.CaseID `json:"absent,omitempty" doc:"Takes back a service that you recorded today or yesterday"`
+}
+
+// A GroupSession is one service that several people got together.
+type GroupSession struct {
+	Day       casework.Day      `json:"day,omitempty" doc:"Without it: today"`
+	Activity  string            `json:"activity" doc:"It goes into every file, so it names nobody"`
+	Component string            `json:"component" doc:"One that your profession works on, such as K4b"`
+	Present   []casework.CaseID `json:"present"`
+}
+
+// A class is a course on one day, with the participants that the user may see.
+type class struct {
+	course  workshop.Course
+	isOwn   bool // the user is assigned to it; others must give vocational services to the person
+	service care.Service
+	people  map[casework.CaseID]*caseload.AssistedCase
+}
+
+func (r request) class(id care.ID, day casework.Day) (c class, _ error) {
+	place, err1 := access.WorkplaceOf(r.tx, id)
+	day, err2 := r.recentDay(day)
+	if err := cmp.Or(err1, err2); err != nil {
+		return c, err
+	}
+	missing := casework.NotFound.Because("there is no such record")
+	course, err1 := stored.Need[workshop.Course](r.tx, table.Courses, casework.NodeOwner, id, missing)
+	ids, err2 := place.Cases(r.tx)
+	own, err3 := access.Gate{Clock: r.base.Clock}.Workplaces(r.tx, r.by)
+	if err := cmp.Or(err1, err2, err3); err != nil {
+		return c, err
+	}
+	c = class{
+		course:  course,
+		isOwn:   slices.ContainsFunc(own, func(w access.Workplace) bool { return w.ID == id }),
+		service: care.Service{Day: day, Component: vocational, Activity: course.Name},
+		people:  map[casework.CaseID]*caseload.AssistedCase{},
+	}
+	for _, one := range ids {
+		if err := r.addParticipant(c, one); err != nil {
+			return c, err
+		}
+	}
+	return c, nil
+}
+
+func (r request) addParticipant(to class, id casework.CaseID) error {
+	person, err := r.open(id)
+	if person == nil || err != nil {
+		return err
+	}
+	provisions, err := stored.Rows[care.Record[care.Provision]](r.tx, table.Provisions, id)
+	attends := slices.ContainsFunc(care.CurrentProvisions(provisions), func(p care.Record[care.Provision]) bool {
+		return p.Data.Course == to.course.ID && p.Data.State == care.TrainingAttended
+	})
+	if attends && (to.isOwn || slices.Contains(person.Components(), vocational)) {
+		to.people[id] = person
+	}
+	return err
+}
+
+// recorded returns the id of the service that this balai has recorded for the same activity on the same day, or "".
+func (r request) recorded(id casework.CaseID, s care.Service) (care.ID, error) {
+	all, err := stored.Rows[care.Record[care.Service]](r.tx, table.Services, id)
+	same, _ := casework.First(all, func(x care.Record[care.Service]) bool {
+		d := x.Data
+		return x.Balai == r.base.Balai && d.Day == s.Day && d.Component == s.Component && strings.EqualFold(d.Activity, s.Activity)
+	})
+	return same.ID, cmp.Or(err, r.audit(id))
+}
+
+// Attendance returns the list of a course for a day; "" is today. The error is Invalid, NotFound or Forbidden.
+func (s *Service) Attendance(ctx context.Context, by casework.Actor, id care.ID, day casework.Day) (out AttendanceList, err error) {
+	err = s.read(ctx, by, ofAttendance, func(r request) error {
+		c, err := r.class(id, day)
+		out = AttendanceList{Name: c.course.Name, Day: c.service.Day, People: []Attendee{}}
+		for _, one := range c.people {
+			person, err1 := one.Person()
+			service, err2 := r.recorded(one.ID(), c.service)
+			err = cmp.Or(err, err1, err2)
+			out.People = append(out.People, Attendee{Person: person, Present: service != ""})
+		}
+		return err
+	})
+	slices.SortFunc(out.People, func(a, b Attendee) int {
+		return cmp.Or(cmp.Compare(a.Person.Name, b.Person.Name), cmp.Compare(a.Person.Number, b.Person.Number))
+	})
+	return stored.UnlessFailed(out, err)
+}
+
+func itself(id casework.CaseID) casework.CaseID { return id }
+
+// RecordAttendance saves the whole list or nothing. The error is Invalid with the fields, NotFound or Forbidden.
+func (s *Service) RecordAttendance(ctx context.Context, by casework.Actor, id care.ID, in Attendance) error {
+	return s.write(ctx, by, ofAttendance, func(r request) error {
+		c, err := r.class(id, in.Day)
+		if err := cmp.Or(err, checkList("present", slices.Concat(in.Present, in.Absent), itself)); err != nil {
+			return err
+		}
+		if day := c.service.Day; c.course.Cancelled || day < c.course.From || day > c.course.Until {
+			return casework.Faulty(casework.Fault{Field: "day", Words: "the course does not run on that day"})
+		}
+		for _, one := range in.Present {
+			if err := r.markPresent(c.people[one], c.service); err != nil {
+				return err
+			}
+		}
+		for _, one := range in.Absent {
+			if err := r.markAbsent(c.people[one], c.service); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (r request) markPresent(person *caseload.AssistedCase, s care.Service) error {
+	if person == nil {
+		return notListed("present")
+	}
+	if service, err := r.recorded(person.ID(), s); service != "" || err != nil {
+		return err
+	}
+	return person.AddSession(s)
+}
+
+func (r request) markAbsent(person *caseload.AssistedCase, s care.Service) error {
+	if person == nil {
+		return notListed("absent")
+	}
+	service, err := r.recorded(person.ID(), s)
+	if service == "" || err != nil {
+		return err
+	}
+	err = person.TakeBackSession(service)
+	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Conflict) {
+		return casework.Faulty(casework.Fault{
+			Field: "absent", Words: "only whoever recorded an attendance takes it back, until the next day; ask the social worker",
+		})
+	}
+	return err
+}
+
+// RecordGroupSession gives each person one service, unless they have that activity on that day already. It saves all or nothing.
+// The error is Invalid with the fields, or Forbidden.
+func (s *Service) RecordGroupSession(ctx context.Context, by casework.Actor, in GroupSession) error {
+	return s.write(ctx, by, ofAttendance, func(r request) error {
+		day, err := s.recentDay(in.Day)
+		if err := cmp.Or(err, in.check()); err != nil {
+			return err
+		}
+		service := care.Service{Day: day, Component: in.Component, Activity: strings.TrimSpace(in.Activity)}
+		for _, id := range in.Present {
+			person, err := r.open(id)
+			if err != nil {
+				return err
+			}
+			if person != nil && !slices.Contains(person.Components(), in.Component) {
+				return casework.Faulty(casework.Fault{Field: "component", Words: "is not a service that your profession gives to all these people"})
+			}
+			if err := r.markPresent(person, service); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (in GroupSession) check() error {
+	var faults casework.Checker
+	faults.Need("activity", in.Activity, casework.MaxValue)
+	faults.OneOf("component", in.Component, care.Components...)
+	if len(in.Present) == 0 {
+		faults.Addf("present", "is missing")
+	}
+	return cmp.Or(casework.Faulty(faults...), checkList("present", in.Present, itself))
+}

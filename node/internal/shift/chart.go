@@ -1,0 +1,95 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+)
+
+// DoseCharts are the doses of a house in one month.
+type DoseCharts struct {
+	Name   string      `json:"name" doc:"Of the house"`
+	Month  string      `json:"month"`
+	Charts []DoseChart `json:"charts" doc:"Of today's residents who have medicines that you keep, by room and bed"`
+}
+
+// A DoseChart is the month of one resident.
+type DoseChart struct {
+	Resident Resident       `json:"resident"`
+	Rows     []DoseChartRow `json:"rows,omitempty"`
+}
+
+// A DoseChartRow is one medicine at one time of day. A changed dose begins a new row.
+type DoseChartRow struct {
+	Name     string   `json:"name"`
+	Dose     string   `json:"dose"`
+	Time     string   `json:"time"`
+	Allergic bool     `json:"allergic,omitempty"`
+	States   []string `json:"states" doc:"One for each day, as in getMedicines; empty if it is not due"`
+}
+
+// MonthLayout is how a month is written.
+const MonthLayout = "2006-01"
+
+// Charts returns a month's doses of a house, or of only one resident. "" is this month. The error is Invalid, NotFound or Forbidden.
+func (s *Service) Charts(ctx context.Context, by casework.Actor, id care.ID, month string, only casework.CaseID) (DoseCharts, error) {
+	out := DoseCharts{Month: cmp.Or(month, s.base.Now().Format(MonthLayout)), Charts: []DoseChart{}}
+	err := s.read(ctx, by, ofMedicines, func(r request) error {
+		first, err := time.Parse(MonthLayout, out.Month)
+		if err != nil || out.Month[0] != '2' {
+			return casework.Faulty(casework.Fault{Field: "month", Words: "is not a month such as 2026-11"})
+		}
+		house, err := r.house(id)
+		if err != nil {
+			return err
+		}
+		out.Name = house.Name
+		people, err := r.occupants(house, only)
+		for _, o := range people {
+			chart, err := r.chart(o, casework.DayOf(first), casework.DayOf(first.AddDate(0, 1, -1)))
+			if err != nil {
+				return err
+			}
+			if chart != nil {
+				out.Charts = append(out.Charts, *chart)
+			}
+		}
+		return err
+	})
+	return stored.UnlessFailed(out, err)
+}
+
+func (r request) chart(o occupant, first, last casework.Day) (*DoseChart, error) {
+	kept, err := o.Medicines(first, last)
+	if kept == nil || len(kept.Lines) == 0 || err != nil {
+		return nil, err
+	}
+	now := r.base.Now()
+	person, err := o.Person()
+	medicines := &ResidentMedicines{Allergies: kept.Allergies, AsNeeded: asNeeded(kept, casework.DayOf(now))}
+	chart := &DoseChart{Resident: Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, Medicines: medicines}}
+	for _, round := range roundsOf(kept, first, last, now) {
+		for _, dose := range round.Doses {
+			if dose.State == care.DoseAway && round.At.After(now) { // the person may be back by then
+				dose.State = care.DoseLater
+			}
+			chart.row(dose, round.Time, first.Until(last)+1).States[first.Until(round.Day)] = dose.State
+		}
+	}
+	slices.SortStableFunc(chart.Rows, func(a, b DoseChartRow) int { return cmp.Compare(a.Time, b.Time) })
+	return chart, err
+}
+
+func (c *DoseChart) row(dose RoundDose, at string, days int) *DoseChartRow {
+	i := slices.IndexFunc(c.Rows, func(r DoseChartRow) bool { return r.Name == dose.Name && r.Dose == dose.Dose && r.Time == at })
+	if i < 0 {
+		i = len(c.Rows)
+		c.Rows = append(c.Rows, DoseChartRow{Name: dose.Name, Dose: dose.Dose, Time: at, Allergic: dose.Allergic, States: make([]string, days)})
+	}
+	return &c.Rows[i]
+}

@@ -1,0 +1,164 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A Query says what to read of a house.
+type Query struct {
+	Case  casework.CaseID // only this resident
+	Day   casework.Day    // all doses of that day, in place of those around now
+	Days  int             // how far back the events go; 0: one day
+	Notes bool
+}
+
+// A HouseShift is a house as one member of staff sees it.
+type HouseShift struct {
+	ID        care.ID       `json:"id"`
+	Name      string        `json:"name"`
+	Residents []Resident    `json:"residents" doc:"Those whom you help or lead, by room and bed"`
+	Since     time.Time     `json:"since"`
+	Events    []HouseEvent  `json:"events,omitempty" doc:"What happened to them since then, newest first"`
+	RollCall  RollCallStamp `json:"rollCall,omitzero" doc:"The latest"`
+}
+
+// A Resident is one row of a house's list.
+type Resident struct {
+	Person    caseload.Assisted    `json:"person"`
+	Room      string               `json:"room,omitempty"`
+	Bed       string               `json:"bed"`
+	ReadsFile bool                 `json:"readsFile,omitempty" doc:"You may open the whole case"`
+	Portrait  bool                 `json:"portrait,omitempty" doc:"getPortrait has a picture"`
+	Medicines *ResidentMedicines   `json:"medicines,omitempty" doc:"Only for the nurses and the lead"`
+	Notes     []caseload.BriefNote `json:"notes,omitempty" doc:"Those written in the last 24 hours that you may read, oldest first"`
+}
+
+// An occupant is an opened case with its bed.
+type occupant struct {
+	*caseload.AssistedCase
+	bed  care.Bed
+	stay *care.Record[care.Stay]
+}
+
+func (r request) house(id care.ID) (care.House, error) {
+	missing := casework.NotFound.Because("there is no such house")
+	if !casework.IsID(string(id)) {
+		return care.House{}, missing
+	}
+	return stored.Need[care.House](r.tx, table.Houses, casework.NodeOwner, id, missing)
+}
+
+// findOccupant returns nil unless the user may know that the person lives in the house.
+func (r request) findOccupant(house care.House, id casework.CaseID) (*occupant, error) {
+	c, err := r.open(id)
+	if c == nil || err != nil {
+		return nil, err
+	}
+	stay, err := c.Stay()
+	if stay == nil || stay.Data.House != house.ID {
+		return nil, err
+	}
+	bed, _ := house.Bed(stay.Data.Bed)
+	return &occupant{c, bed, stay}, nil
+}
+
+// occupant is findOccupant with a line in the audit trail.
+func (r request) occupant(house care.House, id casework.CaseID) (*occupant, error) {
+	o, err := r.findOccupant(house, id)
+	if o == nil {
+		return nil, err
+	}
+	return o, r.audit(id)
+}
+
+// occupants lists each room once, also if a bed was added to it later. A family that is one case stands at its first bed.
+func (r request) occupants(house care.House, only casework.CaseID) (list []occupant, _ error) {
+	firstOfRoom := map[string]int{}
+	for i, bed := range slices.Backward(house.Beds) {
+		firstOfRoom[bed.Room] = i
+	}
+	byRoom := func(a, b care.Bed) int { return firstOfRoom[a.Room] - firstOfRoom[b.Room] }
+	for _, bed := range slices.SortedStableFunc(slices.Values(house.Beds), byRoom) {
+		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, casework.NodeOwner, bed.ID)
+		var o *occupant
+		if err == nil && (only == "" || only == use.Case) {
+			o, err = r.occupant(house, use.Case)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if o != nil && o.bed.ID == bed.ID {
+			list = append(list, *o)
+		}
+	}
+	return list, nil
+}
+
+// House returns the list of a house. The error is Invalid with the fields, NotFound or Forbidden.
+func (s *Service) House(ctx context.Context, by casework.Actor, id care.ID, q Query) (out HouseShift, err error) {
+	err = s.read(ctx, by, ofShift, func(r request) error {
+		house, err := r.house(id)
+		if err := cmp.Or(err, s.checkQuery(q)); err != nil {
+			return err
+		}
+		out = HouseShift{ID: id, Name: house.Name, Residents: []Resident{}, Since: s.base.Now().AddDate(0, 0, -max(q.Days, 1))}
+		people, err := r.occupants(house, q.Case)
+		if err != nil {
+			return err
+		}
+		for _, o := range people {
+			if err := r.addResident(&out, o, q); err != nil {
+				return err
+			}
+		}
+		out.RollCall, err = stored.Row[RollCallStamp](r.tx, table.RollCalls, casework.NodeOwner, id)
+		return err
+	})
+	slices.SortStableFunc(out.Events, func(a, b HouseEvent) int { return b.At.Compare(a.At) })
+	return stored.UnlessFailed(out, err)
+}
+
+func (s *Service) checkQuery(q Query) error {
+	var faults casework.Checker
+	if q.Days < 0 || q.Days > PaperDays {
+		faults.Addf("days", "must be 1 to %d", PaperDays)
+	}
+	_, err := s.recentDay(q.Day)
+	return cmp.Or(err, casework.Faulty(faults...))
+}
+
+func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
+	now, firstDay := r.base.Now(), casework.DayOf(to.Since)
+	person, err1 := o.Person()
+	picture, err2 := portraitDocument(r.tx, o.ID())
+	kept, err3 := o.Medicines(min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
+	events, err4 := r.incidents(o, to.Since)
+	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+		return err
+	}
+	person.Away = o.stay.Data.NowAway()
+	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
+	events = append(events, arrivals(*o.stay, to.Since)...)
+	if kept != nil {
+		row.Medicines = medicinesOf(kept, q.Day, now)
+		events = slices.Concat(events, missedDoses(kept, to.Since, now), changedMedicines(kept, to.Since))
+	}
+	for _, e := range events {
+		e.Case = o.ID()
+		to.Events = append(to.Events, e)
+	}
+	if q.Notes {
+		row.Notes, err = r.recentNotes(o)
+	}
+	to.Residents = append(to.Residents, row)
+	return err
+}

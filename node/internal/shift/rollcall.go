@@ -1,0 +1,130 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// The states of a roll call that have a rule of their own. The others are in care.AbsenceKinds.
+const (
+	Present = "hadir"
+	Missing = "tanpa izin"
+)
+
+// The incident that a missing person gets. The texts are stored.
+const (
+	missingEvent   = "meninggalkan balai"
+	missingAccount = "Tidak ditemukan saat kehadiran di asrama diperiksa."
+)
+
+// A RollCall names only the people whose state has changed. Whoever is away stays away until a roll call finds them present.
+type RollCall struct {
+	Day     casework.Day     `json:"day,omitempty" doc:"Without it: today"`
+	Changes []RollCallChange `json:"changes,omitempty"`
+}
+
+// A RollCallChange is where one resident is.
+type RollCallChange struct {
+	Case  casework.CaseID `json:"case"`
+	State string          `json:"state" enum:"hadir,rumah sakit,izin,tanpa izin,lainnya" doc:"tanpa izin also reports an incident"`
+}
+
+// A RollCallStamp says who took a roll call. It is a row of table.RollCalls.
+type RollCallStamp struct {
+	At time.Time       `json:"at"`
+	By casework.UserID `json:"by"`
+}
+
+// StateOf returns the state of a roll call that an absence stands for.
+func StateOf(away *care.Absence) string {
+	if away == nil {
+		return Present
+	}
+	return away.Kind
+}
+
+// TakeRollCall saves all changes or none. A state that is recorded already changes nothing, so two colleagues who
+// miss the same person report one incident. The error is Invalid with the fields, NotFound or Forbidden.
+func (s *Service) TakeRollCall(ctx context.Context, by casework.Actor, id care.ID, in RollCall) error {
+	return s.write(ctx, by, ofRollCall, func(r request) error {
+		house, err1 := r.house(id)
+		day, err2 := s.recentDay(in.Day)
+		err3 := checkList("changes", in.Changes, func(c RollCallChange) casework.CaseID { return c.Case })
+		if err := cmp.Or(err1, err2, err3); err != nil {
+			return err
+		}
+		for i, change := range in.Changes {
+			if err := r.changeState(house, change, day); err != nil {
+				return within(casework.Indexed("changes", i), err)
+			}
+		}
+		if err := r.checkWorksAt(house); err != nil || day != s.base.Today() {
+			return err
+		}
+		return r.tx.Put(table.RollCalls, casework.NodeOwner, string(id), RollCallStamp{At: s.base.Clock().UTC(), By: by.User})
+	})
+}
+
+// checkWorksAt keeps somebody who sees no resident from saying that all were counted.
+func (r request) checkWorksAt(house care.House) error {
+	for _, bed := range house.Beds {
+		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, casework.NodeOwner, bed.ID)
+		if err != nil {
+			return err
+		}
+		if o, err := r.findOccupant(house, use.Case); o != nil || err != nil {
+			return err
+		}
+	}
+	return casework.Forbidden.Because("nobody in this house is on your list; ask a supervisor to assign you")
+}
+
+func (r request) changeState(house care.House, change RollCallChange, day casework.Day) error {
+	o, err := r.occupant(house, change.Case)
+	if o == nil || err != nil {
+		return cmp.Or(err, notListed("case"))
+	}
+	if StateOf(o.stay.Data.NowAway()) == change.State {
+		return nil
+	}
+	if err := setState(&o.stay.Data, change.State, day); err != nil {
+		return err
+	}
+	if err := o.SaveStay(o.stay); err != nil || change.State != Missing {
+		return err
+	}
+	return o.ReportIncident(caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
+}
+
+func setState(stay *care.Stay, state string, day casework.Day) error {
+	var faults casework.Checker
+	faults.OneOf("state", state, append([]string{Present}, care.AbsenceKinds...)...)
+	lastChange := stay.From
+	if len(stay.Away) > 0 {
+		last := &stay.Away[len(stay.Away)-1]
+		lastChange = max(last.From, last.Until)
+		last.Until = cmp.Or(last.Until, day)
+	}
+	if day < lastChange {
+		faults.Addf("state", "a later day is recorded for this person already; enter the days in their order")
+	}
+	if state != Present {
+		stay.Away = append(stay.Away, care.Absence{Kind: state, From: day})
+	}
+	return casework.Faulty(faults...)
+}
+
+// timeOn is zero, which means now, for today. A list on paper gives only its day, so its entries get noon.
+func (s *Service) timeOn(day casework.Day) time.Time {
+	if day == s.base.Today() {
+		return time.Time{}
+	}
+	return day.In(s.base.Zone).Add(12 * time.Hour)
+}

@@ -1,0 +1,109 @@
+package waits
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// MedicinesUnseen tells the lead that no nurse of the house or the team may see a resident's medicines. Words is the house.
+const MedicinesUnseen = "medicines unseen"
+
+// assignmentsRow is marked when an assignment or a grant changes. It is no stored row.
+var assignmentsRow = row{table: table.Assignments}
+
+// withAssignedCases replaces assignmentsRow by the cases whose tasks depend on who is in their team.
+func (x *Index) withAssignedCases(rows map[row]struct{}) {
+	if _, changed := rows[assignmentsRow]; !changed {
+		return
+	}
+	delete(rows, assignmentsRow)
+	for k := range x.things.all {
+		if more := k.more(); more.rounds != nil || more.watch != nil {
+			rows[more.at] = struct{}{}
+		}
+	}
+}
+
+// addNurses reads who could give the medicines of a case.
+func (r *reader) addNurses(to *rounds, c casework.Case) (err error) {
+	to.team, err = access.TeamOf(r.tx, c.ID)
+	if err != nil {
+		return err
+	}
+	atHouse, _ := casework.First(to.team, func(m access.TeamMember) bool { return m.Through.Kind == access.AtHouse })
+	to.house = atHouse.Through
+	for _, m := range (caseTeam{members: to.team, staff: r.staff}).helping(access.Nurse) {
+		to.nurses = append(to.nurses, m.User)
+		if len(to.groups) == 0 {
+			continue
+		}
+		grants, err := stored.WithPrefix[access.Grant](r.tx, table.Grants, casework.NodeOwner, string(m.User))
+		if err != nil {
+			return err
+		}
+		to.grants = append(to.grants, grants...)
+	}
+	return nil
+}
+
+// isNurse reports whether one of r.nurses keeps the medicines now.
+func (r *rounds) isNurse(user casework.UserID, now time.Time) bool {
+	m, _ := access.MemberAmong(r.team, user, now)
+	return slices.Contains(r.nurses, user) && m.As == string(access.Nurse) && !m.Guest
+}
+
+// hasNurse reports whether any nurse may see the medicines now.
+func (r *rounds) hasNurse(now time.Time) bool {
+	return slices.ContainsFunc(r.nurses, func(user casework.UserID) bool {
+		var granted []casework.Secrecy
+		for _, g := range r.grants {
+			if g.User == user && g.Holds(now) {
+				granted = append(granted, g.Group)
+			}
+		}
+		return r.isNurse(user, now) && (user == r.lead || casework.Case{Secrecy: r.groups}.OpensTo(granted))
+	})
+}
+
+// ofUnseen returns the lead's task for a resident who has no nurse. A house without any staff does not use assignments.
+func (r *rounds) ofUnseen(now time.Time) []Wait {
+	today := casework.DayOf(now.In(r.Zone))
+	isTaken := func(line care.MedicineLine) bool { return !line.Now().Data.EndedBefore(today) }
+	if r.house.ID == "" || !slices.ContainsFunc(r.Lines, isTaken) {
+		return nil
+	}
+	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{r.lead}, May: casework.ReadCase}}
+	w.Kind, w.Words, w.Path = MedicinesUnseen, r.house.Name, "/kasus/"+string(w.Case)+"/orang#tim"
+	w.Since = r.LastChange()
+	return []Wait{w}
+}
+
+// foldRounds makes one task of the doses that are due at one time in a house with staff. The list has passed the access check.
+func foldRounds(list []candidate) []candidate {
+	type round struct {
+		house care.ID
+		at    int64
+	}
+	places := map[round]int{}
+	out := list[:0]
+	for _, f := range list {
+		if f.Kind != ToGiveDose || f.house == nil || f.house.ID == "" || f.Secret {
+			out = append(out, f)
+			continue
+		}
+		key := round{f.house.ID, f.At.Unix()}
+		if _, known := places[key]; !known {
+			places[key] = len(out)
+			task := Errand{Kind: ToGiveDose, Words: f.house.Name, Path: "/wisma/" + string(key.house) + "/obat", At: f.At, Since: f.At, Due: f.Due}
+			out = append(out, candidate{Wait: Wait{Errand: task}})
+		}
+		out[places[key]].Count++
+	}
+	return out
+}

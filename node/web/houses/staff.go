@@ -1,0 +1,75 @@
+package houses
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+func (v *visit) showStaff(f *ui.Form) error {
+	place, err := v.accounts.StaffAt(v.Ctx, v.By, v.placeID())
+	slices.SortFunc(place.Staff, func(a, b access.StaffAssignment) int {
+		return cmp.Or(cmp.Compare(b.As, a.As), cmp.Compare(v.colleague(a.User), v.colleague(b.User)))
+	})
+	props := ui.PageProps{Title: words.Dotted(v.T("house.staff"), place.Name), Form: f}
+	props.Lead = v.Code("house.staff.lead", string(place.Kind))
+	return v.Present(err, props, staffBody(v, f, place))
+}
+
+func (v *visit) staffLine(s access.StaffAssignment) ui.LineProps {
+	line := ui.LineProps{Note: v.Code("teampart", string(s.As))}
+	if !s.Until.IsZero() {
+		line.What = v.T("house.staff.standin", "day", v.Day(v.DayOf(s.Until.Add(-time.Second))))
+	}
+	if v.May(casework.SetDuty) {
+		line.Act = ui.PostTo(paths.Staff(s.Place)+"/akhiri", v.T("house.staff.end"), "user", string(s.User))
+	}
+	return line
+}
+
+// staffOptions still offers stand-ins, so that their time can be changed.
+func (v *visit) staffOptions(place access.WorkplaceStaff) (options []ui.Option) {
+	colleagues := v.Colleagues()
+	for _, role := range place.Professions() {
+		for _, c := range colleagues {
+			isPermanent := func(s access.StaffAssignment) bool { return s.User == c.ID && s.As == role && s.Until.IsZero() }
+			if slices.Contains(c.Roles, role) && !slices.ContainsFunc(place.Staff, isPermanent) {
+				label := words.Dotted(c.Name, v.Code("teampart", string(role)))
+				options = append(options, ui.Option{Value: string(c.ID) + "." + string(role), Label: label})
+			}
+		}
+	}
+	return options
+}
+
+func (v *visit) assignStaff() error {
+	f := v.Form()
+	var in access.NewAssignments
+	for _, value := range f.Values["staff"] {
+		user, role, _ := strings.Cut(value, ".")
+		in.Staff = append(in.Staff, access.Assignee{User: casework.UserID(user), As: casework.Role(role)})
+	}
+	var faults casework.Checker
+	lastDay := casework.Day(f.Date("until"))
+	faults.Day("until", lastDay)
+	if len(faults) > 0 {
+		return v.ShowFaults(f, casework.Faulty(faults...), v.showStaff)
+	}
+	if lastDay != "" {
+		in.Until = lastDay.Plus(1).In(v.Zone)
+	}
+	_, err := v.accounts.AssignStaff(v.Ctx, v.By, v.placeID(), in)
+	return v.Finish(f, err, v.showStaff, paths.Staff(v.placeID()), v.T("house.staff.saved"))
+}
+
+func (v *visit) endAssignment() error {
+	err := v.accounts.EndAssignment(v.Ctx, v.By, v.placeID(), casework.UserID(v.Form().Value("user")))
+	return v.Pressed(err, paths.Staff(v.placeID()), v.T("house.staff.ended"))
+}
