@@ -32,7 +32,7 @@ func (a Commands) BenchCommand() *cobra.Command {
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
 		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing(),
 		a.benchList(),
-		a.benchStart(), a.benchCheap(), a.benchTransfer())
+		a.benchStart(), a.benchCheap(), a.benchHouse(), a.benchTransfer())
 }
 
 func (a Commands) benchFlags(cmd *cobra.Command, b *bench) {

@@ -15,7 +15,9 @@ func (d *Cluster) beginOwnPart(ctx context.Context, role, user string) error {
 	case "psikolog":
 		return d.askPsychologist(ctx, user)
 	case "perawat":
-		return d.listMedicines(ctx)
+		return errors.Join(d.listMedicines(ctx), d.listHouseMedicines(ctx), d.joinHouse(ctx, role, user))
+	case "pengasuh":
+		return d.joinHouse(ctx, role, user)
 	case "terapis":
 		return d.planTherapy(ctx, user)
 	}
