@@ -380,9 +380,9 @@ func askedSectionBody(v *visit, a caseload.AskedSection, b caseload.Brief, f, re
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var16 string
-					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(v.resultWords(score))
+					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(formparts.ResultWords(v.Visit, score))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 64}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `assessments/formrequest.templ`, Line: 78, Col: 81}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 					if templ_7745c5c3_Err != nil {

@@ -21,7 +21,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func listBody(v *visit, list []listedForm) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -77,7 +76,6 @@ func listBody(v *visit, list []listedForm) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func pasteBody(v *visit, form *ui.Form, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -144,7 +142,6 @@ func pasteBody(v *visit, form *ui.Form, title string) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func draftBody(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -305,7 +302,6 @@ func draftBody(v *visit, form *ui.Form) templ.Component {
 
 // review says what publishing would do.
 //
-//go:noinline
 //go:noinline
 func review(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -485,7 +481,6 @@ func review(v *visit) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func wordingFields(v *visit, form *ui.Form, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -515,7 +510,6 @@ func wordingFields(v *visit, form *ui.Form, label string) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func sectionBody(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -600,7 +594,6 @@ func sectionBody(v *visit, form *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func questionBody(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -737,7 +730,6 @@ func questionBody(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func numberField(form *ui.Form, name, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -763,7 +755,6 @@ func numberField(form *ui.Form, name, label string) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func answerFields(v *visit, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -858,7 +849,6 @@ func answerFields(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-//go:noinline
 func thresholdFields(v *visit, form *ui.Form, rules []forms.DangerRule) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -931,7 +921,6 @@ func thresholdFields(v *visit, form *ui.Form, rules []forms.DangerRule) templ.Co
 }
 
 //go:noinline
-//go:noinline
 func scoreBody(v *visit, form *ui.Form, score forms.Score) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -987,7 +976,6 @@ func scoreBody(v *visit, form *ui.Form, score forms.Score) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -1050,7 +1038,6 @@ func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
 	})
 }
 
-//go:noinline
 //go:noinline
 func blankBody(v *visit, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -28,7 +28,7 @@ func main() {
 }
 
 // template is the first line of the function that templ makes of a template.
-var template = regexp.MustCompile(`(?m)^func .* templ\.Component \{$`)
+var template = regexp.MustCompile(`(?m)^(?://go:noinline\n)*(func .* templ\.Component \{)$`)
 
 // keepApart marks the generated templates, so that they are not inlined. Each is
 // a closure that holds closures; inlined into one another they are compiled
@@ -44,7 +44,7 @@ func keepApart(patterns ...string) error {
 			if err != nil {
 				return err
 			}
-			if code, err = format.Source(template.ReplaceAll(code, []byte("//go:noinline\n$0"))); err != nil {
+			if code, err = format.Source(template.ReplaceAll(code, []byte("//go:noinline\n$1"))); err != nil {
 				return fmt.Errorf("%s: %w", path, err)
 			}
 			if err := os.WriteFile(path, code, 0o644); err != nil {

@@ -17,7 +17,6 @@ import (
 )
 
 //go:noinline
-//go:noinline
 func body(v *visit, list []merger.Merger) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

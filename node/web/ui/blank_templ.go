@@ -21,7 +21,6 @@ type BlankProps struct {
 // BlankQuestion is a question on paper, with room for its answer.
 //
 //go:noinline
-//go:noinline
 func BlankQuestion(label string, p BlankProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
