@@ -23,7 +23,7 @@ INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 demo: build
 	$(PROGRAM) demo --year --dir $(DEMO)
 
-## test: all tests, once. The last lines name those that were skipped because a tool is missing,
+## test: all tests, once. The line before the total says which missing tools caused a skip,
 ## such as Chromium (Debian: apt-get install chromium).
 ## The property tests have a fixed seed; RAPID_SEED=0 draws a new one each time.
 export RAPID_SEED ?= 1
@@ -53,7 +53,8 @@ KEEP_LINKED := -o bin/tests/
 test: bin/$(SUM)-$(SUM_VER)
 	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(YEAR) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
 	  $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; doors=$$?; $(UNTRIED); $(CRASHES); exit $$((rooms + doors))
+	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; \
+	awk -v code=$$((rooms + $$?)) -f .ci/test-summary.awk bin/test-rooms.json bin/test.json
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
