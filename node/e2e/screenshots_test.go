@@ -38,6 +38,7 @@ func TestScreenshots(t *testing.T) {
 		{"06-rujukan", "kepala", "/", "Jawab rujukan", 1280, "light"},
 		{"07-asesmen-telepon", "peksos", paimin + "/asesmen", "", 360, "light"},
 		{"08-kontras", "peksos", paimin, "", 1280, "kontras"},
+		{"09-riwayat", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
 	} {
 		p := open(t, anyBalai)
 		if p.origin = demo.Nodes[0].URL; s.as != "" {
