@@ -22,17 +22,17 @@ func TestHealthPageIsCurrent(t *testing.T) {
 		if c.after > 0 {
 			severity += ", after " + guidepage.Duration(c.after)
 		}
-		unlisted[c.code] = severity + " | " + firstStep(c)
+		unlisted[c.code] = " | " + severity
 	}
 	for _, c := range reminders {
-		unlisted[c.code] = firstStep(c)
+		unlisted[c.code] = ""
 	}
 	for _, item := range requirements {
 		applies := "every node"
 		if item.needsCase {
 			applies = "nodes with cases"
 		}
-		unlisted[string(item.id)] = item.title + " | " + applies
+		unlisted[string(item.id)] = " | " + item.title + " | " + applies
 	}
 	row := func(code, meaning string, values ...any) (string, error) {
 		columns, ok := unlisted[code]
@@ -40,7 +40,7 @@ func TestHealthPageIsCurrent(t *testing.T) {
 			return "", fmt.Errorf("%s is not a code, or is listed twice", code)
 		}
 		delete(unlisted, code)
-		return fmt.Sprintf("| `%s` | %s | %s |", code, fmt.Sprintf(meaning, values...), columns), nil
+		return fmt.Sprintf("| `%s` | %s%s |", code, fmt.Sprintf(meaning, values...), columns), nil
 	}
 	periods := map[string]string{}
 	for name, period := range map[string]time.Duration{
@@ -53,15 +53,4 @@ func TestHealthPageIsCurrent(t *testing.T) {
 	if len(unlisted) > 0 {
 		t.Errorf("add to testdata/health-codes.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
 	}
-}
-
-func firstStep(c check) string {
-	columns := c.step
-	if c.command != "" {
-		columns += " Command: `serasi " + c.command + "`."
-	}
-	if c.page != "" {
-		columns += " Page: `" + c.page + "`."
-	}
-	return columns
 }
