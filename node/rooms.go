@@ -25,6 +25,7 @@ import (
 	"serasi/node/handoff"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/caselist"
+	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/formedit"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
@@ -81,6 +82,7 @@ type rooms struct {
 	editor    *formedit.Service
 	mergers   *merger.Service
 	shifts    *shift.Service
+	fieldwork *fieldwork.Service
 	once      *once.Book
 	releases  *upgrade.Service
 	custody   *custody.Service
@@ -95,7 +97,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.mergers, r.editor, r.lists, r.shifts,
+		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork,
 	}
 }
 
@@ -131,6 +133,7 @@ func (n *Node) openRooms() error {
 		n.openCirculars,
 		n.openBatches,
 		n.openShifts,
+		n.openFieldwork,
 		n.openApps,
 		n.openHSDS,
 		n.openGate,

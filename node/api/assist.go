@@ -96,7 +96,7 @@ type offlineSwitch struct {
 }
 
 type sealedVisit struct {
-	Sealed string `json:"sealed" doc:"In base64, as deploy/guide/devices.md describes"`
+	Sealed string `json:"sealed" doc:"In base64, as deploy/guide/integration/offline-notes.md describes"`
 }
 
 type dispatchNote struct {

@@ -37,7 +37,7 @@ func (cs *Cases) addition(c casework.Case, addendum bool) (additionMode, error) 
 		if addendum {
 			return additionMode{addendum: true, epoch: c.Epoch}, nil
 		}
-	case errors.Is(err, casework.Frozen) && addendum:
+	case errors.Is(err, casework.Frozen) && addendum, c.TakesAddenda:
 		return additionMode{addendum: true, under: c.Handoff, epoch: c.Epoch}, nil
 	}
 	return additionMode{}, err
@@ -113,7 +113,10 @@ func (cs *Cases) AddDocument(ctx context.Context, by casework.Actor, id casework
 }
 
 func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework.CaseID, d casework.Document, r io.Reader) (casework.Document, error) {
-	d.ID, d.Case, d.At, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, cs.now(), by.User, cs.cfg.Balai
+	d.ID, d.Case, d.By, d.Balai = casework.DocumentID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
+	if !by.FromField {
+		d.At = cs.now()
+	}
 	d.Size, d.Digest = 0, ""
 	// What cannot be added must not be received either: ask before the upload.
 	recoverable, err := cs.mayAdd(ctx, by, id, d.Addendum)

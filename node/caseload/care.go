@@ -71,7 +71,7 @@ func (k *Care) Kept() care.Sheets { return k.Sheets }
 // and whether or not the ledger is reachable: care goes on meanwhile, and what is recorded of it
 // follows the case.
 func (cs *Cases) checkInCare(c casework.Case) error {
-	if c.State == casework.OnOffer {
+	if c.State == casework.OnOffer || c.TakesAddenda {
 		return nil
 	}
 	return c.Editable()
@@ -199,7 +199,7 @@ func newRecord[T any](f *caseTx, data T) care.Record[T] {
 // outgoingTransfer is the transfer that takes the case away, if one is under way: what is
 // written then is an addendum, and follows the packet.
 func (f *caseTx) outgoingTransfer() casework.HandoffID {
-	if f.c.State == casework.OnOffer {
+	if f.c.State == casework.OnOffer || f.c.TakesAddenda {
 		return f.c.Handoff
 	}
 	return ""

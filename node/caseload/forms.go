@@ -216,7 +216,7 @@ func (fs *Forms) Begin(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err != nil {
 			return err
 		}
-		if last.ID != "" && last.Ended().IsZero() && last.Handoff == f.outgoingTransfer() {
+		if f.continues(last) {
 			s = last
 			return nil
 		}
@@ -244,7 +244,7 @@ func (f *caseTx) beginSheet(form forms.Form, last forms.Sheet) (forms.Sheet, err
 		ID:      forms.SheetID(f.cfg.NewID()),
 		Case:    f.c.ID,
 		Form:    form.Ref(),
-		At:      f.now,
+		At:      f.eventTime(),
 		By:      f.by,
 		Balai:   f.cfg.Balai,
 		After:   last.ID,

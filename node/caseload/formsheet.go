@@ -177,7 +177,7 @@ func (fs *Forms) answer(
 	if err := fs.maySee(f.tx, by, f.c, part, was); err != nil {
 		return was, err
 	}
-	faults := form.CheckAnswer(part, values, was.Values, f.now.In(f.cfg.Zone))
+	faults := form.CheckAnswer(part, values, was.Values, f.eventTime().In(f.cfg.Zone))
 	if err := casework.Faulty(faults...); err != nil {
 		return was, err
 	}
@@ -188,7 +188,7 @@ func (fs *Forms) answer(
 		Version: was.Version + 1,
 		Values:  part.Clean(values),
 		Secrecy: part.Secrecy,
-		At:      f.now,
+		At:      f.eventTime(),
 		By:      f.by,
 		Balai:   f.cfg.Balai,
 	}

@@ -3,11 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"crypto/aes"
-	"crypto/cipher"
-	"crypto/ecdh"
-	"crypto/hkdf"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
@@ -20,12 +15,13 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/phoneseal"
 )
 
 // A telephone without network seals each visit to a public key of the node, and keeps neither a
 // key that opens it nor a list of people. So the writer names the person inside the seal. Only a case
 // number files a visit by itself: a name may be that of somebody else, whom the writer no longer or
-// not yet sees. deploy/guide/devices.md has the format.
+// not yet sees. deploy/guide/integration/offline-notes.md has the format.
 
 // OfflineRule says whether telephones may keep visits until they have a network.
 type OfflineRule struct {
@@ -42,7 +38,6 @@ type offlineRow struct {
 const (
 	offlineSetting = "offline visits"
 	sealPurpose    = "serasi visit 1"
-	sealKeySize    = 65 // an uncompressed point of P-256
 )
 
 // A VisitReceipt lets a telephone forget a visit.
@@ -65,11 +60,8 @@ func (row offlineRow) rule() (OfflineRule, error) {
 	if !row.Allowed {
 		return OfflineRule{}, nil
 	}
-	key, err := ecdh.P256().NewPrivateKey(row.Private)
-	if err != nil {
-		return OfflineRule{}, err
-	}
-	return OfflineRule{Allowed: true, Key: base64.StdEncoding.EncodeToString(key.PublicKey().Bytes())}, nil
+	key, err := phoneseal.PublicKey(row.Private)
+	return stored.UnlessFailed(OfflineRule{Allowed: true, Key: key}, err)
 }
 
 // Offline returns the rule of the balai to anybody who works there.
@@ -93,11 +85,9 @@ func (a Assistance) AllowOffline(ctx context.Context, by casework.Actor, allowed
 			return err
 		}
 		if row.Allowed = allowed; allowed && row.Private == nil {
-			key, err := ecdh.P256().GenerateKey(rand.Reader)
-			if err != nil {
+			if row.Private, err = phoneseal.NewKey(); err != nil {
 				return err
 			}
-			row.Private = key.Bytes()
 		}
 		if rule, err = row.rule(); err != nil {
 			return err
@@ -209,39 +199,13 @@ func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework
 // unsealVisit opens a visit and returns the id that it is received under.
 func unsealVisit(private []byte, writer casework.UserID, text string) (visit fieldVisit, id string, err error) {
 	sealed, err := base64.StdEncoding.DecodeString(text)
-	if err != nil || len(sealed) < sealKeySize || len(sealed) > draftSize {
+	if err != nil || len(sealed) > draftSize {
 		return visit, "", casework.Invalid
 	}
-	aead, err := visitCipher(private, sealed[:sealKeySize])
-	if err != nil {
-		return visit, "", err
-	}
-	// Each visit has a key of its own, so the nonce may be zero.
-	plain, err := aead.Open(nil, make([]byte, aead.NonceSize()), sealed[sealKeySize:], []byte(writer))
+	plain, err := phoneseal.Open(private, sealPurpose, string(writer), sealed)
 	if err == nil {
 		err = json.Unmarshal(plain, &visit)
 	}
 	hash := sha256.Sum256(sealed)
 	return visit, hex.EncodeToString(hash[:16]), err
-}
-
-func visitCipher(private, ephemeral []byte) (cipher.AEAD, error) {
-	ours, err1 := ecdh.P256().NewPrivateKey(private)
-	theirs, err2 := ecdh.P256().NewPublicKey(ephemeral)
-	if err := errors.Join(err1, err2); err != nil {
-		return nil, err
-	}
-	shared, err := ours.ECDH(theirs)
-	if err != nil {
-		return nil, err
-	}
-	key, err := hkdf.Key(sha256.New, shared, ephemeral, sealPurpose, 32)
-	if err != nil {
-		return nil, err
-	}
-	block, err := aes.NewCipher(key)
-	if err != nil {
-		return nil, err
-	}
-	return cipher.NewGCM(block)
 }

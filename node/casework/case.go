@@ -173,6 +173,8 @@ type Case struct {
 	Version     uint64    `json:"version"`           // grows by one with each change of these fields; the ETag
 	Revision    uint64    `json:"revision"`          // grows by one with each change of anything a packet of the case would hold
 	Changed     time.Time `json:"changed"`
+
+	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored
 }
 
 // Move returns c taken to next. Repeating a step changes nothing.

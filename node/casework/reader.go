@@ -61,6 +61,7 @@ func (r *Reader) CaseBehind(act Action, id CaseID, missing error) (Case, error) 
 	case !slices.ContainsFunc(r.further, named):
 		r.further = append(r.further, Line{Act: string(act), Case: id, Person: c.Person})
 	}
+	c.TakesAddenda = r.by.FromField && c.State == HandedOver
 	return c, nil
 }
 

@@ -80,6 +80,7 @@ type Actor struct {
 	Suspended bool // access waits for its review after a restore; for what pages offer, and not for decisions
 	Replaced  bool // the node was replaced, and changes nothing any more
 	TakesBack bool // set by a use case that stops something, which no suspension may refuse
+	FromField bool // files what was entered on a phone: it keeps its date, and follows a case that has left since
 	OnlyAdds  bool // set by a use case that adds to a case and gives nothing of it back
 }
 

@@ -1507,6 +1507,78 @@ func (c *Client) NameOfficers(ctx context.Context, in NameOfficersInput) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/federation/officer-names", Body: in}, nil)
 }
 
+// GetFieldRule calls GET /api/v1/field.
+// Whether workers may take people along on a phone.
+func (c *Client) GetFieldRule(ctx context.Context) (FieldRule, error) {
+	return call[FieldRule](ctx, c, Request{Method: "GET", Path: "/api/v1/field"})
+}
+
+// SetFieldRule calls PUT /api/v1/field.
+// Allow or forbid taking people along.
+func (c *Client) SetFieldRule(ctx context.Context, in FieldRule) (FieldRule, error) {
+	return call[FieldRule](ctx, c, Request{Method: "PUT", Path: "/api/v1/field", Body: in})
+}
+
+// ListFieldEntries calls GET /api/v1/field/entries.
+// Entries that wait for your decision.
+func (c *Client) ListFieldEntries(ctx context.Context, q ListFieldEntriesQuery) (Page[WaitingEntry], error) {
+	return call[Page[WaitingEntry]](ctx, c, Request{Method: "GET", Path: "/api/v1/field/entries", Query: values(q)})
+}
+
+// SendFieldEntry calls POST /api/v1/field/entries.
+// Hand in a sealed entry; sending it again changes nothing.
+func (c *Client) SendFieldEntry(ctx context.Context, in SealedEntry) (FieldReceipt, error) {
+	return call[FieldReceipt](ctx, c, Request{Method: "POST", Path: "/api/v1/field/entries", Body: in})
+}
+
+// GetFieldEntry calls GET /api/v1/field/entries/{id}.
+// A waiting entry with its content.
+func (c *Client) GetFieldEntry(ctx context.Context, id string) (WaitingContent, error) {
+	return call[WaitingContent](ctx, c, Request{Method: "GET", Path: "/api/v1/field/entries/" + segment(id)})
+}
+
+// DiscardFieldEntry calls POST /api/v1/field/entries/{id}/discard.
+// Delete a waiting entry.
+func (c *Client) DiscardFieldEntry(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/field/entries/" + segment(id) + "/discard"}, nil)
+}
+
+// FileFieldEntry calls POST /api/v1/field/entries/{id}/file.
+// File a waiting entry.
+func (c *Client) FileFieldEntry(ctx context.Context, id string, in FieldDecision) (FieldReceipt, error) {
+	return call[FieldReceipt](ctx, c, Request{Method: "POST", Path: "/api/v1/field/entries/" + segment(id) + "/file", Body: in})
+}
+
+// TakeFieldPack calls POST /api/v1/field/packs.
+// Take up to 100 people along, with their forms.
+func (c *Client) TakeFieldPack(ctx context.Context, in NewFieldPack) (FieldPack, error) {
+	return call[FieldPack](ctx, c, Request{Method: "POST", Path: "/api/v1/field/packs", Body: in})
+}
+
+// GetFieldStatus calls GET /api/v1/field/packs/{id}.
+// Who may stay on the phone.
+func (c *Client) GetFieldStatus(ctx context.Context, id string) (FieldStatus, error) {
+	return call[FieldStatus](ctx, c, Request{Method: "GET", Path: "/api/v1/field/packs/" + segment(id)})
+}
+
+// ListFieldPhones calls GET /api/v1/field/phones.
+// The phones to which people were taken.
+func (c *Client) ListFieldPhones(ctx context.Context, q ListFieldPhonesQuery) (Page[FieldPhone], error) {
+	return call[Page[FieldPhone]](ctx, c, Request{Method: "GET", Path: "/api/v1/field/phones", Query: values(q)})
+}
+
+// GetFieldPhone calls GET /api/v1/field/phones/{id}.
+// Whose data was on a phone.
+func (c *Client) GetFieldPhone(ctx context.Context, id string, q GetFieldPhoneQuery) (FieldExposure, error) {
+	return call[FieldExposure](ctx, c, Request{Method: "GET", Path: "/api/v1/field/phones/" + segment(id), Query: values(q)})
+}
+
+// ReportPhoneLost calls POST /api/v1/field/phones/{id}/lost.
+// Report a phone as lost.
+func (c *Client) ReportPhoneLost(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/field/phones/" + segment(id) + "/lost"}, nil)
+}
+
 // ClaimFirst calls POST /api/v1/first-admin.
 // Make the first account, with the code from the console.
 func (c *Client) ClaimFirst(ctx context.Context, in ClaimFirstInput) (User, error) {

@@ -2412,6 +2412,137 @@ type Field struct {
 	Danger   []DangerRule `json:"danger,omitempty"` // The answers that mark the person as in danger
 }
 
+// FieldContact is the schema FieldContact of the OpenAPI document.
+type FieldContact struct {
+	Name     string `json:"name"`
+	Relation string `json:"relation,omitempty"`
+	Phone    string `json:"phone,omitempty"`
+}
+
+// FieldDecision is the schema FieldDecision of the OpenAPI document.
+type FieldDecision struct {
+	Accept string `json:"accept,omitempty"` // The reason that you have checked. Any other still makes the entry wait
+	Case   string `json:"case,omitempty"`   // For an entry without a case: the one that its person has here
+	Day    string `json:"day,omitempty"`    // When it really happened
+}
+
+// FieldEntry is the schema FieldEntry of the OpenAPI document.
+type FieldEntry struct {
+	ID      string                         `json:"id"`   // 32 random hex digits
+	Kind    string                         `json:"kind"` // visit, service, form, photo, consent, signature or person
+	Pack    string                         `json:"pack"`
+	Case    string                         `json:"case,omitempty"`
+	Parent  string                         `json:"parent,omitempty"` // In place of case: the entry that registers the person
+	At      time.Time                      `json:"at"`               // When it happened
+	Written time.Time                      `json:"written"`          // When it was finished, by the phone's clock
+	Values  map[string][]string            `json:"values,omitempty"` // Of all kinds but form
+	Form    string                         `json:"form,omitempty"`
+	Answers map[string]map[string][]string `json:"answers,omitempty"` // Of a form, by section
+	Picture []byte                         `json:"picture,omitempty"` // Of a photo or a signature
+}
+
+// FieldExposure is the schema FieldExposure of the OpenAPI document.
+type FieldExposure struct {
+	Phone  FieldPhone        `json:"phone"`
+	People Page[TakenPerson] `json:"people"` // The last pack first
+}
+
+// FieldForm is the schema FieldForm of the OpenAPI document.
+type FieldForm struct {
+	Ref   string                             `json:"ref"`
+	Form  Form                               `json:"form"`
+	Rules map[string]map[string][]DangerRule `json:"rules"` // By section and question
+}
+
+// FieldGoal is the schema FieldGoal of the OpenAPI document.
+type FieldGoal struct {
+	ID       string `json:"id"`
+	Aim      string `json:"aim"`
+	Activity string `json:"activity"`
+}
+
+// FieldPack is the schema FieldPack of the OpenAPI document.
+type FieldPack struct {
+	ID      string        `json:"id"`
+	User    string        `json:"user"`
+	At      time.Time     `json:"at"`
+	Expires time.Time     `json:"expires"` // When the phone must delete the people
+	Key     string        `json:"key"`     // The P-256 public key to seal entries to, in base64
+	Rule    FieldRule     `json:"rule"`
+	People  []FieldPerson `json:"people"`
+	LeftOut int           `json:"leftOut"` // How many of the cases are confidential, restricted, ended or not yours
+	Forms   []FieldForm   `json:"forms"`
+	Current []string      `json:"current"` // The forms for a new person
+}
+
+// FieldPerson is the schema FieldPerson of the OpenAPI document.
+type FieldPerson struct {
+	Case      string         `json:"case"`
+	Number    string         `json:"number"`
+	Name      string         `json:"name"`
+	Address   string         `json:"address,omitempty"`
+	Phone     string         `json:"phone,omitempty"`
+	Contacts  []FieldContact `json:"contacts,omitempty"`
+	Barred    []string       `json:"barred,omitempty"` // Who must not be contacted
+	Warning   string         `json:"warning,omitempty"`
+	Dangers   []string       `json:"dangers,omitempty"`
+	Allergies *string        `json:"allergies,omitempty"` // Empty: there are none. Absent: not known
+	Goals     []FieldGoal    `json:"goals,omitempty"`
+	LastVisit FieldVisit     `json:"lastVisit,omitzero"`
+	Traits    FieldTraits    `json:"traits"` // What the conditions of forms ask
+	Forms     []string       `json:"forms"`
+}
+
+// FieldPhone is the schema FieldPhone of the OpenAPI document.
+type FieldPhone struct {
+	ID      string    `json:"id"`
+	Label   string    `json:"label"`
+	Owner   string    `json:"owner"` // Name of the worker who used it last
+	Taken   time.Time `json:"taken"` // When it got its last pack
+	Expires time.Time `json:"expires"`
+	Lost    time.Time `json:"lost,omitzero"` // When it was reported lost
+	Count   int       `json:"count"`         // People in its last pack
+}
+
+// FieldReceipt is the schema FieldReceipt of the OpenAPI document.
+type FieldReceipt struct {
+	Entry string `json:"entry"` // The id inside the seal
+	Filed bool   `json:"filed"` // Otherwise it waits for a decision, or its person was erased
+}
+
+// FieldRule is the schema FieldRule of the OpenAPI document.
+type FieldRule struct {
+	Allowed bool   `json:"allowed"`
+	Contact string `json:"contact,omitempty"` // Whom a worker phones if somebody is in danger; required while it is allowed
+	Phone   string `json:"phone,omitempty"`
+}
+
+// FieldStatus is the schema FieldStatus of the OpenAPI document.
+type FieldStatus struct {
+	User    string   `json:"user"`    // Who is signed in
+	Keep    []string `json:"keep"`    // If the pack is yours: the people who may stay on the phone
+	Revoked bool     `json:"revoked"` // The phone must delete all people
+	Waiting int      `json:"waiting"` // Entries that wait for your decision
+}
+
+// FieldTraits is the schema FieldTraits of the OpenAPI document.
+type FieldTraits struct {
+	Clusters []string `json:"clusters,omitempty"`
+	PPKS     []string `json:"ppks,omitempty"`
+	Ragam    bool     `json:"ragam,omitempty"`
+	Secrecy  []string `json:"secrecy,omitempty"`
+	Sex      string   `json:"sex,omitempty"`
+	Youngest int      `json:"youngest"`
+	Oldest   int      `json:"oldest"` // 0: the age is not known
+}
+
+// FieldVisit is the schema FieldVisit of the OpenAPI document.
+type FieldVisit struct {
+	At       time.Time `json:"at"`
+	Text     string    `json:"text"`
+	FollowUp string    `json:"followUp,omitempty"`
+}
+
 // Figure is the schema Figure of the OpenAPI document.
 type Figure struct {
 	Code   string  `json:"code"`
@@ -2663,6 +2794,12 @@ type GetBriefQuery struct {
 type GetDoseChartsQuery struct {
 	Month string `url:"month"` // 2026-11; without it: this month
 	Case  string `url:"case"`  // Only this resident
+}
+
+// GetFieldPhoneQuery is the query of [Client.GetFieldPhone].
+type GetFieldPhoneQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
 }
 
 // GetImportTemplateQuery is the query of [Client.GetImportTemplate].
@@ -3865,6 +4002,18 @@ type ListErrandsQuery struct {
 	Limit   *int   `url:"limit"`
 }
 
+// ListFieldEntriesQuery is the query of [Client.ListFieldEntries].
+type ListFieldEntriesQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
+// ListFieldPhonesQuery is the query of [Client.ListFieldPhones].
+type ListFieldPhonesQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
+}
+
 // ListHandoffsQuery is the query of [Client.ListHandoffs].
 type ListHandoffsQuery struct {
 	Box    string `url:"box"`   // Without it: both
@@ -4505,6 +4654,13 @@ type NewDose struct {
 type NewErasure struct {
 	Letter string `json:"letter"` // Number of the letter or minutes that decide it
 	Reason string `json:"reason"` // One of the coded reasons
+}
+
+// NewFieldPack is the schema NewFieldPack of the OpenAPI document.
+type NewFieldPack struct {
+	Cases  []string `json:"cases,omitempty"` // At most 100. Without any, the phone can only register new people
+	Device string   `json:"device"`          // 32 random hex digits that the phone keeps
+	Label  string   `json:"label"`           // How its owner would describe the phone
 }
 
 // NewGlass is the schema NewGlass of the OpenAPI document.
@@ -6452,9 +6608,16 @@ type Score struct {
 	Danger  []DangerRule `json:"danger,omitempty"` // The values that mark the person as in danger
 }
 
+// SealedEntry is the schema SealedEntry of the OpenAPI document.
+type SealedEntry struct {
+	Clock  time.Time `json:"clock"`  // What the phone's clock shows now
+	Sealed string    `json:"sealed"` // In base64, as the guide for programmers of devices describes
+	Writer string    `json:"writer"` // The account that wrote it. If another one sends it, it waits for a decision
+}
+
 // SealedVisit is the schema SealedVisit of the OpenAPI document.
 type SealedVisit struct {
-	Sealed string `json:"sealed"` // In base64, as deploy/guide/devices.md describes
+	Sealed string `json:"sealed"` // In base64, as deploy/guide/integration/offline-notes.md describes
 }
 
 // SearchInput is the schema SearchInput of the OpenAPI document.
@@ -7010,6 +7173,15 @@ type TakeBackDeathInput struct {
 // TakeBackRegistrationInput is the schema TakeBackRegistrationInBody of the OpenAPI document.
 type TakeBackRegistrationInput struct {
 	Why string `json:"why"` // How the mistake came about
+}
+
+// TakenPerson is the schema TakenPerson of the OpenAPI document.
+type TakenPerson struct {
+	Case     string    `json:"case"`
+	Number   string    `json:"number,omitempty"`   // Absent: erased since
+	Name     string    `json:"name,omitempty"`     // If you may read the case; else initials, unless it is confidential
+	Taken    time.Time `json:"taken"`              // The last time
+	Replaced bool      `json:"replaced,omitempty"` // A later pack left the person out
 }
 
 // Task is the schema Task of the OpenAPI document.
@@ -7578,6 +7750,40 @@ type Vitals struct {
 	Certificate       time.Time     `json:"certificate,omitzero"`       // When that of the pages ends; absent if there is none, or the node renews it
 	PublicCertificate time.Time     `json:"publicCertificate,omitzero"` // When that of the public port ends
 	Authority         time.Time     `json:"authority,omitzero"`         // When the balai's own authority ends
+}
+
+// WaitingContent is the schema WaitingContent of the OpenAPI document.
+type WaitingContent struct {
+	ID         string     `json:"id"`
+	Kind       string     `json:"kind"`
+	Writer     string     `json:"writer"` // Name of who wrote it
+	Case       string     `json:"case,omitempty"`
+	Number     string     `json:"number,omitempty"`
+	Name       string     `json:"name,omitempty"`
+	Parent     string     `json:"parent,omitempty"` // The waiting entry that registers its person
+	At         time.Time  `json:"at"`               // When it happened. With the reason clock, this is an estimate
+	Danger     bool       `json:"danger,omitempty"`
+	Reason     string     `json:"reason"`           // Such as duplicate, form changed, clock, writer left or refused
+	Faults     []Fault    `json:"faults,omitempty"` // Why its use case refused it
+	Entry      FieldEntry `json:"entry"`
+	Form       Form       `json:"form,omitzero"` // In the version that was answered
+	Duplicates []Double   `json:"duplicates,omitempty"`
+	Dependants int        `json:"dependants,omitempty"` // Entries that are filed or discarded with this new person
+}
+
+// WaitingEntry is the schema WaitingEntry of the OpenAPI document.
+type WaitingEntry struct {
+	ID     string    `json:"id"`
+	Kind   string    `json:"kind"`
+	Writer string    `json:"writer"` // Name of who wrote it
+	Case   string    `json:"case,omitempty"`
+	Number string    `json:"number,omitempty"`
+	Name   string    `json:"name,omitempty"`
+	Parent string    `json:"parent,omitempty"` // The waiting entry that registers its person
+	At     time.Time `json:"at"`               // When it happened. With the reason clock, this is an estimate
+	Danger bool      `json:"danger,omitempty"`
+	Reason string    `json:"reason"`           // Such as duplicate, form changed, clock, writer left or refused
+	Faults []Fault   `json:"faults,omitempty"` // Why its use case refused it
 }
 
 // Warning is the schema Warning of the OpenAPI document.

@@ -15,7 +15,8 @@ import (
 
 // notInAnEntry are the texts of the chapter "care" that go into the case's own fields, or are no part of its file.
 // The two previews are never started.
-var notInAnEntry = patternsOf("editCase*, judgeDouble.*, retractEntry.why, previewBatch(closure).*, previewBatch(proposal).*")
+var notInAnEntry = patternsOf("sendFieldEntry(waiting).*, " +
+	"editCase*, judgeDouble.*, retractEntry.why, previewBatch(closure).*, previewBatch(proposal).*")
 
 // namesOfCodeHolders stay in the record of the code, which says who could follow the case.
 var namesOfCodeHolders = patternsOf("giveCaseCode.holder, changeSomeone.name")

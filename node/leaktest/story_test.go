@@ -68,6 +68,8 @@ func (w *world) take(p *person, s step) {
 		w.links = append(w.links, strings.Fields(p.expand(s.arguments))...)
 	case "FORMS":
 		w.answerForms(p, s)
+	case "FIELD":
+		w.sendFromField(p, s)
 	case "PAGE":
 		w.sendPage(p, s)
 	default:

@@ -79,6 +79,8 @@ var kinds = map[string]Kind{
 	SectionSigned:     {Harm: HarmCare},
 	SectionGivenBack:  {Harm: HarmCare},
 	SectionStuck:      {Harm: HarmCare},
+	FieldDangerWaits:  {Harm: HarmSafety},
+	FieldEntryWaits:   {Harm: HarmCare},
 	VisitUnfiled:      {Harm: HarmCare},
 	HalfTyped:         {Harm: HarmCare},
 	Resting:           {Harm: HarmCare},

@@ -15,7 +15,7 @@ const (
 
 // outliveADeath are the tables whose rows may still wait when the person of their case has died: they
 // are owed to somebody else. All others fall silent, also those of a room that is added later.
-var outliveADeath = []table.Name{table.TracingMatters,
+var outliveADeath = []table.Name{table.TracingMatters, table.FieldCards,
 	table.Handoffs, table.Outsides, table.Nominees, table.LetterCards, table.PartnerReferralCards, table.RequestCards,
 	table.Requests, table.BreakGlass, table.Notices, table.Erasures, table.Drafts, table.Wishes, table.Retractions,
 }

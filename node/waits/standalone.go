@@ -41,6 +41,8 @@ var standaloneTables = map[table.Name]standalone{
 	table.SiteChecks: {read: rowsBy(func(r *reader, _ *entry, c directory.SiteCheck) ([]Wait, error) { return r.ofSiteCheck(c), nil })},
 	table.Trips:      {read: rowsBy(func(r *reader, _ *entry, t outreach.Trip) ([]Wait, error) { return ofTrip(t, r.cfg.Zone, r.staff), nil })},
 
+	table.FieldCards: {read: rowsBy((*reader).ofFieldCard)},
+
 	table.Wishes: {read: rowsBy((*reader).ofWish)},
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},

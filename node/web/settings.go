@@ -36,6 +36,7 @@ func settingLines() []settingLine {
 		{"staff", "duty.nav", "/piket", casework.SetDuty},
 		{"staff", "settings.grants", "/izin", casework.Oversee},
 		{"staff", "offline.rule", paths.FieldVisit, access.AllowOffline},
+		{"staff", "fieldwork.rule", "/lapangan/aturan", access.AllowOffline},
 		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode},
 		{"staff", "trust.setting", paths.Certificate, casework.ManageNode},
 		{"doors", "counter.title", "/loket/meja", casework.SetUp},

@@ -70,6 +70,7 @@ var _ = settings(
 	Setting{ID: "caseload search key", Row: "string"},
 	Setting{ID: "caseload counters", Row: "caseload.counters"},
 	Setting{ID: "profile", Row: "caseload.DeclaredMode, directory.Profile"},
+	Setting{ID: "field work", Row: "fieldwork.ruleRow"},
 	Setting{ID: "offline visits", Row: "caseload.offlineRow"},
 	Setting{ID: "desks", Row: "counter.DeskList"},
 	Setting{ID: "announcements", Row: "[]counter.Announcement"},

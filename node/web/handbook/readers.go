@@ -38,7 +38,7 @@ var Readers = []Reader{
 		First: strings.Fields("mulai tanpa-ktp kasus asesmen rencana layanan bahaya merujuk mengakhiri"),
 		Later: strings.Fields("kotak-masuk kiriman-mitra persetujuan keluarga telusur asrama mencari-tempat menjawab-rujukan serah-terima merujuk-ke-mitra " +
 			"daftar-kasus banyak-kasus kelompok menandatangani ganda " +
-			"salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan gangguan"),
+			"salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan kerja-lapangan gangguan"),
 		roles: []casework.Role{casework.Worker},
 	},
 	{

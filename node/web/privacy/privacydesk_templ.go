@@ -80,7 +80,7 @@ func privacyBody(v *visit, d privacyDesk) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Buttons(ui.GoTo("/izin", v.T("grant.title"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Buttons(ui.GoTo("/izin", v.T("grant.title")), ui.GoTo("/privasi/telepon", v.T("fieldwork.phones"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -112,7 +112,7 @@ func pageExamples(f *ui.Form) []example {
 			}), ui.Hint("Sejak hari ini 09.40, dari asesmen cepat.")),
 		),
 		show("Training, and visits without network",
-			ui.PracticeBanner(), ui.OfflineVisits(ui.OfflineProps{}),
+			ui.PracticeBanner(), ui.OfflineVisits(ui.OfflineProps{}), ui.FieldApp("{}", "Halaman ini memerlukan JavaScript."),
 		),
 		show("Fold and facts",
 			with(ui.Fold("Data orang", ui.FoldProps{Note: "2 keterangan", Open: true}),

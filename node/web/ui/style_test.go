@@ -58,7 +58,7 @@ func TestOnlyTheTokensNameColours(t *testing.T) {
 
 func TestEveryStyledClassIsDrawn(t *testing.T) {
 	sources := readFiles(t, "*.templ")
-	maps.Copy(sources, readFiles(t, "../assets/*.js", "../assets/parts/*.js"))
+	maps.Copy(sources, readFiles(t, "../assets/*.js", "../assets/parts/*.js", "../assets/field/*.js"))
 	drawn := map[string]bool{}
 	literal := regexp.MustCompile(`["']([\w -]+)["']`)
 	for _, source := range sources {

@@ -131,6 +131,7 @@ func sources(t *testing.T) usage {
 	if err != nil {
 		t.Fatal(err)
 	}
+	u.readFieldScript(t)
 	return u
 }
 

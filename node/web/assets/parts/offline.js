@@ -1,5 +1,7 @@
 // Visits without network. Each is sealed to the node's public key before it is stored, and removed
 // when the node has confirmed it. The node takes a seal once, so sending again is always safe.
+import {seal} from '../field/seal.js';
+
 const box = document.querySelector('[data-visits]'), data = box.dataset;
 const form = box.querySelector('form'), signedIn = document.body.dataset.user;
 const status = Object.assign(document.createElement('div'), {className: 'notice noprint', role: 'status', hidden: true});
@@ -7,7 +9,6 @@ status.append(document.createElement('p'));
 box.prepend(status);
 const home = '/lapangan', shelf = 'serasi-visits', prefix = `visit ${data.visits} `;
 
-const bytes = text => new TextEncoder().encode(text);
 const stored = start => Object.keys(localStorage).filter(name => name.startsWith(start)), kept = () => stored(prefix);
 // The stored form and old tabs belong to the real balai, also while this browser is in training.
 const inTraining = () => document.cookie.includes(data.cookie + '=');
@@ -17,22 +18,6 @@ function say(words, withLink) {
   status.hidden = false;
   line.textContent = words + ' ';
   if (withLink) line.append(Object.assign(document.createElement('a'), {href: home, textContent: data.open}));
-}
-
-// The private half of the pair never leaves this function, so the telephone cannot open the seal.
-async function seal(visit) {
-  const subtle = crypto.subtle, curve = {name: 'ECDH', namedCurve: 'P-256'};
-  const node = await subtle.importKey('raw', Uint8Array.from(atob(data.seal), c => c.charCodeAt(0)), curve, false, []);
-  const pair = await subtle.generateKey(curve, false, ['deriveBits']);
-  const point = await subtle.exportKey('raw', pair.publicKey);
-  const shared = await subtle.deriveBits({name: 'ECDH', public: node}, pair.privateKey, 256);
-  const key = await subtle.deriveKey(
-    {name: 'HKDF', hash: 'SHA-256', salt: point, info: bytes('serasi visit 1')},
-    await subtle.importKey('raw', shared, 'HKDF', false, ['deriveKey']),
-    {name: 'AES-GCM', length: 256}, false, ['encrypt']);
-  const sealed = await subtle.encrypt(
-    {name: 'AES-GCM', iv: new Uint8Array(12), additionalData: bytes(data.visits)}, key, bytes(JSON.stringify(visit)));
-  return btoa([...new Uint8Array(point), ...new Uint8Array(sealed)].map(b => String.fromCharCode(b)).join(''));
 }
 
 let sent = 0, unfiled = 0;
@@ -92,7 +77,7 @@ if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e 
   sealing = true;
   try {
     if (text.length > 20000) throw text.length; // more than a note holds
-    const sealed = await seal({who, text, at: new Date()});
+    const sealed = await seal(data.seal, 'serasi visit 1', data.visits, {who, text, at: new Date()});
     localStorage.setItem(prefix + sealed.slice(0, 24), sealed);
   } catch {
     return say(data.failed); // the text stays in the form

@@ -114,3 +114,16 @@ func Added(v *web.Visit, c casework.Consent) string {
 	}
 	return v.T("consent.added")
 }
+
+// A Choice is one question of a consent, for the field page, whose script cannot draw Ask.
+type Choice struct {
+	Label   string
+	Options []ui.Option
+}
+
+// Choices asks who answered, and how.
+func Choices(v *web.Visit) (giver, way Choice) {
+	giver = Choice{v.T("consent.givenby"), v.Options("consent.givenby", "person", "guardian", "family")}
+	way = Choice{v.T("consent.how"), v.Options("consent.how", caseload.AnswerWays...)}
+	return giver, way
+}

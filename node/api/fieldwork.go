@@ -1,0 +1,44 @@
+package api
+
+import (
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/internal/fieldwork"
+)
+
+// FieldCalls returns the calls for work on a phone without a connection.
+func FieldCalls(field *fieldwork.Service) Calls {
+	return func(a *API) { fieldRoutes(a.chapter("professions"), field) }
+}
+
+func fieldRoutes(r chapter, field *fieldwork.Service) {
+	r.get("/field", "getFieldRule", casework.ReadStatus).does("Whether workers may take people along on a phone", passActor(field.Rule))
+	r.put("/field", "setFieldRule", access.AllowOffline).does("Allow or forbid taking people along", passBody(field.SetRule))
+	r.post("/field/packs", "takeFieldPack", casework.AddToCase).does("Take up to 100 people along, with their forms",
+		withBody(func(c call, in fieldwork.NewFieldPack) (fieldwork.FieldPack, error) {
+			return field.Take(c, c.by, in, c.lang)
+		}))
+	r.get("/field/packs/{id}", "getFieldStatus", casework.AddToCase).does("Who may stay on the phone", passID(field.Status))
+
+	r.post("/field/entries", "sendFieldEntry", casework.AddToCase).does("Hand in a sealed entry; sending it again changes nothing",
+		passBody(field.Receive))
+	r.get("/field/entries", "listFieldEntries", casework.AddToCase).does("Entries that wait for your decision",
+		withParams(func(c call, q Paging) (casework.Page[fieldwork.WaitingEntry], error) {
+			return field.Waiting(c, c.by, q.Cursor, q.Limit)
+		}))
+	r.get("/field/entries/{id}", "getFieldEntry", casework.AddToCase).does("A waiting entry with its content", passID(field.Content))
+	r.post("/field/entries/{id}/file", "fileFieldEntry", casework.AddToCase).does("File a waiting entry", passIDBody(field.File))
+	r.post("/field/entries/{id}/discard", "discardFieldEntry", casework.AddToCase).does("Delete a waiting entry",
+		passIDNoContent(field.Discard))
+
+	r.get("/field/phones", "listFieldPhones", casework.KeepPrivacy).does("The phones to which people were taken",
+		withParams(func(c call, q Paging) (casework.Page[fieldwork.FieldPhone], error) {
+			return field.Phones(c, c.by, q.Cursor, q.Limit)
+		}))
+	r.get("/field/phones/{id}", "getFieldPhone", casework.KeepPrivacy).does("Whose data was on a phone",
+		withParams(func(c call, q Paging) (fieldwork.FieldExposure, error) {
+			return field.Exposure(c, c.by, c.id(), q.Cursor, q.Limit)
+		}))
+	r.post("/field/phones/{id}/lost", "reportPhoneLost", casework.KeepPrivacy).does("Report a phone as lost",
+		passIDNoContent(field.ReportLost))
+}

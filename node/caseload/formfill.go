@@ -1,0 +1,91 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A Filling is a form that was answered away from the office.
+type Filling struct {
+	Form    forms.Ref
+	At      time.Time
+	Answers map[string]forms.Values
+
+	AnyVersion bool // a person has accepted ErrFormChanged
+	OverNewer  bool // a person has accepted ErrNewerAnswers
+}
+
+// Why a person must decide about a Filling.
+var (
+	ErrFormChanged  = casework.Conflict.Because("the form has changed since it was taken along")
+	ErrNewerAnswers = casework.Conflict.Because("the file has newer answers to this form")
+)
+
+// Fill is Begin and a Save of each section in one transaction, on the day on which the answers were given.
+func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID, in Filling) error {
+	return fs.cs.write(ctx, by, casework.AddToCase, ofAnswers, id, func(f *caseTx) error {
+		form, err := forms.OfCase(f.tx, id, in.Form)
+		if err := cmp.Or(fs.cs.checkInCare(f.c), err); err != nil {
+			return err
+		}
+		faults := append(form.CheckAnswers(in.Answers, in.At.In(f.cfg.Zone)), futureTimeFaults(in.At, f.now)...)
+		if err := casework.Faulty(faults...); err != nil {
+			return err
+		}
+		f.at = in.At
+		sheet, err := f.sheetFor(form, in)
+		if err != nil {
+			return err
+		}
+		return fs.addAnswers(f, by, sheet, form, in)
+	})
+}
+
+func (fs *Forms) addAnswers(f *caseTx, by casework.Actor, sheet forms.Sheet, form forms.Form, in Filling) error {
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	if err != nil {
+		return err
+	}
+	latest := forms.Latest(all, sheet.ID)
+	for _, section := range form.Sections {
+		was, added := latest[section.Key], section.Clean(in.Answers[section.Key])
+		if len(added) == 0 {
+			continue
+		}
+		if was.At.After(in.At) && !in.OverNewer {
+			return ErrNewerAnswers
+		}
+		if _, err := fs.answer(f, by, sheet, form, section, was.Version, section.Overlay(was.Values, added)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// continues reports whether further answers go onto a sheet. After a handover they never do: the other balai may write on it too.
+func (f *caseTx) continues(s forms.Sheet) bool {
+	return s.ID != "" && s.Ended().IsZero() && s.Handoff == f.outgoingTransfer() && !f.c.TakesAddenda
+}
+
+func (f *caseTx) sheetFor(form forms.Form, in Filling) (forms.Sheet, error) {
+	last, err1 := f.lastSheet(form.Code)
+	all, err2 := f.libraryFor(f.tx, f.c)
+	if err := errors.Join(err1, err2); err != nil || f.continues(last) && last.Form == in.Form {
+		return last, err
+	}
+	current, _ := forms.Current(all, form.Code, f.now.In(f.cfg.Zone))
+	if !in.AnyVersion && (current.Ref() != in.Form || f.continues(last)) {
+		return last, ErrFormChanged
+	}
+	if last.At.After(in.At) { // an earlier sheet must not begin with later answers
+		last = forms.Sheet{}
+	}
+	return f.beginSheet(form, last)
+}

@@ -1,0 +1,10 @@
+package table
+
+// Work on a phone without a connection.
+var (
+	FieldPacks    = ofNobody("field packs", "fieldwork.packRow", keptFor(730))
+	FieldReceipts = ofNobody("field receipts", "fieldwork.receiptRow") // kept for good, because unsent entries never expire
+	FieldCards    = ofNobody("field cards", "fieldwork.Card", holds(Unnamed), revokesNothing)
+	// An entry that waits for a decision is the only copy, so it has no term.
+	FieldEntries = ofSomebody("field entries", "fieldwork.FieldEntry", Node, forGood, ownedBy(Varies), revokesNothing)
+)

@@ -1,0 +1,210 @@
+package fieldwork
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
+)
+
+// An attempt files one entry in the name of a user, or leaves it waiting.
+type attempt struct {
+	*Service
+	by     casework.Actor
+	writer casework.User
+	card   Card
+	entry  FieldEntry
+	isNew  bool // it comes from the phone, and has no receipt yet
+
+	parentWaits bool
+	filed       bool
+	released    []Card // waited for the person whom this entry has registered
+}
+
+// errSettled rolls a transaction back because another request came first.
+var errSettled = errors.New("the entry is settled already")
+
+// waitError makes an entry wait.
+type waitError Reason
+
+func (e waitError) Error() string { return "the entry waits: " + string(e) }
+
+func (a *attempt) run(ctx context.Context) error {
+	err := a.file(ctx)
+	if err == nil {
+		a.filed = true
+		return a.fileReleased(ctx)
+	}
+	a.card.Reason, a.card.Faults = reasonFor(err)
+	if a.card.Reason == "" {
+		return err
+	}
+	return a.cfg.WriteVia(ctx, a.by, casework.AddToCase, ofEntry, func(r *casework.Reader) error {
+		if err := mayEver(r, a.by); err != nil {
+			return err
+		}
+		return a.hold(r)
+	})
+}
+
+// reasonFor returns no reason for an error that may pass by itself.
+func reasonFor(err error) (Reason, []casework.Fault) {
+	var wait waitError
+	kind, words := casework.Explain(err)
+	switch {
+	case errors.As(err, &wait):
+		return Reason(wait), nil
+	case errors.Is(err, caseload.ErrFormChanged):
+		return FormChanged, nil
+	case errors.Is(err, caseload.ErrNewerAnswers):
+		return NewerAnswers, nil
+	case len(casework.Faults(err)) > 0:
+		return Refused, casework.Faults(err)
+	case kind == casework.Forbidden || kind == casework.NotFound:
+		return NoAccess, []casework.Fault{{Words: words}}
+	case kind == casework.Invalid || kind == casework.Conflict || kind == casework.Frozen:
+		return Refused, []casework.Fault{{Words: words}}
+	}
+	return "", nil
+}
+
+func (a *attempt) file(ctx context.Context) error {
+	if a.card.Case == "" && a.card.Kind != KindPerson {
+		return waitError(UnknownCase)
+	}
+	for _, doubt := range a.card.Doubts {
+		if !a.card.accepts(doubt) {
+			return waitError(doubt)
+		}
+	}
+	if a.card.Kind == KindPerson {
+		return a.register(ctx)
+	}
+	return a.addToCase(writehook.With(ctx, a.aroundAddition))
+}
+
+// aroundAddition runs in the transaction of the use case.
+func (a *attempt) aroundAddition(tx *casework.Reader, write func() error) error {
+	c, err := tx.Case(casework.AddToCase, a.card.Case)
+	if err != nil {
+		return cmp.Or(write(), err) // the use case's own refusal names the case in the audit trail
+	}
+	if err := a.checkUnsettled(tx); err != nil {
+		return err
+	}
+	if err := write(); err != nil {
+		return err
+	}
+	if len(care.DayDoubts(c, a.day(), a.cfg.Now())) > 0 && !a.card.accepts(DoubtfulDay) {
+		return waitError(DoubtfulDay)
+	}
+	if c.State == casework.HandedOver {
+		if !a.card.Taken {
+			return c.Editable()
+		}
+		err = a.cfg.Forward(tx, c)
+	}
+	return cmp.Or(err, a.settle(tx, c.ID))
+}
+
+func (a *attempt) day() casework.Day { return casework.DayOf(a.card.At.In(a.cfg.Zone)) }
+
+func (a *attempt) checkUnsettled(tx casework.Tx) error {
+	var receipt receiptRow
+	arrived, err1 := tx.Get(table.FieldReceipts, casework.NodeOwner, a.card.ID, &receipt)
+	card, err2 := readCard(tx, a.card.ID)
+	if err := errors.Join(err1, err2); err != nil {
+		return err
+	}
+	if arrived && (a.isNew || card.ID == "") {
+		a.filed = receipt.Filed
+		return errSettled
+	}
+	return nil
+}
+
+// afterRegistration runs in the transaction that opens a case.
+func (a *attempt) afterRegistration(tx casework.Tx, opened []caseload.Registered) error {
+	isLater := func(e access.Erasure) bool { return e.Done.After(a.card.At) || e.Confirmed.After(a.card.At) }
+	erasures, err := stored.Where(tx, table.Erasures, isLater)
+	if err := cmp.Or(err, a.checkUnsettled(tx)); err != nil {
+		return err
+	}
+	if len(erasures) > 0 && a.card.Case == "" && !a.card.accepts(AfterErasure) {
+		return waitError(AfterErasure)
+	}
+	return a.settle(tx, opened[0].Case.ID)
+}
+
+// settle records that the entry is in a case.
+func (a *attempt) settle(tx casework.Tx, id casework.CaseID) (err error) {
+	receipt := receiptRow{Filed: true}
+	if a.card.Kind == KindPerson {
+		receipt.Case = id
+		err = a.release(tx, id)
+	}
+	if !a.isNew {
+		err = errors.Join(err, a.card.remove(tx))
+	}
+	return errors.Join(err, tx.Put(table.FieldReceipts, casework.NodeOwner, a.card.ID, receipt))
+}
+
+// release gives the entries about a new person their case. If the node stops before they are filed, each is a task.
+func (a *attempt) release(tx casework.Tx, id casework.CaseID) error {
+	children, err := childrenOf(tx, a.card.ID)
+	for _, child := range children {
+		if child.Case != "" {
+			continue
+		}
+		child.Case, child.Reason = id, Ready
+		// Whoever vouched for the sender has not seen the dates of the other entries.
+		child.Accepted = slices.DeleteFunc(slices.Clone(a.card.Accepted), func(r Reason) bool { return r == WrongClock })
+		err = errors.Join(err, child.save(tx))
+		a.released = append(a.released, child)
+	}
+	return err
+}
+
+func (a *attempt) fileReleased(ctx context.Context) error {
+	slices.SortFunc(a.released, func(x, y Card) int { return x.At.Compare(y.At) })
+	for _, child := range a.released {
+		_, err := a.File(ctx, a.by, child.ID, FieldDecision{})
+		if err != nil && !errors.Is(err, casework.NotFound) { // else it is somebody else's to decide
+			return err
+		}
+	}
+	return nil
+}
+
+// hold keeps the entry for a decision, unless its person is gone.
+func (a *attempt) hold(tx casework.Tx) error {
+	if err := a.checkUnsettled(tx); err != nil {
+		return err
+	}
+	gone, err := a.locate(tx)
+	if err := cmp.Or(err, tx.Put(table.FieldReceipts, casework.NodeOwner, a.card.ID, receiptRow{})); err != nil {
+		return err
+	}
+	switch {
+	case gone:
+		return a.card.discard(tx)
+	case a.card.Reason != UnknownCase:
+	case a.card.Case != "":
+		a.card.Reason = Ready
+	case a.parentWaits:
+		a.card.Reason = PersonWaits
+	}
+	if a.isNew {
+		a.card.Owner = a.card.Case
+		err = tx.Put(table.FieldEntries, string(a.card.Owner), a.card.ID, a.entry)
+	}
+	return errors.Join(err, a.card.save(tx))
+}

@@ -1,0 +1,125 @@
+package fieldwork
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A FieldPerson is all that a phone holds of somebody. It has no NIK, no document and no stored answer.
+type FieldPerson struct {
+	Case      casework.CaseID `json:"case"`
+	Number    string          `json:"number"`
+	Name      string          `json:"name"`
+	Address   string          `json:"address,omitempty"`
+	Phone     string          `json:"phone,omitempty"`
+	Contacts  []FieldContact  `json:"contacts,omitempty"`
+	Barred    []string        `json:"barred,omitempty" doc:"Who must not be contacted"`
+	Warning   string          `json:"warning,omitempty"`
+	Dangers   []danger.Kind   `json:"dangers,omitempty"`
+	Allergies *string         `json:"allergies,omitempty" doc:"Empty: there are none. Absent: not known"`
+	Goals     []FieldGoal     `json:"goals,omitempty"`
+	LastVisit FieldVisit      `json:"lastVisit,omitzero"`
+	Traits    FieldTraits     `json:"traits" doc:"What the conditions of forms ask"`
+	Forms     []forms.Ref     `json:"forms"`
+}
+
+// A FieldContact is somebody around the person.
+type FieldContact struct {
+	Name     string `json:"name"`
+	Relation string `json:"relation,omitempty"`
+	Phone    string `json:"phone,omitempty"`
+}
+
+// A FieldGoal is an open goal of the approved plan.
+type FieldGoal struct {
+	ID       care.ID `json:"id"`
+	Aim      string  `json:"aim"`
+	Activity string  `json:"activity"`
+}
+
+// A FieldVisit is the newest note of a visit that is not confidential.
+type FieldVisit struct {
+	At       time.Time `json:"at"`
+	Text     string    `json:"text"`
+	FollowUp string    `json:"followUp,omitempty"`
+}
+
+// FieldTraits are forms.Traits as JSON.
+type FieldTraits struct {
+	Clusters []string           `json:"clusters,omitempty"`
+	PPKS     []string           `json:"ppks,omitempty"`
+	Ragam    bool               `json:"ragam,omitempty"`
+	Secrecy  []casework.Secrecy `json:"secrecy,omitempty"`
+	Sex      string             `json:"sex,omitempty"`
+	Youngest int                `json:"youngest"`
+	Oldest   int                `json:"oldest" doc:"0: the age is not known"`
+}
+
+func (s *Service) personOf(
+	r *casework.Reader, by casework.Actor, id casework.CaseID, lang casework.Language, needed formSet,
+) (FieldPerson, error) {
+	c, err := r.Case(casework.ReadCase, id)
+	if err != nil {
+		return FieldPerson{}, err
+	}
+	p, err1 := casework.PersonOf(r, c)
+	facts, err2 := s.cfg.Cases.FieldFacts(r, by, c, lang)
+	goals, err3 := openGoals(r, id)
+	visit, err4 := lastVisit(r, id)
+	out := FieldPerson{
+		Case:      id,
+		Number:    c.Number,
+		Name:      p.Name(),
+		Address:   cmp.Or(p.Value(casework.ClaimDomicile), p.Value(casework.ClaimAddress)),
+		Phone:     p.Value(casework.ClaimPhone),
+		Warning:   facts.Warning,
+		Dangers:   facts.Dangers,
+		Goals:     goals,
+		LastVisit: visit,
+		Traits:    FieldTraits(forms.TraitsOf(c, p, s.cfg.Now())),
+		Forms:     needed.add(facts.Forms),
+	}
+	if facts.Allergies != nil {
+		out.Allergies = &facts.Allergies.To
+	}
+	for _, contact := range facts.Contacts {
+		out.Contacts = append(out.Contacts, FieldContact{Name: contact.Name, Relation: contact.Relation, Phone: contact.Phone})
+	}
+	for _, ban := range facts.Bans {
+		out.Barred = append(out.Barred, ban.Name)
+	}
+	return out, errors.Join(err1, err2, err3, err4)
+}
+
+func openGoals(tx casework.Tx, id casework.CaseID) (goals []FieldGoal, _ error) {
+	plans, err := care.RecordsOf[care.Plan](tx, table.Plans, id)
+	plan := care.PlanOf(plans).Current
+	if plan == nil {
+		return nil, err
+	}
+	for _, g := range plan.Data.Goals {
+		if g.Outcome == "" {
+			goals = append(goals, FieldGoal{ID: g.ID, Aim: g.Aim, Activity: g.Activity})
+		}
+	}
+	return goals, err
+}
+
+func lastVisit(tx casework.Tx, id casework.CaseID) (last FieldVisit, _ error) {
+	notes, err := stored.Rows[casework.Note](tx, table.Notes, id)
+	corrected := casework.Corrections(notes)
+	for _, n := range notes {
+		if n.Kind == "visit" && !n.Confidential && corrected[n.ID] == "" && n.At.After(last.At) {
+			last = FieldVisit{At: n.At, Text: n.Text, FollowUp: n.FollowUp}
+		}
+	}
+	return last, err
+}

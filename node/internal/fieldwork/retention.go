@@ -1,0 +1,60 @@
+package fieldwork
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/room"
+)
+
+// Answers returns the handlers of domain events.
+func (*Service) Answers() room.Answers {
+	return room.NothingFollows("the case and the account are checked again whenever a phone asks or an entry is filed")
+}
+
+// Keepers returns the hooks for erasure and retention.
+func (s *Service) Keepers() []room.Keeper {
+	return []room.Keeper{
+		{Table: table.FieldPacks, Sweep: s.sweep},
+		{
+			Table: table.FieldEntries, Label: casework.Label{ID: "Isian dari lapangan", EN: "Entry from the field"},
+			Search: room.Each(table.FieldCards, s.whoIsIn), Erase: s.erase,
+		},
+	}
+}
+
+func (s *Service) whoIsIn(tx casework.Tx, card Card, row *room.Row) (err error) {
+	if card.Kind == KindPerson {
+		var e FieldEntry
+		e, err = card.entry(tx)
+		row.Who = room.WhoIs(e.intake(card.At).Claims...)
+	}
+	row.Cases = []casework.CaseID{card.Case}
+	row.Day = casework.DayOf(card.At.In(s.cfg.Zone))
+	return err
+}
+
+func (s *Service) erase(ctx context.Context, _ room.Who, rows []room.Row) error {
+	return room.Change(ctx, s.cfg.Store, rows, func(tx casework.Tx, row room.Row) error {
+		card, err := readCard(tx, row.ID)
+		if card.ID == "" {
+			return err
+		}
+		return card.discard(tx)
+	})
+}
+
+func (s *Service) sweep(ctx context.Context) error {
+	life := time.Duration(table.FieldPacks.Days()) * 24 * time.Hour
+	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return s.cfg.Clock().Sub(p.At) > life })
+		for _, id := range old {
+			err = errors.Join(err, tx.Delete(table.FieldPacks, casework.NodeOwner, id))
+		}
+		return err
+	})
+}

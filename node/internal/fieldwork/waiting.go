@@ -1,0 +1,158 @@
+package fieldwork
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A WaitingEntry has reached the node and is in no case yet.
+type WaitingEntry struct {
+	ID     string           `json:"id"`
+	Kind   EntryKind        `json:"kind"`
+	Writer string           `json:"writer" doc:"Name of who wrote it"`
+	Case   casework.CaseID  `json:"case,omitempty"`
+	Number string           `json:"number,omitempty"`
+	Name   string           `json:"name,omitempty"`
+	Parent string           `json:"parent,omitempty" doc:"The waiting entry that registers its person"`
+	At     time.Time        `json:"at" doc:"When it happened. With the reason clock, this is an estimate"`
+	Danger bool             `json:"danger,omitempty"`
+	Reason Reason           `json:"reason" doc:"Such as duplicate, form changed, clock, writer left or refused"`
+	Faults []casework.Fault `json:"faults,omitempty" doc:"Why its use case refused it"`
+}
+
+// WaitingContent is what a person needs to decide about an entry.
+type WaitingContent struct {
+	WaitingEntry
+	Entry      FieldEntry        `json:"entry"`
+	Form       forms.Form        `json:"form,omitzero" doc:"In the version that was answered"`
+	Duplicates []caseload.Double `json:"duplicates,omitempty"`
+	Dependants int               `json:"dependants,omitempty" doc:"Entries that are filed or discarded with this new person"`
+}
+
+// decides reports whether by may read and decide about an entry: as its writer, as the lead of its case, or as a supervisor.
+func decides(r *casework.Reader, by casework.Actor, card Card) (bool, error) {
+	isWriter := card.Writer == by.User
+	act := casework.WriteCase
+	if isWriter {
+		act = casework.AddToCase
+	}
+	content := casework.Case{Secrecy: card.Groups}
+	if card.Case == "" {
+		return isWriter || supervises(by) && content.OpensTo(by.Grants), nil
+	}
+	c, ok, err := r.Listed(act, card.Case)
+	return ok && (isWriter || c.Lead == by.User || content.OpensTo(by.Grants)), err
+}
+
+func supervises(by casework.Actor) bool { return slices.Contains(by.Roles, casework.Supervisor) }
+
+func visibleCards(r *casework.Reader, by casework.Actor) (visible []Card, _ error) {
+	cards, err := stored.Rows[Card](r, table.FieldCards, casework.NodeOwner)
+	for _, card := range cards {
+		ok, failed := decides(r, by, card)
+		if ok {
+			visible = append(visible, card)
+		}
+		err = cmp.Or(err, failed)
+	}
+	return visible, err
+}
+
+// openCard returns a card that by decides about, and names its case in the audit trail.
+func openCard(r *casework.Reader, by casework.Actor, id string) (Card, error) {
+	if err := mayEver(r, by); err != nil || !casework.IsID(id) {
+		return Card{}, cmp.Or(err, errNoRecord)
+	}
+	card, err := readCard(r, id)
+	if err != nil || card.ID == "" {
+		return Card{}, cmp.Or(err, errNoRecord)
+	}
+	if ok, err := decides(r, by, card); !ok {
+		return Card{}, cmp.Or(err, errNoRecord)
+	}
+	r.AlsoAbout(card.Case)
+	return card, nil
+}
+
+func describe(r *casework.Reader, card Card) (WaitingEntry, error) {
+	writer, err := accountOf(r, card.Writer)
+	w := WaitingEntry{
+		ID: card.ID, Kind: card.Kind, Writer: writer.Name, Case: card.Case, At: card.At,
+		Danger: card.Danger, Reason: card.Reason, Faults: card.Faults,
+	}
+	if card.Reason == PersonWaits {
+		w.Parent = card.Parent
+	}
+	if card.Case == "" {
+		person, failed := stored.Row[FieldEntry](r, table.FieldEntries, casework.NodeOwner, cmp.Or(w.Parent, card.ID))
+		if person.Kind == KindPerson {
+			w.Name = person.Values.One("name")
+		}
+		return w, cmp.Or(err, failed)
+	}
+	c, err1 := casework.CaseOf(r, card.Case)
+	p, err2 := casework.PersonOf(r, c)
+	w.Number, w.Name = c.Number, p.Initials()
+	if r.May(casework.ReadCase, &c) == nil {
+		w.Name = p.Name()
+	}
+	return w, errors.Join(err, err1, err2)
+}
+
+// Waiting lists the entries that by can decide about: danger first, then the oldest.
+func (s *Service) Waiting(ctx context.Context, by casework.Actor, cursor string, limit int) (page casework.Page[WaitingEntry], err error) {
+	key := func(c Card) listing.Key {
+		return listing.By.Text(strconv.FormatBool(!c.Danger)).Text(c.At.UTC().Format(time.RFC3339)).Text(c.ID)
+	}
+	err = s.cfg.ForReading().ReadVia(ctx, by, casework.Find, ofEntry, func(r *casework.Reader) error {
+		if err := mayEver(r, by); err != nil {
+			return err
+		}
+		all, err := visibleCards(r, by)
+		if err != nil {
+			return err
+		}
+		cards, err := listing.Cut(all, key, cursor, limit)
+		page = casework.Page[WaitingEntry]{Items: []WaitingEntry{}, Next: cards.Next, Total: len(all)}
+		for _, card := range cards.Items {
+			w, failed := describe(r, card)
+			page.Items = append(page.Items, w)
+			err = cmp.Or(err, failed)
+		}
+		return err
+	})
+	return stored.UnlessFailed(page, err)
+}
+
+// Content returns a waiting entry. The error is NotFound unless by can decide about it.
+func (s *Service) Content(ctx context.Context, by casework.Actor, id string) (out WaitingContent, err error) {
+	err = s.cfg.ForReading().ReadVia(ctx, by, casework.ReadCase, ofEntry, func(r *casework.Reader) error {
+		card, err := openCard(r, by, id)
+		if err != nil {
+			return err
+		}
+		summary, err1 := describe(r, card)
+		entry, err2 := card.entry(r)
+		children, err3 := childrenOf(r, id)
+		out = WaitingContent{WaitingEntry: summary, Entry: entry, Dependants: len(children)}
+		if entry.Kind == KindForm {
+			out.Form, err = formOf(r, card.Case, entry.Form)
+		}
+		return errors.Join(err, err1, err2, err3)
+	})
+	if err == nil && out.Reason == Duplicate {
+		out.Duplicates, err = s.cfg.Cases.Suspects(ctx, by, out.Entry.intake(out.At).Claims)
+	}
+	return stored.UnlessFailed(out, err)
+}

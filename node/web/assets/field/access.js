@@ -1,0 +1,69 @@
+// The screens that take people along and that unlock the phone.
+/** @import {Person} from './types.js' */
+/** @import {App} from './main.js' */
+import {backLink, button, buttons, checkedValues, choice, el, fold, labelled, Refusal, screen, t} from './dom.js';
+import {ask, checkIn, storePage} from './node.js';
+import {deviceID, read} from './store.js';
+import {newSecret, reset, Vault} from './vault.js';
+
+const minPassphrase = 16;
+
+/** @param {string} name */
+const passphraseInput = name => el('input', {type: 'password', name, id: name, autocomplete: 'off'});
+
+/** @param {App} app @param {number} drafts */
+export function unlockScreen(app, drafts) {
+  const passphrase = passphraseInput('passphrase');
+  const unlock = async () => {
+    const vault = await Vault.unlock(passphrase.value);
+    passphrase.value = '';
+    if (!vault) throw new Refusal(t('passphrase.wrong'));
+    app.open(vault);
+    await app.replace(location.hash.slice(1));
+  };
+  const startOver = () => confirm(t('reset.hint', drafts)) && reset().then(() => app.open(undefined)).then(app.lock);
+  return screen(t('locked'),
+    el('form', {}, labelled(t('passphrase'), passphrase), buttons(button(t('unlock'), unlock, 'main'))),
+    fold(t('reset.why'), el('p', {}, t('reset.hint', drafts)), buttons(button(t('reset'), startOver, 'danger'))));
+}
+
+/** Asks what a phone needs the first time. */
+function firstUse() {
+  const label = el('input', {name: 'label', id: 'label', maxlength: '60', autocomplete: 'off'});
+  const passphrase = passphraseInput('passphrase');
+  const again = passphraseInput('again');
+  const element = el('div', {}, labelled(t('label'), label, t('label.hint')),
+    labelled(t('passphrase'), passphrase, t('passphrase.hint', minPassphrase)), labelled(t('passphrase.again'), again));
+  const answers = async () => {
+    const text = passphrase.value;
+    if (!label.value.trim()) throw new Refusal(t('label.missing'));
+    if (text.length < minPassphrase || new Set(text.match(/\p{L}/gu)).size < 6) throw new Refusal(t('passphrase.hint', minPassphrase));
+    if (text !== again.value) throw new Refusal(t('passphrase.differs'));
+    if ((await read('vault')).length) throw new Refusal(t('locked')); // another tab came first
+    return {label: label.value.trim(), secret: await newSecret(text)};
+  };
+  return {element, answers};
+}
+
+/** @param {App} app @param {Vault | undefined} vault @param {string[]} chosen @param {Person[]} people */
+export function takeScreen(app, vault, chosen, people) {
+  const others = people.filter(person => !person.isNew && !chosen.includes(person.case)).map(person => person.case);
+  const keep = choice('checkbox', 'keep', 'yes', t('take.keep', others.length), true);
+  const first = firstUse();
+  const take = async () => {
+    const {label, secret} = vault ? {label: vault.pack.label, secret: vault.secret} : await first.answers();
+    const {user} = await checkIn();
+    if (vault && user !== vault.pack.user) throw new Refusal(t('take.other'));
+    await storePage().catch(() => Promise.reject(new Refusal(t('unable'))));
+    const cases = checkedValues(keep).length ? [...chosen, ...others] : chosen;
+    const pack = await ask('/ambil', {device: await deviceID(), label, cases: cases.join()});
+    app.open(await Vault.store(secret, {...pack, label}));
+    navigator.storage?.persist?.();
+    const isClockWrong = Math.abs(Date.parse(pack.at) - Date.now()) > 3600000;
+    const warnings = [pack.leftOut > 0 && t('take.leftout', pack.leftOut), isClockWrong && t('clock')];
+    await app.replace('', t('take.done'), warnings.filter(Boolean).join(' '));
+  };
+  return screen(t('selected', chosen.length), vault && backLink(),
+    el('p', {}, t('take.what')), !chosen.length && el('p', {class: 'more'}, el('a', {href: '/kasus'}, t('pick'))),
+    el('form', {}, !vault && first.element, others.length > 0 && keep, buttons(button(t('take'), take, 'main'))));
+}

@@ -1,0 +1,126 @@
+// The field page: chooses the screen by the address, and locks when idle.
+/** @import {Draft} from './types.js' */
+/** @import {Vault} from './vault.js' */
+import {takeScreen, unlockScreen} from './access.js';
+import {alertBox, el, notice, root, showError, t} from './dom.js';
+import {editorScreen} from './editor.js';
+import {home, storePage} from './node.js';
+import {Outbox} from './outbox.js';
+import {homeScreen, personScreen} from './people.js';
+import {read} from './store.js';
+import {expirePeople} from './vault.js';
+
+const idleTime = 5 * 60 * 1000;
+
+/** @type {Vault | undefined} */
+let vault;
+/** A draft is stored only once something is entered. @type {Draft | undefined} */
+let blankDraft;
+let lastActive = Date.now();
+let renders = 0;
+
+const view = el('div');
+const tabs = new BroadcastChannel('serasi-field');
+const outbox = new Outbox(() => vault?.pack, peopleChanged);
+
+/** @typedef {typeof app} App */
+const app = {
+  /** Other tabs lock, so that no draft is edited or finished twice. @param {Vault | undefined} unlocked */
+  open(unlocked) {
+    vault = unlocked;
+    lastActive = Date.now();
+    tabs.postMessage('lock');
+  },
+  lock() {
+    vault = undefined;
+    blankDraft = undefined;
+    view.replaceChildren();
+    render();
+  },
+  /** @param {Draft} draft */
+  edit(draft) {
+    blankDraft = draft;
+    location.hash = `draf=${draft.id}`;
+  },
+  /** @param {string} route @returns {Promise<void>} */
+  replace(route, message = '', warning = '') {
+    blankDraft = undefined;
+    history.replaceState(null, '', `#${route}`);
+    return render(message, warning);
+  },
+  sync() {
+    outbox.sync().catch(showError);
+  },
+};
+
+/** @param {Vault | undefined} vault @returns {Promise<HTMLElement>} */
+async function currentScreen(vault) {
+  const [route, id = ''] = location.hash.slice(1).split('=');
+  const chosen = route === 'ambil' ? id.split(',').filter(Boolean) : [];
+  if (!vault) return (await read('vault')).length ? unlockScreen(app, (await read('drafts')).length) : takeScreen(app, vault, chosen, []);
+  const people = await vault.people();
+  if (route === 'ambil') return takeScreen(app, vault, chosen, people);
+  const drafts = await vault.drafts();
+  const draft = route === 'draf' && [...drafts, blankDraft].find(draft => draft?.id === id);
+  if (draft) return editorScreen(app, vault, draft, people);
+  const person = people.find(person => person.case === id);
+  return person ? personScreen(app, vault, person, drafts) : homeScreen(app, vault, people, drafts);
+}
+
+const isEditing = () => vault !== undefined && location.hash.startsWith('#draf');
+
+async function render(message = '', warning = '') {
+  const turn = ++renders;
+  try {
+    const screen = await currentScreen(vault);
+    await outbox.draw();
+    if (turn !== renders) return; // such as when the page was locked meanwhile
+    alertBox.replaceChildren(message && notice('good', message), warning && notice('bad', warning));
+    outbox.element.hidden = isEditing();
+    view.replaceChildren(screen);
+    screen.querySelector('h2')?.focus();
+    scrollTo(0, 0);
+  } catch (error) {
+    showError(error);
+  }
+}
+
+function peopleChanged() {
+  if (vault && !isEditing()) render();
+}
+
+// Timers stop while a phone sleeps, so each event checks the time too.
+function lockIfIdle() {
+  if (vault && Math.abs(Date.now() - lastActive) > idleTime) app.lock();
+}
+
+function noteActivity() {
+  lockIfIdle();
+  lastActive = Date.now();
+}
+
+async function everyMinute() {
+  if (await expirePeople()) peopleChanged();
+  if ((await read('outbox')).length) app.sync(); // asking for nothing would keep the session alive
+}
+
+async function start() {
+  root.replaceChildren(alertBox, outbox.element, view);
+  document.head.append(el('link', {rel: 'manifest', href: `${home}/manifest`}));
+  tabs.onmessage = app.lock;
+  for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, noteActivity, true);
+  document.addEventListener('visibilitychange', lockIfIdle);
+  addEventListener('pagehide', app.lock);
+  addEventListener('hashchange', () => render());
+  addEventListener('online', app.sync);
+  setInterval(lockIfIdle, 5000);
+  setInterval(everyMinute, 60000);
+  await expirePeople();
+  await render();
+  if (!(await read('device')).length) return;
+  app.sync();
+  await storePage().catch(() => {}); // without a connection, the stored copy stays
+}
+
+if (window.isSecureContext && 'serviceWorker' in navigator) start().catch(showError);
+else root.replaceChildren(notice('bad', t('unable')));

@@ -1,0 +1,148 @@
+package field
+
+import (
+	_ "embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
+	"serasi/node/internal/fieldwork"
+	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// appSetup is the type Setup of the script.
+type appSetup struct {
+	Words          map[string]string           `json:"words"`
+	Entries        forms.Form                  `json:"entries"`
+	Dangers        []dangerWords               `json:"dangers"`
+	Secrecy        map[string]casework.Secrecy `json:"secrecy"`
+	ConsentText    string                      `json:"consentText"`
+	TrainingCookie string                      `json:"trainingCookie"`
+}
+
+type dangerWords struct {
+	Kind   danger.Kind `json:"kind"`
+	Name   string      `json:"name"`
+	Advice string      `json:"advice"`
+}
+
+// appPage is stored unencrypted, so it is the same for everybody.
+func (v *visit) appPage() error {
+	if v.Practice { // the script would touch what this browser keeps for the real balai
+		return v.showRefusal(v.T("fieldapp.training"))
+	}
+	setup := appSetup{
+		Words: words.ForScript(v.Ctx, "fieldapp."), Entries: v.entryForms(), Secrecy: map[string]casework.Secrecy{},
+		ConsentText: consentparts.Text, TrainingCookie: v.TrainingCookie(),
+	}
+	for _, kind := range danger.Kinds {
+		setup.Dangers = append(setup.Dangers, dangerWords{kind, kind.Name().In(v.Lang), danger.Advice([]danger.Kind{kind}, v.Lang)})
+	}
+	for _, category := range casework.Categories() {
+		if category.Secrecy != "" {
+			setup.Secrecy[category.Code] = category.Secrecy
+		}
+	}
+	text, err := json.Marshal(setup)
+	header := v.Response.Header()
+	header.Set("Content-Security-Policy", header.Get("Content-Security-Policy")+"; manifest-src 'self'")
+	v.By = casework.Actor{}
+	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.title")}, ui.FieldApp(string(text), v.T("fieldwork.noscript")))
+}
+
+func (v *visit) showRefusal(why string) error {
+	return v.Show(ui.PageProps{Title: v.T("fieldwork.title")}, refusalBody(v, why))
+}
+
+// choosePeople hands a selection of the case list to the script, which asks before it takes anybody.
+func (v *visit) choosePeople() error {
+	if !v.May(casework.AddToCase) {
+		return errRole
+	}
+	f := v.Form()
+	ids := ui.Chosen[casework.CaseID](f, "kasus")
+	rule, err := v.field.Rule(v.Ctx, v.By)
+	if err == nil && f.Value("semua") == "1" {
+		ids, err = v.lists.Matches(v.Ctx, v.By, f.Value("saring"))
+	}
+	if err != nil {
+		return err
+	}
+	if !rule.Allowed {
+		return v.showRefusal(v.T("fieldwork.askhead"))
+	}
+	if err := fieldwork.CheckSelection(ids); err != nil {
+		return v.showRefusal(v.explain(err))
+	}
+	return v.Redirect(appPath + "#ambil=" + strings.Join(casework.StringsOf(ids...), ","))
+}
+
+func (v *visit) manifest() error {
+	return v.sendJSON(http.StatusOK, map[string]any{
+		"name": words.Dotted("SERASI", v.T("fieldwork.title")), "short_name": "SERASI",
+		"start_url": appPath, "scope": "/", "display": "standalone", // the scope includes signing in and the case list
+		"icons": []map[string]string{{"src": appPath + "/ikon.svg", "sizes": "any", "type": "image/svg+xml"}},
+	})
+}
+
+//go:embed icon.svg
+var iconFile []byte
+
+func (v *visit) icon() error { return v.SendBytes("image/svg+xml", iconFile) }
+
+func (v *visit) takePack() error {
+	f := v.Form()
+	in := fieldwork.NewFieldPack{Device: f.Value("device"), Label: f.Trim("label")}
+	for id := range strings.FieldsFuncSeq(f.Value("cases"), func(r rune) bool { return r == ',' }) {
+		in.Cases = append(in.Cases, casework.CaseID(id))
+	}
+	return v.answerScript(v.field.Take(v.Ctx, v.By, in, v.Lang))
+}
+
+func (v *visit) packStatus() error {
+	return v.answerScript(v.field.Status(v.Ctx, v.By, v.Query("paket")))
+}
+
+func (v *visit) receiveEntry() error {
+	f := v.Form()
+	clock, _ := time.Parse(time.RFC3339, f.Value("clock")) // an unreadable clock is a wrong clock
+	in := fieldwork.SealedEntry{Writer: casework.UserID(f.Value("writer")), Sealed: f.Value("sealed"), Clock: clock}
+	return v.answerScript(v.field.Receive(v.Ctx, v.By, in))
+}
+
+// answerScript puts into JSON the refusals that a worker can act on. Any other error gets its usual page and log line.
+func (v *visit) answerScript(result any, err error) error {
+	if errors.Is(err, casework.Invalid) || errors.Is(err, casework.Conflict) {
+		return v.sendJSON(http.StatusUnprocessableEntity, map[string]string{"error": v.explain(err)})
+	}
+	if err != nil {
+		return err
+	}
+	return v.sendJSON(http.StatusOK, result)
+}
+
+func (v *visit) explain(err error) string {
+	if faults := casework.Faults(err); len(faults) > 0 {
+		return v.Say(faults[0].Words)
+	}
+	return v.ErrorText(err)
+}
+
+func (v *visit) sendJSON(status int, content any) error {
+	text, err := json.Marshal(content)
+	if err != nil {
+		return fmt.Errorf("answer the field page: %w", err)
+	}
+	v.Response.Header().Set("Content-Type", "application/json")
+	v.Response.WriteHeader(status)
+	_, _ = v.Response.Write(text) // if this is lost, the phone asks again
+	return nil
+}
