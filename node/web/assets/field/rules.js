@@ -169,7 +169,9 @@ function scoreValue(form, score, section, values) {
   if (points.length < score.fields.length) return undefined;
   const sum = points.reduce((a, b) => a + b);
   if (score.how === 'mean') return round((sum / points.length) * 10) / 10;
-  return score.how === 'percent' ? round((sum / all.reduce((most, answer) => most + answer.highest, 0)) * 100) : sum;
+  if (score.how !== 'percent') return sum;
+  const most = all.reduce((total, answer) => total + answer.highest, 0);
+  return most > 0 ? round((sum / most) * 100) : 0;
 }
 
 /** The scores for which enough is answered. @param {Form} form @param {Section} section @param {Values} values */
