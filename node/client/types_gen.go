@@ -3057,7 +3057,7 @@ type Health struct {
 // HealthEvent is the schema HealthEvent of the OpenAPI document.
 type HealthEvent struct {
 	Balai      string    `json:"balai,omitempty"`  // Absent if it concerns the whole federation
-	Kind       string    `json:"kind"`             // outage, planned, partition, no-majority, fault, warning, backup-failed, leader, restore, upgrade or unknown
+	Kind       string    `json:"kind"`             // Such as outage, planned, partition, no-majority, fault, leader or unknown
 	Cause      string    `json:"cause,omitempty"`  // The likely cause, such as power, shutdown or not-started; or the code of a check
 	Detail     string    `json:"detail,omitempty"` // The finding, the new version, the new instance, or the absent voters
 	Start      time.Time `json:"start"`

@@ -69,9 +69,15 @@ func (w *Watcher) isRepetition(of casework.BalaiCode) bool {
 	if e := w.rec.open[key]; e != nil {
 		return e.Duration(w.Events.state.Seen) < shortOutage && w.repeatedOutages(of) != ""
 	}
-	_, begins := w.rec.pending[key]
-	last := w.Events.last(key)
-	return begins && last != nil && casework.Since(w.Events.state.Seen, last.Start) <= repeatWindow
+	if _, begins := w.rec.pending[key]; !begins {
+		return false
+	}
+	for e := range w.Events.recent(key.balai, repeatWindow) {
+		if e.isOutage() && w.Events.isShort(e) {
+			return true
+		}
+	}
+	return false
 }
 
 // majorityWillReturn reports whether the majority is lost only until repeated short outages end.

@@ -135,7 +135,8 @@ var groupChecks = []check{
 			if f.majorityLost() { // whether the line or the others are down, only people can find out
 				title = "The majority of the voters is lost: no other balai can be reached from here"
 			}
-			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), title, fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
+			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), title,
+				fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
 		},
 	},
 	{

@@ -250,12 +250,15 @@ const (
 	repeatWindow = 7 * oneDay
 )
 
+func (l *EventLog) isShort(e *HealthEvent) bool {
+	return e.Duration(l.state.Seen) < shortOutage && !e.EndUnknown
+}
+
 // repeatedOutages returns the cause of a balai's short outages while they repeat, and else "".
 func (l *EventLog) repeatedOutages(balai casework.BalaiCode, kinds ...EventKind) EventCause {
 	count, next := 0, l.state.Seen
 	for e := range l.recent(balai, 2*repeatWindow) {
-		short := e.Duration(l.state.Seen) < shortOutage && !e.EndUnknown
-		if !short || !slices.Contains(kinds, e.Kind) || casework.Since(next, e.Start) > repeatWindow {
+		if !l.isShort(e) || !slices.Contains(kinds, e.Kind) || casework.Since(next, e.Start) > repeatWindow {
 			continue
 		}
 		count++

@@ -49,9 +49,9 @@ const (
 )
 
 // A HealthEvent is one entry of the history of cluster health. It names balai and checks, and nothing of a case.
-type HealthEvent struct { //nolint:revive // REST publishes this name, beside the ledger's Event
+type HealthEvent struct {
 	Balai  casework.BalaiCode `json:"balai,omitempty" doc:"Absent if it concerns the whole federation"`
-	Kind   EventKind          `json:"kind" doc:"outage, planned, partition, no-majority, fault, warning, backup-failed, leader, restore, upgrade or unknown"` //nolint:lll // a tag
+	Kind   EventKind          `json:"kind" doc:"Such as outage, planned, partition, no-majority, fault, leader or unknown"`
 	Cause  EventCause         `json:"cause,omitempty" doc:"The likely cause, such as power, shutdown or not-started; or the code of a check"`
 	Detail string             `json:"detail,omitempty" doc:"The finding, the new version, the new instance, or the absent voters"`
 	Start  time.Time          `json:"start"`

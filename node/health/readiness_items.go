@@ -21,13 +21,14 @@ const backupPeersWanted = 2
 
 // The steps that an item shares with the check of the same fault.
 const (
-	copyElsewhereStep     = "Copy the backups to another machine until this balai has a backup peer."
-	askKeeperStep         = "Ask that balai whether its node is on and has room, or choose another backup peer."
-	failingKeeperStep     = "What was damaged is sent again. If this stays, have its disk looked at and choose another backup peer."
-	newerKeeperStep       = "Restore again with an invitation. Or the head gives up what the backup peers have."
-	budgetStep            = "They follow as the daily budget allows. The head can raise that budget."
-	damagedDocumentsStep  = "Copy the older backups to a safe place before they age out, and look at the disk."
-	holidaysStep          = "Ask the federation officers to publish the decree as one circular for all balai: serasi circular publish holidays."
+	copyElsewhereStep    = "Copy the backups to another machine until this balai has a backup peer."
+	askKeeperStep        = "Ask that balai whether its node is on and has room, or choose another backup peer."
+	failingKeeperStep    = "What was damaged is sent again. If this stays, have its disk looked at and choose another backup peer."
+	newerKeeperStep      = "Restore again with an invitation. Or the head gives up what the backup peers have."
+	budgetStep           = "They follow as the daily budget allows. The head can raise that budget."
+	damagedDocumentsStep = "Copy the older backups to a safe place before they age out, and look at the disk."
+	holidaysStep         = "Ask the federation officers to publish the decree as one circular for all balai: " +
+		"serasi circular publish holidays."
 	publicCertificateStep = "Set public-acme, or name a certificate from a public authority in public-certificate."
 )
 

@@ -124,6 +124,9 @@ func (w *Watcher) currentEvents(f Facts) (events []HealthEvent) {
 		events = append(events, eventOf("", a))
 	}
 	for _, b := range w.last.Balais {
+		if b.Heard.IsZero() && b.Vitals == nil && w.Events.state.Members[b.Balai].Incarnation == 0 {
+			continue // a new member that has not started yet
+		}
 		if b.absence != nil {
 			events = append(events, *b.absence)
 			continue

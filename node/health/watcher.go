@@ -91,7 +91,8 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 	for _, p := range f.Peers {
 		w.takeDays(f, p)
 	}
-	if w.today >= w.Days.latest { // or the clock has gone back
+	replaysThePast := f.Rehearsal && f.Clock != nil && f.Clock.Moved < 0 // as the demo does
+	if w.today >= w.Days.latest && !replaysThePast {                     // or the clock has gone back
 		w.record(f, skew, trusted)
 	} else {
 		w.rec.open, w.rec.pending = nil, nil

@@ -220,3 +220,26 @@ func testChangeOfHead(t *testing.T) {
 		awaitItem(c, kpg, health.ItemHead, []health.ItemState{health.ItemOK, health.ItemTodo}[i])
 	}
 }
+
+func TestMissedJobsForBackupPeersRunAtTheNextStart(t *testing.T) { virtual.Test(t, testMissedPeerJobs) }
+
+func testMissedPeerJobs(t *testing.T) {
+	c := nodetest.Start(t, nodetest.Keeping(5*time.Second), "KPG", "TMG")
+	tmg := c.Of("TMG")
+	tmg.Backup()
+	checkedToday := func() bool {
+		return slices.ContainsFunc(tmg.Keepers().Keepers, func(k health.Keeper) bool { return time.Since(k.Proven) < time.Hour })
+	}
+	c.WaitFor("the first check", checkedToday)
+	switchOffFor(29*24*time.Hour, c.Balai...)
+	c.Of("KPG").ConfirmTime()
+	c.WaitFor("the missed check", checkedToday)
+	c.Check()
+	tmg.Stop()
+	ages := jobAges(t, tmg)
+	for _, job := range []string{"backup-peer-check", "backup-peer-copy"} {
+		if age, ran := ages[job]; !ran || age != 0 {
+			t.Errorf("%s is overdue: %v", job, ages)
+		}
+	}
+}

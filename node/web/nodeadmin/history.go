@@ -172,6 +172,8 @@ func (v *visit) lasted(e health.HealthEvent, now time.Time) string {
 		return v.T("uptime.atleast", "span", span)
 	case e.End.Equal(e.Start):
 		return ""
+	case e.Duration(now) >= 24*time.Hour:
+		return v.T("uptime.ended", "span", span, "when", words.Time(v.Ctx, e.End))
 	}
 	return v.T("uptime.ended", "span", span, "when", words.Of(v.Ctx).Clock(e.End))
 }
