@@ -377,8 +377,8 @@ func (b *Balai) zone() string {
 	return "WIB"
 }
 
-// quit is how long a node may take to stop.
-func quit() time.Duration { return wait.Stretch(20 * time.Second) }
+// quit is how long a node may take to stop: for open requests, then for its backup peers, and ten seconds to spare.
+func quit() time.Duration { return wait.Stretch(30 * time.Second) }
 
 // Start opens and runs the node.
 func (b *Balai) Start() {
