@@ -32,7 +32,7 @@ type fullHouse struct {
 func (h *fullHouse) path(part string) string { return "/wisma/" + string(h.house.ID) + part }
 
 func (h *fullHouse) admit(bed int) {
-	id := string(h.Open(fmt.Sprintf("Warga %c%c", 'Z'-bed%26, 'a'+bed/26), nil).ID)
+	id := string(h.Open(fmt.Sprintf("Warga %c%c Contoh", 'Z'-bed%26, 'a'+bed/26), nil).ID)
 	now := time.Now().In(time.FixedZone("WIB", 7*3600))
 	h.Must("worker", http.MethodPost, "/cases/"+id+"/stays", care.Admission{Bed: h.house.Beds[bed].ID, From: casework.DayOf(now)}, nil)
 	for _, name := range []string{"Amlodipin 5 mg", "Metformin 500 mg", "Fenitoin 100 mg"} {
@@ -135,7 +135,9 @@ func (h *fullHouse) morningRound() {
 	p.lacks("Warga")
 	h.inspect(p, "today")
 	second.click("Catat obat")
-	second.waitFor("the photo", `document.querySelector('img[src$="/foto"]')?.naturalWidth > 0`)
+	const photo = `document.querySelector('img[src$="/foto"]')`
+	second.must("!("+photo+".loading = 'eager')", nil) // a tab that is not painted loads no lazy picture
+	second.waitFor("the photo", photo+".naturalWidth > 0")
 	second.see("Alergi: penisilin", "Alergi dicek, 3 obat diberikan")
 	second.must(loseConnection, nil)
 	second.hit(next, "the first dose")

@@ -234,7 +234,7 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID
 	sari.see("2 obat dari balai sebelumnya belum diperiksa", "Alergi: Amoksisilin", "dimuntahkan")
 	sari.shootBoth("brought")
 	medicines := sari.where()
-	sari.click("Lanjutkan di sini : Dolutegravir")
+	sari.click("Lanjutkan di sini, alergi sudah dicek : Dolutegravir")
 	sari.click("Metformin 500 mg")
 	sari.fill("why", "dr. Hadi: gula darah normal")
 	sari.click("Hentikan mulai sekarang")
