@@ -135,6 +135,7 @@ func (p fieldPhone) await(words string) {
 // tap presses a button without the mouse, because notices about sending move the page at any time.
 func (p fieldPhone) tap(words, next string) {
 	p.t.Helper()
+	p.waitFor(words, "!!"+byWords(words))
 	p.must(byWords(words)+".click()", nil)
 	p.await(next)
 }

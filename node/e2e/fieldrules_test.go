@@ -3,7 +3,6 @@ package e2e_test
 import (
 	"encoding/json"
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -110,8 +109,13 @@ func officeVerdict(form forms.Form, trial formTrial) (lines []string) {
 	for _, f := range form.CheckAnswer(section, values, nil, time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)) {
 		add("fault", f.Field)
 	}
+	for _, answers := range values {
+		if answers[0] == "NaN" { // Go parses it, but the office has refused it above and never scores it
+			answers[0] = ""
+		}
+	}
 	for _, s := range form.ScoresOf(section.Key, values) {
-		if s.Known && !math.IsNaN(s.Value) { // both refuse the answer "NaN", so its score is never shown
+		if s.Known {
 			add("score", s.Key, strconv.FormatFloat(s.Value, 'f', -1, 64), s.Meaning.ID)
 		}
 	}

@@ -26,6 +26,9 @@ var (
 // TestAWeekInTheVillages enters 20 visits, 5 new people, 10 forms and 30 photos without a network, kills the browser,
 // and cuts the upload 50 times.
 func TestAWeekInTheVillages(t *testing.T) {
+	if os.Getenv("PROOF") == "" {
+		t.Skip("starts two browsers of its own; PROOF=1 runs it")
+	}
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -45,7 +48,8 @@ func TestAWeekInTheVillages(t *testing.T) {
 		p.visitAtHome(name)
 	}
 	p.serveAll()
-	p.tap(takenNames[0], "Dusun Krajanqux")
+	p.tap(takenNames[0], "Alergi")
+	p.see("Dusun Krajanqux")
 	p.inspect("person")
 	p.signConsent()
 	p.home()
