@@ -105,6 +105,9 @@ func (p *tab) lean() {
 	p.t.Helper()
 	l := p.loaded()
 	next, first := float64(nextPage), float64(firstLoad)
+	if strings.HasPrefix(p.where(), "/wisma/") { // it lists a whole house, and its script saves a page load for each resident
+		first += 3 << 10
+	}
 	if l.bytes > next || l.bytes+l.assets(p.t) > first {
 		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f: %v", p.where(), l.bytes, l.bytes+l.assets(p.t), next, first, l.asked)
 	}
