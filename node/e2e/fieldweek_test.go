@@ -27,7 +27,7 @@ var (
 // and cuts the upload 50 times.
 func TestAWeekInTheVillages(t *testing.T) {
 	if os.Getenv("PROOF") == "" {
-		t.Skip("starts two browsers of its own; PROOF=1 runs it")
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
 	}
 	t.Parallel()
 	needBrowser(t)

@@ -34,7 +34,8 @@ func testAMerger(t *testing.T) {
 	c := nodetest.Start(t, nil, "TMG", "KPG")
 	heir, old := c.Of("TMG"), c.Of("KPG")
 	served, asking, dead := old.Open("Sulastri", nil), old.Open("Paimin", nil), old.Open("Darmi", nil)
-	old.Must("worker", http.MethodPost, "/cases", map[string]any{"secrecy": []string{"HIV"}, "basis": served.Basis, "urgency": served.Urgency}, nil)
+	old.Must("worker", http.MethodPost, "/cases",
+		map[string]any{"secrecy": []string{"HIV"}, "basis": served.Basis, "urgency": served.Urgency}, nil)
 	old.Document(served.ID, "other", "Surat", "surat dari desa")
 	old.Note(dead.ID, "progress", "dirawat anaknya")
 	old.Close(dead)

@@ -112,11 +112,13 @@ const guideNarrow = `
 - **Duty.** The head or a supervisor says who is on duty. *Entrust* needs no grant, and shows only the urgency and initials of a case that waits for a worker.
   The worker who gets the case can read it.
 - **Several cases of one person.** Leading one gives no access to another. A user who opens a new case without access to the former one sees only what they typed.
-  The former lead worker is notified, unless the new case is more confidential. [A confidential case](../../../node/web/handbook/en/kasus-rahasia.md) never shows through another.
+  The former lead worker is notified, unless the new case is more confidential.
+  [A confidential case](../../../node/web/handbook/en/kasus-rahasia.md) never shows through another.
 - **After a handoff**, *read case* ends. *Follow up* still shows the destination, the date, whom to call, the receipt and the consents. The remaining copy opens only
   by *export*, by *break glass*, or for the data protection officer when the person asks for a copy.
 - **Sensitive parts of a case** (class *specific*) are hidden from team members who do not work with them. Confidential parts need the group's grant.
-- **The other professions** never read a whole case. *Assist* gives [a limited view](../../../node/web/handbook/en/dampingan.md) until the case is closed or handed over.
+- **The other professions** never read a whole case.
+  *Assist* gives [a limited view](../../../node/web/handbook/en/dampingan.md) until the case is closed or handed over.
 - **Erasure** needs two people, and waits while a court needs the case.
 - **Tokens** are limited to their scopes.
 

@@ -99,7 +99,7 @@ func (a *attempt) doubtOrigin(pack packRow) {
 func (a *attempt) setTime(pack packRow, phoneNow time.Time) {
 	now, e := a.card.Received, a.entry
 	possible := func(t time.Time) bool { return t.After(pack.At.Add(-clockSlack)) && t.Before(now.Add(clockSlack)) }
-	skew := phoneNow.Sub(now)
+	skew := phoneNow.Sub(now) //nolint:forbidigo // the difference of two clocks has a sign
 	a.card.At = e.At
 	if skew.Abs() > clockSlack || !possible(e.Written) || e.At.After(now.Add(clockSlack)) {
 		a.card.Doubts = append(a.card.Doubts, WrongClock)

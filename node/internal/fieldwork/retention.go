@@ -51,7 +51,7 @@ func (s *Service) erase(ctx context.Context, _ room.Who, rows []room.Row) error 
 func (s *Service) sweep(ctx context.Context) error {
 	life := time.Duration(table.FieldPacks.Days()) * 24 * time.Hour
 	return s.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return s.cfg.Clock().Sub(p.At) > life })
+		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return casework.Since(s.cfg.Clock(), p.At) > life })
 		for _, id := range old {
 			err = errors.Join(err, tx.Delete(table.FieldPacks, casework.NodeOwner, id))
 		}

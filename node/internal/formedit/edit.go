@@ -66,6 +66,7 @@ type QuestionEdit struct {
 	Scored     bool
 	Answers    map[string]AnswerEdit // by code; a choice without text is retired
 	NewChoices string
+	Unit       string
 	Min, Max   *float64
 	Thresholds []forms.DangerRule // of a number or scale
 	When       *forms.When
@@ -90,7 +91,7 @@ func EditQuestion(f *forms.Form, at Place, in QuestionEdit) error {
 	in.apply(&faults, &field.Label, &field.Hint)
 	field.Required, field.When = in.Required, in.When
 	if IsNumeric(*field) {
-		field.Min, field.Max, field.Danger = in.Min, in.Max, in.Thresholds
+		field.Unit, field.Min, field.Max, field.Danger = in.Unit, in.Min, in.Max, in.Thresholds
 	} else {
 		editChoices(&faults, *f, field, in)
 		editDangers(*f, field, in.Answers)
@@ -272,7 +273,8 @@ func EditScore(f *forms.Form, key string, in ScoreEdit) error {
 	faults.Need("text", in.Title, casework.MaxValue)
 	var bands []forms.Band
 	for _, line := range ParseChoices(in.Bands) {
-		if line.Points == nil || len(bands) == maxChoices || slices.ContainsFunc(bands, func(b forms.Band) bool { return b.From == *line.Points }) {
+		beginsAlike := func(b forms.Band) bool { return b.From == *line.Points }
+		if line.Points == nil || len(bands) == maxChoices || slices.ContainsFunc(bands, beginsAlike) {
 			faults.Addf("bands", "need a different lowest value on each line, such as Berat = 15")
 			break
 		}

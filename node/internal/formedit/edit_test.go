@@ -32,7 +32,7 @@ func asItIs(f forms.Form, at formedit.Place) formedit.QuestionEdit {
 	q, _ := section.Field(at.Field)
 	in := formedit.QuestionEdit{
 		Wording:  formedit.Wording{Text: q.Label.ID, Hint: q.Hint.ID},
-		Required: q.Required, Scored: formedit.IsScored(f, at), Min: q.Min, Max: q.Max, When: q.When,
+		Required: q.Required, Scored: formedit.IsScored(f, at), Unit: q.Unit, Min: q.Min, Max: q.Max, When: q.When,
 		Answers: map[string]formedit.AnswerEdit{},
 	}
 	for _, o := range formedit.Answers(f, q) {

@@ -42,7 +42,9 @@ func New(base room.Base, library *caseload.Forms, tell Notifier) *Service {
 }
 
 // Answers makes the Service a feature of the node.
-func (s *Service) Answers() room.Answers { return room.NothingFollows("a draft holds questions, and nothing about people") }
+func (s *Service) Answers() room.Answers {
+	return room.NothingFollows("a draft holds questions, and nothing about people")
+}
 
 // drafts is the stored row. One counter numbers all versions, so that the page of a discarded draft cannot publish a later one.
 type drafts struct {
@@ -213,7 +215,9 @@ func (st *state) freeCode() string {
 }
 
 // Edit changes a draft, and begins one if version is 0. The error is Invalid, Conflict, NotFound or Forbidden.
-func (s *Service) Edit(ctx context.Context, by casework.Actor, code string, version uint64, edit func(*forms.Form) error) (FormDraft, error) {
+func (s *Service) Edit(
+	ctx context.Context, by casework.Actor, code string, version uint64, edit func(*forms.Form) error,
+) (FormDraft, error) {
 	return s.write(ctx, by, func(_ *casework.Reader, st *state) (string, error) {
 		d, err := st.getVersion(code, version)
 		if err != nil {

@@ -106,7 +106,7 @@ func changedMedicines(kept *caseload.KeptMedicines, since time.Time) (events []H
 		case len(line) == 1:
 			state = "added"
 		}
-		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.State == state && e.At.Sub(step.Written).Abs() < time.Hour })
+		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.State == state && distance(e.At, step.Written) < time.Hour })
 		if i < 0 {
 			i = len(events)
 			events = append(events, HouseEvent{Kind: ChangedMedicine, At: step.Written, State: state})

@@ -29,6 +29,8 @@ type DailyNote struct {
 // resendWithin is how long the same text by the same author counts as sent again, because its answer was lost.
 const resendWithin = time.Hour
 
+func distance(a, b time.Time) time.Duration { return max(casework.Since(a, b), casework.Since(b, a)) }
+
 // AddNotes saves all notes or none. The error is Invalid with the fields, NotFound or Forbidden.
 func (s *Service) AddNotes(ctx context.Context, by casework.Actor, id care.ID, in DailyNotes) error {
 	return s.write(ctx, by, ofNotes, func(r request) error {
@@ -58,7 +60,7 @@ func (r request) addNote(house care.House, note DailyNote, day casework.Day) err
 	at := r.timeOn(day)
 	recent, err := r.recentNotes(*o)
 	isSame := func(n caseload.BriefNote) bool {
-		return n.Own && n.Text == note.Text && n.At.Sub(cmp.Or(at, r.base.Now())).Abs() < resendWithin
+		return n.Own && n.Text == note.Text && distance(n.At, cmp.Or(at, r.base.Now())) < resendWithin
 	}
 	if err != nil || slices.ContainsFunc(recent, isSame) {
 		return err

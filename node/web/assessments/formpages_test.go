@@ -8,7 +8,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
+	"serasi/node/web/internal/formparts"
 	"serasi/node/web/internal/webtest"
+	"serasi/node/web/ui"
 )
 
 func TestAnAssessmentOnItsPages(t *testing.T) {
@@ -159,5 +161,17 @@ func TestTheLibraryOfForms(t *testing.T) {
 	}
 	if a := w.Get("/formulir/F77/1"); a.StatusCode != http.StatusNotFound {
 		t.Errorf("a form that there is none of: %d", a.StatusCode)
+	}
+}
+
+func TestRupiahWithDotsAreThousands(t *testing.T) {
+	section := forms.Section{Fields: []forms.Field{
+		{Key: "upah", Kind: forms.FieldNumber, Unit: "Rp"}, {Key: "berat", Kind: forms.FieldNumber, Unit: "kg"},
+	}}
+	form := ui.NewForm(nil)
+	form.Set("upah", "150.000")
+	form.Set("berat", "3.250")
+	if got := formparts.AnswersOf(form, "", section); got.One("upah") != "150000" || got.One("berat") != "3.250" {
+		t.Errorf("read %v", got)
 	}
 }

@@ -44,6 +44,7 @@ func (v *visit) answers() []forms.Option { return formedit.Answers(v.draft.Form,
 func (v *visit) fillQuestion(form *ui.Form) {
 	field := v.field
 	fillWording(form, field.Label, field.Hint)
+	form.Set("unit", field.Unit)
 	form.Set("min", numberText(field.Min))
 	form.Set("max", numberText(field.Max))
 	fillThresholds(form, field.Danger)
@@ -68,6 +69,7 @@ func (v *visit) saveQuestion(form *ui.Form) error {
 		Scored:     form.Value("scored") != "",
 		Answers:    map[string]formedit.AnswerEdit{},
 		NewChoices: form.Value("choices"),
+		Unit:       form.Trim("unit"),
 		Min:        formedit.Number(&faults, "min", form.Value("min")),
 		Max:        formedit.Number(&faults, "max", form.Value("max")),
 		Thresholds: readThresholds(&faults, form, v.field.Danger),

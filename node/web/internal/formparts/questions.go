@@ -1,6 +1,7 @@
 package formparts
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -96,7 +97,7 @@ func AnswersOf(form *ui.Form, prefix string, s forms.Section) forms.Values {
 			}
 		case f.Kind == forms.FieldNumber || f.Kind == forms.FieldScale:
 			if n := form.Trim(name); n != "" {
-				out[f.Key] = []string{strings.ReplaceAll(n, ",", ".")}
+				out[f.Key] = []string{plainNumber(f, n)}
 			}
 		default:
 			if list := ui.Chosen[string](form, name); len(list) > 0 {
@@ -105,6 +106,16 @@ func AnswersOf(form *ui.Form, prefix string, s forms.Section) forms.Values {
 		}
 	}
 	return out
+}
+
+var groupedThousands = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$`)
+
+// plainNumber reads 12,5 and Rp 1.500.000 as Indonesians mean them, as the field page does.
+func plainNumber(f forms.Field, typed string) string {
+	if f.Unit == "Rp" && groupedThousands.MatchString(typed) {
+		typed = strings.ReplaceAll(typed, ".", "")
+	}
+	return strings.ReplaceAll(typed, ",", ".")
 }
 
 // answeredFromList reports whether a field is answered from a list, in which "not known
