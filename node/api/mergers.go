@@ -18,5 +18,5 @@ func MergerCalls(mergers *merger.Service) Calls {
 }
 
 type mergerApproval struct {
-	From casework.BalaiCode `json:"from" doc:"The balai that has merged"`
+	From casework.BalaiCode `json:"from" maxLength:"8" doc:"The balai that has merged"`
 }

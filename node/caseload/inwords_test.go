@@ -42,6 +42,8 @@ var dropped = map[string]string{
 
 	"retractions": "the entries are not in the file, and a line of the history tells of each",
 
+	"succession": "only in a merger, which waits until the successor is upgraded",
+
 	"care.more": "each record says itself: care.Worded",
 
 	"filled.forms.sections.fields.danger": "each sign that a rule has found says itself: Bundle.WithSigns",
@@ -61,7 +63,7 @@ var dropped = map[string]string{
 	"notes.corrected": "never stored",
 	"notes.went":      "never stored",
 	"notes.for":       "names an account, which means nothing at another balai",
-	"case.died":       "never taken over: the case of somebody who has died does not leave",
+	"case.died":       "never taken over: a death travels only in succession",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
 
 	"documents.awaited":  "an older node gets a document only with its content",

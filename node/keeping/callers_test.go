@@ -119,7 +119,7 @@ func TestOneBalaiCannotTakeTheLimitAtEveryNode(t *testing.T) {
 			t.Errorf("beyond that: %v", err)
 		}
 		w.must(w.of("GAU").StateKeeping([]byte(`{"gigabytes":{"MGL":4000000000}}`)))
-		if limit := w.of("SRK").limitFor("MGL"); limit != 20e9 {
+		if limit := w.of("SRK").limitFor("MGL"); limit != 100e9 {
 			t.Errorf("one liar leaves MGL %d bytes", limit)
 		}
 	})

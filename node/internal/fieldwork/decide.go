@@ -12,9 +12,9 @@ import (
 
 // A FieldDecision files a waiting entry.
 type FieldDecision struct {
-	Accept Reason          `json:"accept,omitempty" doc:"The reason that you have checked. Any other still makes the entry wait"`
-	Day    casework.Day    `json:"day,omitempty" doc:"When it really happened"`
-	Case   casework.CaseID `json:"case,omitempty" doc:"For an entry without a case: the one that its person has here"`
+	Accept Reason          `json:"accept,omitempty" maxLength:"40" doc:"The reason that you have checked. Any other still makes the entry wait"`
+	Day    casework.Day    `json:"day,omitempty" maxLength:"10" doc:"When it really happened"`
+	Case   casework.CaseID `json:"case,omitempty" maxLength:"32" doc:"For an entry without a case: the one that its person has here"`
 }
 
 // File tries an entry again, in the name of by. If it is still not filed, it waits with a new reason.

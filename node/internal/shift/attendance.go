@@ -34,7 +34,7 @@ type Attendee struct {
 
 // Attendance says who came to a course. It leaves alone whoever is in neither list.
 type Attendance struct {
-	Day     casework.Day      `json:"day,omitempty" doc:"Without it: today"`
+	Day     casework.Day      `json:"day,omitempty" maxLength:"10" doc:"Without it: today"`
 	Present []casework.CaseID `json:"present,omitempty" doc:"Each gets one service for that day"`
 	Absent  []casework.CaseID `json:"absent,omitempty" doc:"Takes back a service that you recorded today or yesterday"`
 }

@@ -26,7 +26,7 @@ const (
 
 // A RollCall names only the people whose state has changed. Whoever is away stays away until a roll call finds them present.
 type RollCall struct {
-	Day     casework.Day     `json:"day,omitempty" doc:"Without it: today"`
+	Day     casework.Day     `json:"day,omitempty" maxLength:"10" doc:"Without it: today"`
 	Changes []RollCallChange `json:"changes,omitempty"`
 }
 

@@ -136,7 +136,8 @@ func (v *visit) draftTag(f listedForm) string {
 }
 
 func (v *visit) showNew(form *ui.Form) error {
-	return v.Show(ui.PageProps{Title: v.T("editor.new"), Form: form}, pasteBody(v, form, v.T("editor.form.title")))
+	_, err := v.editor.List(v.Ctx, v.By) // refuses those who could not save the form
+	return v.Present(err, ui.PageProps{Title: v.T("editor.new"), Form: form}, pasteBody(v, form, v.T("editor.form.title")))
 }
 
 func (v *visit) create() error {

@@ -1,0 +1,22 @@
+package member
+
+import (
+	"serasi/node/casework"
+	"serasi/node/internal/merger"
+	"serasi/replication/ledger"
+)
+
+// Successors returns who has merged into whom, or nil while the ledger cannot be read.
+func (m *Member) Successors() map[casework.BalaiCode]merger.Member {
+	all := map[casework.BalaiCode]merger.Member{}
+	err := m.ledger.View(func(v ledger.View) error {
+		for _, balai := range v.Members() {
+			all[casework.BalaiCode(balai.Code)] = merger.Member{Successor: casework.BalaiCode(balai.Successor), IsOut: balai.Standing.Out()}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil // the ledger's own health check reports it
+	}
+	return all
+}
