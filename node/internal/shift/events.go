@@ -80,8 +80,8 @@ func arrivals(stay care.Record[care.Stay], since time.Time) (events []HouseEvent
 
 var missedStates = []string{care.DoseRefused, care.DoseWithheld, care.DoseLate, care.DoseMissed}
 
-func missedDoses(kept *caseload.KeptMedicines, since, now time.Time) (events []HouseEvent) {
-	for _, round := range roundsOf(kept, casework.DayOf(since), casework.DayOf(now), now) {
+func missedDoses(recent []MedicineRound, since time.Time) (events []HouseEvent) {
+	for _, round := range recent {
 		names := map[string][]string{}
 		for _, dose := range round.Doses {
 			names[dose.State] = append(names[dose.State], dose.Name)

@@ -149,8 +149,9 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	events = append(events, arrivals(*o.stay, to.Since)...)
 	if kept != nil {
-		row.Medicines = medicinesOf(kept, q.Day, now)
-		events = slices.Concat(events, missedDoses(kept, to.Since, now), changedMedicines(kept, to.Since))
+		recent := roundsOf(kept, firstDay, casework.DayOf(now), now)
+		row.Medicines = medicinesOf(kept, recent, q.Day, now)
+		events = slices.Concat(events, missedDoses(recent, to.Since), changedMedicines(kept, to.Since))
 	}
 	for _, e := range events {
 		e.Case = o.ID()

@@ -90,7 +90,7 @@ func asNeeded(kept *caseload.KeptMedicines, today casework.Day) (names []string)
 	return names
 }
 
-func medicinesOf(kept *caseload.KeptMedicines, day casework.Day, now time.Time) *ResidentMedicines {
+func medicinesOf(kept *caseload.KeptMedicines, recent []MedicineRound, day casework.Day, now time.Time) *ResidentMedicines {
 	today := casework.DayOf(now)
 	out := &ResidentMedicines{Allergies: kept.Allergies, AsNeeded: asNeeded(kept, today)}
 	if day != "" {
@@ -98,7 +98,7 @@ func medicinesOf(kept *caseload.KeptMedicines, day casework.Day, now time.Time) 
 		return out
 	}
 	earliest := now.Add(-care.DoseWaits)
-	for _, round := range roundsOf(kept, casework.DayOf(earliest), today, now) {
+	for _, round := range recent {
 		if round.At.After(now.Add(care.DoseLeeway)) {
 			out.Next = round.Time
 			break
