@@ -91,6 +91,7 @@ const byItsID = " by its id"
 // restless are the places that tell of the machine and its lines, and can differ between any two runs. Each world has
 // keys of its own, and so other signatures and events in a proof of custody or of a month.
 var restless = patternsOf("log.*, metrics.*, footprint.*, health.*, watch.*, ledger*, federation.*, membership.*, listMembers.*, directory.*, advice.*, " +
+	"listHealthEvents.*, /pantau/riwayat.page, " +
 	"custody.asOf, getPublicPort.address, ownProfile.version, nodeStatus.clock*, nodeStatus.codes, nodeStatus.degraded*, nodeStatus.disk*, " +
 	"nodeStatus.federation*, nodeStatus.lamp*, nodeStatus.ledger*, nodeStatus.raft*, nodeStatus.reached, " +
 	"getCustodySheet.code, getCustodySheet.event, getCustodySheet.federation, getCustodyFile.rows, downloadCountryStatements.keyHistory.*")
