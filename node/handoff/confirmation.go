@@ -203,9 +203,6 @@ func (svc *Service) stillNeeds(tx casework.Tx, c casework.Case) error {
 // erasedAt ends the wait for confirmations once the responsible balai has erased the case. A balai in between
 // that is offline must not delay the erasure here.
 func (svc *Service) erasedAt(tx casework.Tx, balai casework.BalaiCode, handle string) error {
-	if svc.Restoring() { // a forgotten transfer has yet to begin the wait that this should end
-		return svc.writable()
-	}
 	owner, err := svc.ownerOf(handle)
 	if err != nil || owner != balai {
 		return err

@@ -57,10 +57,28 @@ func (r wishRound) stands(b *nodetest.Balai, kind, want string) (found client.Wi
 // erases has the head agree to an erasure that waits, and a second person confirm it if it is of a case.
 func (r wishRound) erases(b *nodetest.Balai, stands string) {
 	r.t.Helper()
-	v, err := b.As("head").DecideWish(r.t.Context(), r.stands(b, "erasure", stands).ID, client.WishDecision{})
-	if r.ok(err); v.Erasure != "" {
-		r.ok(errOf(b.SignIn("dpo").ConfirmErasure(r.t.Context(), v.Erasure)))
+	id, erasure := r.stands(b, "erasure", stands).ID, ""
+	r.onceDocumentsAreConfirmed(func() error {
+		v, err := b.As("head").DecideWish(r.t.Context(), id, client.WishDecision{})
+		erasure = v.Erasure
+		return err
+	})
+	if erasure != "" {
+		dpo := b.SignIn("dpo")
+		r.onceDocumentsAreConfirmed(func() error { return errOf(dpo.ConfirmErasure(r.t.Context(), erasure)) })
 	}
+}
+
+// onceDocumentsAreConfirmed repeats a step of an erasure. A restored node lists its documents again for the
+// responsible balai, and refuses to erase them until that balai has answered.
+func (r wishRound) onceDocumentsAreConfirmed(step func() error) {
+	r.t.Helper()
+	var err error
+	r.WaitFor("the documents to be confirmed", func() bool {
+		err = step()
+		return err == nil || !strings.Contains(err.Error(), "has not yet confirmed all documents")
+	})
+	r.ok(err)
 }
 
 func (r wishRound) erase(b *nodetest.Balai, id casework.CaseID) {
