@@ -193,3 +193,13 @@ func TestNewsStream(t *testing.T) {
 		t.Errorf("%q as %s", got, resp.Header.Get("Content-Type"))
 	}
 }
+
+func TestTheNewsStreamEndsWithTheSession(t *testing.T) {
+	w := webtest.New(t)
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.Server.URL+"/aliran", nil)
+	w.OK(err)
+	req.Header.Set("Accept", "text/event-stream")
+	if a := w.Do(req); a.StatusCode != http.StatusNoContent {
+		t.Errorf("status %d from %s", a.StatusCode, a.Request.URL.Path)
+	}
+}

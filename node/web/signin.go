@@ -128,6 +128,10 @@ func (v *Visit) showSignIn(f *ui.Form, status int) error {
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
 // after signing in it stands in its form again.
 func (v *Visit) askSignIn() error {
+	if v.Request.Header.Get("Accept") == "text/event-stream" {
+		v.Response.WriteHeader(http.StatusNoContent) // tells the browser not to reconnect
+		return nil
+	}
 	f := ui.NewForm(nil)
 	if v.Request.Method != http.MethodPost {
 		if v.Request.Method == http.MethodGet && v.Request.URL.Path != "/" {
