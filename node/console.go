@@ -112,11 +112,11 @@ func (t auditTrail) VerifyTrail(ctx context.Context, by casework.Actor) (lines u
 	if err := t.folder.Allow(ctx, by, act); err != nil {
 		return 0, "", err
 	}
-	anchor, err := t.member.AuditAnchor()
+	anchors, err := t.member.AuditAnchors()
 	if err != nil {
 		return 0, "", err
 	}
-	lines, head, err = t.folder.Trail().VerifyAgainst(t.folder.DB, anchor)
+	lines, head, err = t.folder.Trail().VerifyAgainst(t.folder.DB, anchors...)
 	if err != nil {
 		return lines, head, err
 	}

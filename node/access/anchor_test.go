@@ -26,4 +26,10 @@ func TestTheAnchorFindsATrailThatWasWrittenAnew(t *testing.T) {
 	wants(t, "written anew", err, casework.Conflict)
 	_, _, err = trail.VerifyAgainst(trailOf("read"), anchor)
 	wants(t, "cut off", err, casework.Conflict)
+
+	rewritten := trailOf("read", "read", "read")
+	lines, hash, err = trail.VerifyAgainst(rewritten)
+	wants(t, "by itself", err, "")
+	_, _, err = trail.VerifyAgainst(rewritten, anchor, access.Anchor{Lines: lines, Hash: hash})
+	wants(t, "written anew, and anchored on the next day", err, casework.Conflict)
 }

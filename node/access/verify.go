@@ -3,6 +3,7 @@ package access
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -53,24 +54,35 @@ type Anchor struct {
 	Hash  string
 }
 
-// VerifyAgainst verifies the whole trail, and compares it with an anchor. That also finds a trail whose
+// VerifyAgainst verifies the whole trail, and compares it with anchors. That also finds a trail whose
 // hashes were all computed anew, or whose end was cut off. The error is Conflict if the trail is broken.
-func (t Trail) VerifyAgainst(store casework.Store, anchor Anchor) (count uint64, head string, err error) {
+func (t Trail) VerifyAgainst(store casework.Store, anchors ...Anchor) (count uint64, head string, err error) {
 	count, head, err = t.Verify(store, 0)
-	if err == nil && anchor.Lines > 0 {
-		err = store.View(func(tx casework.Tx) error {
-			line, err := getLine(tx, anchor.Lines)
-			if err == nil && line.Hash != anchor.Hash {
-				return &Broken{anchor.Lines, "the ledger has another hash for it"}
-			}
-			return err
-		})
+	if err == nil {
+		err = store.View(func(tx casework.Tx) error { return compareAnchors(tx, anchors) })
 	}
 	if broken, is := errors.AsType[*Broken](err); is {
 		err = errors.Join(casework.Conflict.Because(
 			"the audit trail was changed or has lost lines, at line %d or before; tell the head and record an incident", broken.Seq), err)
 	}
 	return count, head, err
+}
+
+// compareAnchors starts with the last anchor, so that a known old break does not hide a new one.
+func compareAnchors(tx casework.Tx, anchors []Anchor) error {
+	for _, anchor := range slices.Backward(anchors) {
+		if anchor.Lines == 0 {
+			continue
+		}
+		line, err := getLine(tx, anchor.Lines)
+		if err != nil {
+			return err
+		}
+		if line.Hash != anchor.Hash {
+			return &Broken{anchor.Lines, "the ledger has another hash for it"}
+		}
+	}
+	return nil
 }
 
 // chainVerifier goes along the chain.

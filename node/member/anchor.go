@@ -7,18 +7,32 @@ import (
 	"serasi/replication/ledger"
 )
 
-// AuditAnchor returns what the ledger last recorded of this node's audit trail. It is zero if there is nothing,
-// and after a restore until the node has rejoined: the ledger then knows the trail of the machine before.
-func (m *Member) AuditAnchor() (anchor access.Anchor, err error) {
+// AuditAnchors returns what the ledger has recorded of this node's audit trail, the oldest first. It is
+// empty after a restore until the node has rejoined: the ledger then knows the trail of the machine before.
+func (m *Member) AuditAnchors() (all []access.Anchor, err error) {
 	c := m.Connection()
 	if c == nil {
-		return anchor, nil
+		return nil, nil
 	}
 	err = c.ledger.View(func(v ledger.View) error {
-		if self, found := v.Member(c.id.Code); found && self.Raft == c.id.Raft {
-			anchor = access.Anchor{Lines: self.Audit.Count, Hash: hex.EncodeToString(self.Audit.Head[:])}
+		if self, _ := v.Member(c.id.Code); self.Raft != c.id.Raft {
+			return nil
+		}
+		for _, a := range v.Anchors(c.id.Code) {
+			all = append(all, access.Anchor{Lines: a.Count, Hash: hex.EncodeToString(a.Head[:])})
 		}
 		return nil
 	})
-	return anchor, err
+	return all, err
+}
+
+// AuditAnchor returns the newest anchor, or zero.
+//
+// Deprecated: use AuditAnchors. The newest alone shows a rewrite only for a day.
+func (m *Member) AuditAnchor() (access.Anchor, error) {
+	all, err := m.AuditAnchors()
+	if len(all) == 0 {
+		return access.Anchor{}, err
+	}
+	return all[len(all)-1], err
 }

@@ -238,6 +238,9 @@ func TestRenewRelocateAnchor(t *testing.T) {
 	w.refused(anchor(10, 2), nil, ledger.BadTerms)
 	w.must(anchor(10, 1), nil)
 	w.must(anchor(11, 3), nil)
+	if all := w.state.Anchors("SRK"); len(all) != 3 || all[0].Count != 10 || len(w.state.Anchors("MGL")) > 0 {
+		t.Errorf("anchors: %v", all)
+	}
 
 	next := founding("SRK", 2)
 	good := ledger.RenewBody{Raft: next.Raft, TLS: founding("SRK", 1).TLS, Seal: next.Seal, Addr: next.Addr}
@@ -265,6 +268,9 @@ func TestRenewRelocateAnchor(t *testing.T) {
 	w.refused(seats, nil, ledger.MovedOn) // whoever chooses voters must have seen it
 	w.refused(oldAnchor, nil, ledger.MovedOn)
 	w.must(anchor(5, 9), nil) // what the backup holds
+	if all := w.state.Anchors("SRK"); len(all) != 1 || all[0].Count != 5 {
+		t.Errorf("anchors after the renewal: %v", all)
+	}
 	relocate := func(who ledger.NodeID, addr string) ledger.Signed {
 		return w.sign(who, ledger.Command{Act: ledger.Relocate, Subject: self, Body: &ledger.RelocateBody{Addr: addr}})
 	}
