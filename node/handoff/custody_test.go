@@ -255,6 +255,10 @@ func TestBackdatedIntakeIsEditableAfterARestore(t *testing.T) {
 					}
 					mgl.restart()
 				}
+				mgl.turnBack(mgl.snapshot(), true)
+				if err := mgl.desk.Editable(mgl.theCase(retyped)); !errors.Is(err, casework.Frozen) {
+					t.Errorf("in a second copy, a case that was opened since the first is not frozen: %v", err)
+				}
 			})
 		})
 	}

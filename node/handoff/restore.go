@@ -31,10 +31,16 @@ func MarkCopied(tx casework.Tx) error {
 	var already restoration
 	at, err := loadCursor(tx)
 	found, also := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &already)
-	if err = errors.Join(err, also); err != nil || found || at.N == 0 {
+	if err = errors.Join(err, also); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Copied: true})
+	switch {
+	case already.Returned || !already.Old.IsZero(): // cases opened since the first mark may have left from the original
+		_, err = noteLastCase(tx, restoration{Returned: already.Returned, Copied: already.Copied})
+	case !found && at.N > 0:
+		err = tx.Put(table.Settings, casework.NodeOwner, restoredRow, restoration{Copied: true})
+	}
+	return err
 }
 
 // holdRestored detects whether this node starts from a backup or a copy. After a backup it
@@ -47,6 +53,7 @@ func (svc *Service) holdRestored() error {
 		svc.restored.Store(found)
 		return errors.Join(err, svc.loadPast(tx))
 	})
+	svc.restoration = since
 	if err != nil || !svc.restored.Load() || since.Returned {
 		return err
 	}
