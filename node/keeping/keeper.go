@@ -453,9 +453,9 @@ func (w *ward) expire(now time.Time, needed bool) (empty bool, err error) {
 	return len(w.records) == 0 && w.used == 0, err
 }
 
-// expireAll waits while the clock may be wrong. A balai that has left hears no ledger, and hands nothing out.
+// expireAll waits while the clock may be wrong. A balai that has left or was revoked hears no ledger, and hands nothing out.
 func (s *Service) expireAll() {
-	left := s.federation.HasLeft(s.folder.ID.Balai())
+	left := s.federation.HasLeft(s.folder.ID.Balai()) || s.federation.IsExcluded()
 	if !left && !s.federation.LedgerBearsClockOut() {
 		return
 	}

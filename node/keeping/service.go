@@ -38,6 +38,8 @@ type Federation interface {
 	Admission(casework.BalaiCode) uint64
 	// HasLeft reports whether a balai has left the federation.
 	HasLeft(casework.BalaiCode) bool
+	// IsExcluded reports whether the federation has shut this node out.
+	IsExcluded() bool
 	IsSuspended(casework.BalaiCode) bool
 	// Incarnations is empty for a balai that is no member any more, and nil while that is not known.
 	Incarnations() map[casework.BalaiCode]string

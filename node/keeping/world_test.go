@@ -175,6 +175,7 @@ func (w *world) stands(code casework.BalaiCode, as ledger.Standing) bool {
 
 func (w *world) HasLeft(code casework.BalaiCode) bool     { return w.stands(code, ledger.Left) }
 func (w *world) IsSuspended(code casework.BalaiCode) bool { return w.stands(code, ledger.Suspended) }
+func (b *balai) IsExcluded() bool                         { return b.stands(b.code, ledger.Revoked) }
 func (*world) LedgerBearsClockOut() bool                  { return true }
 
 func (w *world) Presence(code casework.BalaiCode) (p health.Presence) {

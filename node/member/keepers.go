@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/replication/ledger"
@@ -63,6 +64,31 @@ func (m *Member) HasLeft(code casework.BalaiCode) (left bool) {
 		return nil
 	})
 	return left
+}
+
+// excludedAfter leaves an IT admin time to repair a key that the others refuse by mistake.
+const excludedAfter = 7 * 24 * time.Hour
+
+// IsExcluded reports whether this node has heard no ledger for a week, and was revoked or has its key refused by
+// most members. A revoked node is usually cut off before the event reaches it.
+func (m *Member) IsExcluded() bool {
+	c := m.Connection()
+	if c == nil || casework.Since(m.clock(), c.ledger.Status().Time.Time()) < excludedAfter {
+		return false
+	}
+	others, refusing := 0, 0
+	for _, balai := range c.members() {
+		if balai.Code == c.id.Code && balai.Standing.Out() {
+			return true
+		}
+		if balai.Code != c.id.Code && balai.Standing == ledger.Active {
+			others++
+			if c.port.Refuses(string(balai.Code)) {
+				refusing++
+			}
+		}
+	}
+	return 2*refusing > others
 }
 
 // IsSuspended reports whether the officers have suspended a balai.

@@ -3,11 +3,15 @@ package wholetest_test
 import (
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
+	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -248,4 +252,25 @@ func testCrashWhileAKeyIsReplaced(t *testing.T) {
 	if last := b.Events(); !slices.ContainsFunc(last, func(e membership.Event) bool { return e.Act == "rotate" }) {
 		t.Errorf("no key was replaced: %v", last)
 	}
+}
+
+func TestARevokedBackupPeerDeletesItsCopies(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL")
+		srk, mgl := c.Of("SRK"), c.Of("MGL")
+		hasCopy := func() bool {
+			_, err := os.Stat(filepath.Join(mgl.Dir, "kept", "SRK"))
+			return err == nil
+		}
+		srk.Backup()
+		c.WaitFor("MGL to have a copy", hasCopy)
+		c.Decide(srk, "revoke", "MGL")
+		mgl.Stop()
+		mgl.SetClock(36 * 24 * time.Hour)
+		mgl.Adjust(func(cfg *node.Config) { cfg.Tuning.KeepEvery = time.Second })
+		mgl.Start()
+		c.WaitFor("the copy to go", func() bool { return !hasCopy() })
+		mgl.Stop()
+		c.Check()
+	})
 }
