@@ -113,6 +113,7 @@ type board struct {
 	registry *link.Registry
 	sign     func([]byte) []byte
 	verify   func(node string, msg, sig []byte) bool
+	founded  func(node string) time.Time
 	now      func() time.Time
 	log      *slog.Logger
 	ring     func(Entry) // told of each entry that is news
@@ -125,7 +126,7 @@ type board struct {
 func newBoard(c Config, topic string, known []Entry, ring func(Entry)) *board {
 	d := &board{
 		topic: topic, self: c.Port.Self(), registry: c.Port.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
-		ring: func(Entry) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Entry{},
+		ring: func(Entry) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Entry{}, founded: c.Founded,
 	}
 	for _, e := range known {
 		if err := d.merge(e); err != nil {
@@ -140,8 +141,17 @@ func (d *board) publish(body []byte) error {
 	if len(body) > MaxEntry {
 		return fmt.Errorf("a directory entry has at most %d bytes", MaxEntry)
 	}
-	now := max(1, uint64(d.now().UnixMilli()))
+	now := max(1, d.firstVersion(d.self), uint64(d.now().UnixMilli()))
 	return d.put(func(Entry) ([]byte, uint64) { return body, now })
+}
+
+// firstVersion is the lowest version that a member's statement can have in this federation. A
+// directory entry describes the balai alone, so it holds in any.
+func (d *board) firstVersion(owner string) uint64 {
+	if d.founded == nil || d.topic == directoryTopic {
+		return 0
+	}
+	return uint64(max(0, d.founded(owner).UnixMilli()))
 }
 
 // put signs what say makes of this node's entry, in a version that is at least the one say
@@ -292,6 +302,9 @@ func (d *board) merge(e Entry) error {
 	}
 	if len(e.Body) > MaxEntry || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
 		return fmt.Errorf("the entry is not signed by %s", e.Owner)
+	}
+	if e.Version < d.firstVersion(e.Owner) {
+		return fmt.Errorf("the entry of %s is older than this federation", e.Owner)
 	}
 	// What a former key signed with a clock that ran ahead must not outrank all that the new key will sign.
 	was, have := d.of(e.Owner)

@@ -95,6 +95,9 @@ type Config struct {
 	// Verify says whether sig over msg is by an active sign key of node. It is
 	// called under memberlist's lock: it must be quick and must not call back.
 	Verify func(node string, msg, sig []byte) bool
+	// Founded, if set, returns when node founded this federation, by its own clock, and zero for other
+	// members. Only a founder can bring its key from another federation. Its earlier statements are void.
+	Founded func(node string) time.Time
 
 	// Clock asks a member for its wall clock. Without it only a clock that is ahead
 	// of ours can be told from one whose messages are late. It may be nil.

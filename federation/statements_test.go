@@ -160,3 +160,45 @@ func testOldNewsIsNotAllPassedOn(t *testing.T) {
 		t.Errorf("%d rumours wait", n)
 	}
 }
+
+func TestAFoundersStatementFromAnotherFederationIsVoid(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		all := ports(t, "SOE", "ANT", "GAU")
+		keeping(t, all[2])
+		if err := all[2].gossip.State("weather", []byte("rain")); err != nil {
+			t.Fatal(err)
+		}
+		founding := time.Now().Add(time.Hour) // so the clock of SOE is behind
+		for _, n := range all[:2] {
+			c := n.config()
+			c.Statements = map[string][]federation.Entry{"weather": all[2].gossip.Statements("weather")}
+			c.Founded = func(string) time.Time { return founding }
+			n.open(t, c)
+		}
+		if err := all[0].gossip.State("weather", []byte("sun")); err != nil {
+			t.Fatal(err)
+		}
+		wait.For(t, "the new statement", func() bool { return all[1].hasStatement("SOE", "sun") })
+		if all[1].hasStatement("GAU", "rain") {
+			t.Error("a statement from before the founding counts")
+		}
+	})
+}
+
+func TestARelayThatStaysOnIsAskedFirst(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		all := ports(t, "SOE", "ANT", "GAU")
+		for _, n := range all {
+			keeping(t, n)
+		}
+		all.allSee(t)
+		for _, want := range [][]string{{"ANT", "GAU"}, {"GAU", "ANT"}} {
+			for _, n := range all[1:] {
+				if err := n.gossip.StateWay(federation.Way{Carries: true, PartTime: n.id == want[1]}); err != nil {
+					t.Fatal(err)
+				}
+			}
+			wait.For(t, want[0]+" to come first", func() bool { return slices.Equal(all[0].gossip.Carriers(), want) })
+		}
+	})
+}

@@ -35,6 +35,7 @@ type Connection struct {
 	gossip atomic.Pointer[federation.Gossip] // nil at first: the log starts earlier, and asks it for clocks
 
 	keys      atomic.Pointer[map[string]ed25519.PublicKey] // signing keys of active members, for gossip
+	charter   atomic.Pointer[ledger.Charter]
 	trusted   trustedMembers
 	address   addressState
 	way       wayState

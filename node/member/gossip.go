@@ -23,6 +23,7 @@ func (c *Connection) startGossip() error {
 		Position:    c.position,
 		Sign:        c.id.SignBytes,
 		Verify:      c.verify,
+		Founded:     c.founded,
 		Now:         c.clock,
 		Clock:       c.askClock,
 		Missing:     c.missingVoters,

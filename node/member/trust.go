@@ -46,6 +46,7 @@ func (c *Connection) trustMembers() error {
 	t := &c.trusted
 	if serial := c.ledger.PresentSerial(); serial != t.serial {
 		t.serial, t.members = serial, c.members()
+		c.loadCharter()
 		t.peers = c.takeKeys(t.members)
 	}
 	if t.members == nil {
