@@ -1,7 +1,9 @@
 package waits_test
 
 import (
+	"encoding/json"
 	"errors"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -75,6 +77,21 @@ func TestAnAcknowledgementIsOnesOwnAndReplacesNoForm(t *testing.T) {
 	_, tomorrow := b.taskOf(casework.Worker, waits.Suspended)
 	if own != "" || colleagues == "" || tomorrow == "" {
 		t.Errorf("it stands under %q, for a colleague under %q, and tomorrow under %q", own, colleagues, tomorrow)
+	}
+}
+
+// The keys are hashes, so a change to what they cover would bring every acknowledged task back.
+func TestStoredAcknowledgementsStillHideTheirTasks(t *testing.T) {
+	row, err := os.ReadFile("testdata/acknowledgements-1.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := newBalai(t)
+	b.put(table.Settings, "", access.SuspensionRow, access.Suspension{Since: now})
+	_, before := b.taskOf(casework.Worker, waits.Suspended)
+	b.put(table.Acknowledgements, "", string(user(casework.Worker)), json.RawMessage(row))
+	if task, after := b.taskOf(casework.Worker, waits.Suspended); before == "" || after != "" {
+		t.Errorf("the task with the key %q stood under %q, and now under %q", task.Key, before, after)
 	}
 }
 
