@@ -6271,6 +6271,7 @@ type Release struct {
 	Running   string `json:"running,omitempty"`   // Its version, if that is a signed release
 	Waits     bool   `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
 	Withdrawn bool   `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
+	Lapsed    string `json:"lapsed,omitempty"`    // A newer version that the federation officers must sign again
 }
 
 // ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.

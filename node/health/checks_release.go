@@ -31,3 +31,16 @@ var releaseWaits = check{
 			fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
 	},
 }
+
+var releaseLapsed = check{
+	code:     "release.lapsed",
+	severity: Mild,
+	known:    released,
+	impact:   "Until somebody installs it, this balai lacks its fixes.",
+	step:     "Ask the federation officers to sign this version again, unless it was withdrawn while this node was away.",
+	command:  "release list",
+	find: func(f Facts, _ *History) []finding {
+		return findingIf(f.Release.Lapsed != "", "A new version of the program needs new signatures",
+			fmt.Sprintf("the signatures on version %s have expired", f.Release.Lapsed))
+	},
+}

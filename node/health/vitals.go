@@ -33,6 +33,7 @@ type Release struct {
 	Running   string `json:"running,omitempty" doc:"Its version, if that is a signed release"`
 	Waits     bool   `json:"waits,omitempty" doc:"What it has fetched is newer than what it runs"`
 	Withdrawn bool   `json:"withdrawn,omitempty" doc:"It runs a release that was withdrawn"`
+	Lapsed    string `json:"lapsed,omitempty" doc:"A newer version that the federation officers must sign again"`
 }
 
 // A StatedBackup is what others are told of a node's backups.

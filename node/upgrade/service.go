@@ -57,6 +57,8 @@ type Service struct {
 	list    list
 	text    []byte                           // the list as it is saved and sent; nil until a council has judged it
 	served  map[casework.BalaiCode]time.Time // when each was last given a piece
+
+	lastSigned entry
 }
 
 // New returns the service of a data folder. It fetches nothing before Run.
@@ -67,6 +69,7 @@ func New(c Config) *Service {
 	s.exchange = spread.NewList(spread.Config{
 		Topic: spread.Releases, Call: peer.Releases, Self: c.Self, Members: c.Members, Every: c.Every, Log: c.Log, Download: s.download,
 	}, spread.List{Own: s.ownStock, Merge: s.takeList})
+	s.lastSigned = s.shelf.loadLastSigned()
 	text, err := os.ReadFile(s.shelf.path(listFile))
 	if err == nil {
 		err = json.Unmarshal(text, &s.list)
@@ -95,7 +98,10 @@ func (s *Service) take(more ...entry) error {
 		if err := s.shelf.saveList(text); err != nil {
 			return err
 		}
-		if err := s.shelf.clear(next.shelved()); err != nil {
+		if err := s.rememberSigned(next); err != nil {
+			return err
+		}
+		if err := s.shelf.clear(s.withLapsed(next).shelved()); err != nil {
 			s.cfg.Log.Warn("an old package stays on the disk", "err", err)
 		}
 		s.exchange.Ring()
@@ -142,7 +148,7 @@ func (s *Service) Known() (Releases, error) {
 	}
 	stocks[s.cfg.Self] = s.stock()
 	all := Releases{Council: s.council, Version: s.cfg.Version, Made: s.cfg.Made, Items: []Release{}}
-	for _, e := range s.list {
+	for _, e := range s.withLapsed(s.list) {
 		r := Release{
 			Version: e.Version, Made: e.Made, State: e.state, Text: e.Text, Approvals: append([]council.Approval{}, e.Approvals...),
 			Here: map[string]int64{}, Fetched: []casework.BalaiCode{}, Running: []casework.BalaiCode{},
@@ -169,7 +175,11 @@ func (s *Service) Known() (Releases, error) {
 func (s *Service) Progress() (p health.Release) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	current, _ := s.list.current()
+	current, signed := s.list.current()
+	judged := s.text != nil || len(s.list) == 0
+	if judged && !signed && s.lastSigned.Made.After(s.cfg.Made) {
+		p.Lapsed = s.lastSigned.Version
+	}
 	if b, built := current.For(Platform); built && s.shelf.has(b) == b.Bytes {
 		p.Fetched, p.Waits = current.Version, current.Made.After(s.cfg.Made)
 	}

@@ -279,7 +279,7 @@ func TestANewCouncilSignsAnew(t *testing.T) {
 	srk, v1 := f.start("SRK"), f.build(1)
 	srk.release(v1, 1, 2)
 	f.elect(2, 3, 4)
-	if r := srk.of(v1); r.State != "" || srk.gives("MGL", v1) || !errors.Is(srk.say(1, approves, v1), casework.Invalid) {
+	if r := srk.of(v1); len(r.Approvals) > 0 || srk.gives("MGL", v1) || !errors.Is(srk.say(1, approves, v1), casework.Invalid) {
 		t.Fatalf("%+v", r)
 	}
 	mgl := f.start("MGL")
@@ -342,6 +342,26 @@ func TestOneOfficerWithdrawsARelease(t *testing.T) {
 	}
 	srk.release(v1, 1, 2) // which mends what a stolen key has withdrawn
 	srk.finds(v1, upgrade.Signed)
+}
+
+func TestNewOfficersOnlyHaveToSignARelease(t *testing.T) {
+	f := newFederation(t)
+	srk, v1 := f.start("SRK"), f.build(1)
+	srk.release(v1, 1, 2)
+	f.elect(3, 4)
+	for range 2 {
+		srk = srk.restart()
+		r := srk.of(v1)
+		if p := srk.Progress(); r.State != upgrade.Gathering || len(r.Approvals) > 0 || p.Lapsed != "v1" || p.Waits {
+			t.Fatalf("after the change: %+v, %+v", r, p)
+		}
+	}
+	f.must(srk.say(3, approves, v1))
+	f.must(srk.say(4, approves, v1))
+	f.start("MGL").fetches(v1)
+	if p := srk.Progress(); p.Lapsed != "" || !p.Waits {
+		t.Errorf("signed again: %+v", p)
+	}
 }
 
 func TestOneKeyPushesNothingOut(t *testing.T) {
