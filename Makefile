@@ -23,7 +23,7 @@ INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 demo: build
 	$(PROGRAM) demo --year --dir $(DEMO)
 
-## test: all tests, once. The line before the total says which missing tools caused a skip,
+## test: all tests but the LONG ones, once. The line before the total says which missing tools caused a skip,
 ## such as Chromium (Debian: apt-get install chromium).
 ## The property tests have a fixed seed; RAPID_SEED=0 draws a new one each time.
 export RAPID_SEED ?= 1
@@ -42,19 +42,23 @@ YEAR    := serasi/node/yeartest
 LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(YEAR) $(DOORS))
 QUICK    = $$($(LIST_QUICK))
 ## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
-## The tests of `make gate` use the disk.
+## The crash tests of `make gate` use the disk.
 IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END { if ($$1 > 4 * 2^30 && $$2 ~ /^rw/ && $$2 !~ /noexec/) print "TMPDIR=/dev/shm" }')
 ## Go does not cache test programs, and linking them all takes two minutes of CPU. With -o it links only
 ## those that have changed. They take about 3 GB, which `make clean` frees. In one call no two packages
 ## may have the same name, so those below cmd/ run in the second.
 KEEP_LINKED := -o bin/tests/
+## These go through every page, every kind of entry or the whole source. `make gate` runs them.
+LONG_DOORS := TestEveryPage|TestNoPageOffersWhatMustBeRefused|TestGoInstallFromAnAddress
+LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
+LONG       := $(LONG_DOORS)|$(LONG_LEAKS)
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
 	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(YEAR) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
-	  $(TESTFLAGS) $(KEEP_LINKED) -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
-	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -p 3; \
-	awk -v code=$$((rooms + $$?)) -f .ci/test-summary.awk bin/test-rooms.json bin/test.json
+	  $(TESTFLAGS) $(KEEP_LINKED) -skip '^($(LONG))$$' -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
+	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -skip '^($(LONG))$$' -p 3; \
+	awk -v code=$$((rooms + $$?)) -v long='$(LONG)' -f .ci/test-summary.awk bin/test-rooms.json bin/test.json
 
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
@@ -72,6 +76,7 @@ GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|Te
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
 gate: SEEDS = 980024787
 gate: prove-deaths prove-histories prove-guide
+	$(IN_MEMORY) $(SUMMED) 'serasi/node/e2e serasi/deploy' -- $(TESTFLAGS) -run '^($(LONG_DOORS))$$'
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 

@@ -13,7 +13,7 @@ match($0, /not tried, for want of [^:"\\]*/) {
 		reasons = reasons (reasons ? "; " : ", for want of: ") missing
 }
 END {
-	printf "\nSkipped: %d%s\n", skipped, reasons
+	printf "\nSkipped: %d%s. %d long tests are left to make gate\n", skipped, reasons, split(long, names, "|")
 	printf "%s: %d tests", (code ? "FAILED" : "PASSED"), tests - skipped
 	if (packages)
 		printf ", of which %d failed; failing packages: %d", failed, packages
