@@ -69,7 +69,7 @@ func TestAnEarlierReleaseUpgradesToThisOne(t *testing.T) {
 				status, _ := m.Try("serasi status") // it fails while the node restarts
 				return strings.Contains(status, version)
 			})
-			want := m.Run("dpkg-deb --field /in/new/*.deb Version") + " installed"
+			want := strings.TrimSpace(m.Run("dpkg-deb --field /in/new/*.deb Version")) + " installed"
 			if got := m.Run("dpkg-query --show --showformat '${Version} ${db:Status-Status}' serasi"); got != want {
 				t.Errorf("dpkg says %q, want %q", got, want)
 			}
