@@ -30,7 +30,6 @@ type practiceGround struct {
 	closeNode func() error
 	pages     *web.Site
 	staff     training.Staff
-	flashes   sync.Map // by cookie and key; they name invented people, so the real session must not keep them
 	stop      context.CancelFunc
 	running   sync.WaitGroup
 }
@@ -77,7 +76,7 @@ func groundConfig(host *folder.Folder) Config {
 }
 
 func buildGround(ctx context.Context, host *folder.Folder, sessions web.Sessions) (_ *practiceGround, err error) {
-	g, cfg := &practiceGround{Sessions: sessions}, groundConfig(host)
+	g, cfg := &practiceGround{Sessions: &web.TrainingSessions{Sessions: sessions}}, groundConfig(host)
 	keyFile := filepath.Join(cfg.Dir, "root.key")
 	cfg.Key = "file:" + keyFile
 	var n *Node
@@ -143,17 +142,6 @@ func (g *practiceGround) Session(ctx context.Context, cookie string) (casework.A
 	by, err := g.accounts.Actor(g.staff[role].User, "web")
 	by.StepUp, s.User, s.Name, s.Roles = trainee.StepUp, by.User, by.Name, by.Roles
 	return by, s, err
-}
-
-func (g *practiceGround) Put(_ context.Context, cookie, key, value string) error {
-	g.flashes.Store([2]string{cookie, key}, value)
-	return nil
-}
-
-func (g *practiceGround) Pop(_ context.Context, cookie, key string) (string, error) {
-	kept, _ := g.flashes.LoadAndDelete([2]string{cookie, key})
-	value, _ := kept.(string)
-	return value, nil
 }
 
 // pageSessions are the sessions by which the pages of n know their visitors.

@@ -339,6 +339,19 @@ func (s *Sessions) Put(ctx context.Context, cookie, key, value string) error {
 	})
 }
 
+// Get returns what Put kept under key, without a write; "" if there is nothing.
+func (s *Sessions) Get(ctx context.Context, cookie, key string) (value string, err error) {
+	err = s.a.guard.Plain(func(tx casework.Tx) error {
+		one, _, err := s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
+		value = one.Kept[key]
+		return err
+	})
+	if err != nil {
+		return "", err
+	}
+	return value, nil
+}
+
 // Pop returns what Put kept under key and forgets it; "" if there is nothing.
 func (s *Sessions) Pop(ctx context.Context, cookie, key string) (value string, err error) {
 	var there bool

@@ -202,6 +202,9 @@ func TestSmallThingsAreKeptOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"tersimpan", ""} {
+		if got, err := d.Get(t.Context(), d.cookie, "flash"); got != want || err != nil {
+			t.Errorf("got %q, %v; want %q", got, err, want)
+		}
 		if got, err := d.Pop(t.Context(), d.cookie, "flash"); got != want || err != nil {
 			t.Errorf("popped %q, %v; want %q", got, err, want)
 		}

@@ -107,8 +107,9 @@ type Sessions interface {
 	ClaimLink(ctx context.Context, in access.LinkClaim) (cookie string, out access.Admitted, err error)
 	// KeepDisplay keeps how somebody wants the pages, with the account.
 	KeepDisplay(ctx context.Context, by casework.Actor, d casework.Display) error
-	// Put and Pop keep small things with the session.
+	// Put, Get and Pop keep small things with the session.
 	Put(ctx context.Context, cookie, key, value string) error
+	Get(ctx context.Context, cookie, key string) (string, error)
 	Pop(ctx context.Context, cookie, key string) (string, error)
 }
 

@@ -254,6 +254,11 @@ func (v *Visit) SessionPut(key, value string) error {
 	return v.site.cfg.Sessions.Put(v.Ctx, v.cookie, key, value)
 }
 
+// SessionGet reads a value of the session. It is "" if there is none.
+func (v *Visit) SessionGet(key string) (string, error) {
+	return v.site.cfg.Sessions.Get(v.Ctx, v.cookie, key)
+}
+
 // SessionPop takes a value out of the session. It is "" if there is none.
 func (v *Visit) SessionPop(key string) (string, error) {
 	return v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, key)

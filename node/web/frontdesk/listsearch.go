@@ -31,10 +31,7 @@ func (v *listVisit) search() error {
 }
 
 func (v *listVisit) readSearch(a listAddress) (listView, error) {
-	text, err := v.SessionPop("find")
-	if err == nil {
-		err = v.SessionPut("find", text) // it is needed again when the reader comes back
-	}
+	text, err := v.SessionGet("find")
 	if err != nil {
 		return listView{}, err
 	}

@@ -342,6 +342,11 @@ func (d *FakeSessions) Put(_ context.Context, cookie, key, value string) error {
 	return d.with(cookie, func(s *Session) { s.Kept[key] = value })
 }
 
+func (d *FakeSessions) Get(_ context.Context, cookie, key string) (value string, err error) {
+	err = d.with(cookie, func(s *Session) { value = s.Kept[key] })
+	return value, err
+}
+
 func (d *FakeSessions) Pop(_ context.Context, cookie, key string) (value string, err error) {
 	err = d.with(cookie, func(s *Session) {
 		value = s.Kept[key]
