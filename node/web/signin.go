@@ -255,7 +255,7 @@ func (v *Visit) SessionPut(key, value string) error {
 }
 
 // SessionGet reads a value of the session. It is "" if there is none.
-func (v *Visit) SessionGet(key string) (string, error) {
+func SessionGet(v *Visit, key string) (string, error) {
 	return v.site.cfg.Sessions.Get(v.Ctx, v.cookie, key)
 }
 

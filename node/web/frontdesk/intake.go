@@ -405,7 +405,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket cou
 }
 
 func (v *visit) registeredPage() error {
-	raw, err := v.SessionPop("terdaftar")
+	raw, err := web.SessionGet(v.Visit, "terdaftar")
 	if err != nil {
 		return err
 	}
@@ -415,9 +415,6 @@ func (v *visit) registeredPage() error {
 	}
 	if err := json.Unmarshal([]byte(raw), &list); err != nil {
 		return fmt.Errorf("read what was opened: %w", err)
-	}
-	if err := v.SessionPut("terdaftar", raw); err != nil {
-		return err
 	}
 	return v.Show(ui.PageProps{Title: v.T("intake.registered")}, registeredBody(v, list))
 }

@@ -31,7 +31,7 @@ func (v *listVisit) search() error {
 }
 
 func (v *listVisit) readSearch(a listAddress) (listView, error) {
-	text, err := v.SessionGet("find")
+	text, err := web.SessionGet(v.Visit, "find")
 	if err != nil {
 		return listView{}, err
 	}
