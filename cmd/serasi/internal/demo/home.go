@@ -15,8 +15,11 @@ func (d *Cluster) publicAddress(n *Node) string {
 	if d.program != nil { // an earlier release does not know the setting
 		return ""
 	}
-	if staff, err := netip.ParseAddrPort(n.People); err == nil && d.Port != 0 && PortIsFree(int(staff.Port())+1000) {
-		return Loopback(int(staff.Port()) + 1000)
+	staff, err := netip.ParseAddrPort(n.People)
+	port := int(staff.Port())
+	asked := err == nil && d.Port != 0 && port >= d.Port && port < d.Port+1000
+	if asked && PortIsFree(port+1000) { // the port above a random one may belong to a node that has yet to start
+		return Loopback(port + 1000)
 	}
 	return Loopback(0)
 }
