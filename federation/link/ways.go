@@ -18,6 +18,10 @@ const (
 	// asked less and less often, until that member is heard of again.
 	firstRest   = 250 * time.Millisecond
 	longestRest = 2 * time.Minute
+
+	// briefOutage is how long a direct path that has worked may refuse connections before relays are asked.
+	// A connection keeps its relay until it breaks, and takes the bandwidth of two links all that time.
+	briefOutage = 10 * time.Second
 )
 
 // A Way is what is said of how a member is reached. It changes where bytes go, and never
@@ -54,6 +58,7 @@ type way struct {
 	via    string // the carrier, or empty
 	proxy  bool
 	atOnce bool // it is tried beside the first way
+	ifHung bool // it is tried while earlier ways hang, but not after they have failed
 	// open calls answered when somebody is at the other end, although the way may not be
 	// open yet.
 	open func(ctx context.Context, answered func()) (net.Conn, error)
@@ -102,10 +107,12 @@ func (p *Port) carriedWays(id string, told Way) (all []way) {
 			codes = append(codes, code)
 		}
 	}
+	expectDirect := !told.Closed && r.wasDirectLately()
 	for i := range codes {
 		code := codes[(i+r.failures)%len(codes)] // one that hangs must not always use up the caller's patience
 		all = append(all, way{
 			name: "through " + code, via: code, atOnce: told.Closed && len(all) == 0 && !strings.HasPrefix(r.last, "through "),
+			ifHung: expectDirect,
 			open: func(ctx context.Context, answered func()) (net.Conn, error) {
 				return p.callThrough(ctx, code, plea{want: wantCall, to: id, onward: true}, answered)
 			},
@@ -199,7 +206,7 @@ func race(
 			switch {
 			case t.err != nil:
 				errs = append(errs, t.err)
-				if more() && (ways[0].via == "" || running == 0) {
+				if more() && (ways[0].via == "" || running == 0 && !ways[0].ifHung) {
 					start()
 				}
 			case won == nil:
@@ -231,7 +238,10 @@ type route struct {
 	restUntil time.Time
 	lost      time.Time // the first of the dials that failed in a row
 	tried     time.Time // the last of them
+	relayFrom time.Time // when the loss of a direct path stops counting as a brief outage
 }
+
+func (r route) wasDirectLately() bool { return r.direct || time.Now().Before(r.relayFrom) }
 
 func (r *routes) get(id string) route {
 	r.mu.Lock()
@@ -263,10 +273,13 @@ func (p *Port) noteOutcome(ctx context.Context, id string, won way, askedCarrier
 		return
 	}
 	p.routes.update(id, func(r *route) {
+		if r.direct {
+			r.relayFrom = time.Now().Add(briefOutage)
+		}
 		if r.last, r.direct, r.tried = "", false, time.Now(); r.lost.IsZero() {
 			r.lost = r.tried
 		}
-		if askedCarriers {
+		if askedCarriers && !r.wasDirectLately() {
 			r.restUntil = r.tried.Add(min(firstRest<<min(r.failures, 16), longestRest))
 			r.failures++
 		}
