@@ -34,7 +34,7 @@ var PartFiles = map[string]string{
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
 	"roster.js":         "/aset/app-roster.d3a72fac96ad.js",
-	"selection.css":     "/aset/app-selection.f87ffe9361af.css",
+	"selection.css":     "/aset/app-selection.0827c79d1a02.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
