@@ -71,3 +71,16 @@ func TestARequestThatOutlivesItsCaseShowsOnlyWhatWaits(t *testing.T) {
 	r := b.list(desk)[0]
 	b.equal([]any{r.Case, r.Said.Name, r.Added[0].Text}, []any{"", "", "baru"})
 }
+
+// The erasure destroys the news that still waits for a balai whose server is off.
+func TestAnAnswerReachesTheFirstBalaiDespiteAnErasure(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	b.passTo("GWA")
+	c := b.gwa.openCase(request.CaseFromRequest{})
+	b.is(b.gwa.Relay(ctx), nil)
+	b.gwa.erase(c.ID)
+	b.pass(8 * day)
+	b.equal(b.list(desk), "[]")
+	b.equal(b.errands(desk), "[]")
+}

@@ -85,6 +85,9 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 		body.At = s.cfg.Today().In(s.cfg.Zone)
 	}
 	text, err2 := json.Marshal(body)
+	if r.Erased { // the erasure has destroyed any news that was still queued, so the same news must count as changed
+		text = append(text, " erased"...)
+	}
 	m = courier.Message{To: r.From, Kind: kindNews, About: string(id), Owner: string(id), Body: body, Replaces: true}
 	return m, relayMark{id, hexDigest(string(text))}, cmp.Or(err, err2)
 }
