@@ -191,6 +191,10 @@ func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 	var opened struct{ Case casework.Case }
 	srk.Must("worker", http.MethodPost, "/public-requests/"+came.ID+"/case", nodetest.At{Version: came.Version, Body: map[string]string{"name": rare}}, &opened)
 	id := opened.Case.ID
+	r.WaitFor("GWA to hear that its request was answered", func() bool { // until then it refuses to erase it
+		_, err := gwa.As("head").GetPublicRequest(ctx, asked.ID)
+		return client.IsStatus(err, http.StatusNotFound)
+	})
 	r.ok(errOf(srk.As("worker").AskDevice(ctx, string(id), client.DeviceRequest{Device: "kruk", Measures: "90 cm", To: "MGL"})))
 	h, err := srk.As("head").OfferReferral(ctx, string(id), client.Terms{To: "MGL", Reason: rare, Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"})
 	r.ok(err)
