@@ -6,7 +6,7 @@
 }
 /"Action":"fail"/ && !/"Test":/ { packages++ }
 /the browser crashed, and was started again/ { crashes++ }
-match($0, /not tried, for want of [^:"\\]*/) {
+match($0, /not tried, for want of [^:("\\]*(\([^)"]*\))?/) {
 	missing = substr($0, RSTART, RLENGTH)
 	sub(/not tried, for want of /, "", missing)
 	if (!seen[missing]++)
