@@ -48,8 +48,12 @@ IN_MEMORY = $(shell findmnt -bno AVAIL,OPTIONS /dev/shm 2>/dev/null | awk 'END {
 ## those that have changed. They take about 3 GB, which `make clean` frees. In one call no two packages
 ## may have the same name, so those below cmd/ run in the second.
 KEEP_LINKED := -o bin/tests/
-## These go through every page, every kind of entry or the whole source. `make gate` runs them.
+## These go through every page, every kind of entry or the whole source, or click through the work on many
+## people or a long procedure. `make gate` runs them.
 LONG_DOORS := TestEveryPage|TestNoPageOffersWhatMustBeRefused|TestGoInstallFromAnAddress
+LONG_DOORS := $(LONG_DOORS)|TestABalaiMovesInWith600Clients|TestSixtyCasesAreSharedOutInEightClicks|TestAidToFortyPeopleTakesTwelveClicks
+LONG_DOORS := $(LONG_DOORS)|TestAGroupOf15FromAnswerToArrivalInFewClicks|TestTheShiftOfAHouse|TestEveryActionOnASelection
+LONG_DOORS := $(LONG_DOORS)|TestTenOrdinaryQuestionsTakeFewClicks|TestBothHeadsApproveAMerger|TestASupervisorEditsForms
 LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
 LONG       := $(LONG_DOORS)|$(LONG_LEAKS)
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
