@@ -21,7 +21,10 @@ func keepFolder(t *testing.T, to, program string) {
 	t.Helper()
 	dir := t.TempDir()
 	_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }})
-	answers, err := json.Marshal(inquire(t, readDemo(t, dir)))
+	charts := writeChart(t, readDemo(t, dir))
+	said := inquire(t, readDemo(t, dir))
+	said.addCharts(t, readDemo(t, dir), charts)
+	answers, err := json.Marshal(said)
 	stop()
 	if err = errors.Join(err, os.WriteFile(filepath.Join(dir, "answers.json"), answers, 0o600)); err != nil {
 		t.Fatal(err)

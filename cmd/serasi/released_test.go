@@ -54,6 +54,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			was.forgetPlaceOfDrafts()
 			_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
+			is.addCharts(t, readDemo(t, dir), was)
 			stop()
 			for question, answer := range was {
 				for _, lost := range missing(answer, is[question], "") {
