@@ -58,8 +58,8 @@ var protected = map[string][]string{
 }
 
 // standalone packages import nothing of ours. Other programs embed the client,
-// and the expected figures must share no code with the reports that they check.
-var standalone = []string{"node/client", "node/internal/simyear/truth"}
+// and the checkers of reports and medicine charts must share no code with what they check.
+var standalone = []string{"node/client", "node/internal/simyear/truth", "node/internal/medchart/chartcheck"}
 
 // sharedByPages are the packages under node/web that any area of pages may import.
 var sharedByPages = []string{
