@@ -145,6 +145,7 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 func (n *Node) pagesDoor() (*web.Site, error) {
 	f := n.folder
 	return web.New(web.Config{
+		Changes:     n.changes,
 		Sessions:    n.pageSessions(),
 		Training:    n.training,
 		Practice:    n.ground != nil,

@@ -4,8 +4,10 @@ import (
 	"serasi/node/api"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/fieldwork"
+	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
+	"serasi/node/web"
 	"serasi/node/web/batches"
 	"serasi/node/web/field"
 	"serasi/node/web/houses"
@@ -26,6 +28,9 @@ func (n *Node) openFeatures() error {
 	})
 	n.doors.add(api.BatchCalls(n.batches), batches.Pages(n.batches, n.cases.Care(), n.partners, n.proposals, n.workshop, n.reports))
 
+	n.medicines = new(medicines.Over(n.cases))
+	n.changes = web.NewChanges()
+	n.folder.DB.Watch(n.changes.Wrote)
 	n.shifts = shift.New(n.folder.Base(), n.cases)
 	n.doors.add(api.ShiftCalls(n.shifts, n.cases, n.accounts), houses.Pages(n.shifts, n.cases, n.accounts))
 

@@ -27,6 +27,7 @@ import (
 	"serasi/node/internal/caselist"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/formedit"
+	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
 	"serasi/node/letter"
@@ -44,6 +45,7 @@ import (
 	"serasi/node/tracing"
 	"serasi/node/upgrade"
 	"serasi/node/waits"
+	"serasi/node/web"
 	"serasi/node/web/notices"
 	"serasi/node/web/trips"
 	"serasi/node/webhook"
@@ -82,6 +84,8 @@ type rooms struct {
 	editor    *formedit.Service
 	mergers   *merger.Service
 	shifts    *shift.Service
+	medicines *medicines.Service
+	changes   *web.Changes
 	fieldwork *fieldwork.Service
 	once      *once.Book
 	releases  *upgrade.Service
@@ -97,7 +101,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork,
+		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork, r.medicines,
 	}
 }
 

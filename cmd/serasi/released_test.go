@@ -100,6 +100,9 @@ func TestReleasesSideBySide(t *testing.T) {
 				if strings.Contains(upgraded, "BTR") && !slices.Contains(onlyHandoffs, commit) {
 					t.Run("all features", func(t *testing.T) { exchangeEverything(t, dir, "SRK", "MGL") })
 				}
+				if strings.Contains(upgraded, "BTR") && commit == lastWithDailyChart {
+					t.Run("medicines", func(t *testing.T) { sendOrdersThroughOldChart(t, dir, "SRK", "MGL") })
+				}
 				stop()
 			}
 		})

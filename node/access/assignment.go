@@ -23,6 +23,8 @@ type StaffAssignment struct {
 	Since time.Time       `json:"since"`
 	Until time.Time       `json:"until,omitzero" doc:"The end for a stand-in"`
 	By    casework.UserID `json:"by"`
+
+	GivesDoses bool `json:"givesDoses,omitempty" doc:"The head lets this carer see and give the listed doses"`
 }
 
 func (s StaffAssignment) row() string { return string(s.Place) + string(s.User) + s.ID }
@@ -37,6 +39,8 @@ func (s StaffAssignment) isOver(now time.Time) bool { return !s.Until.IsZero() &
 type Assignee struct {
 	User casework.UserID `json:"user"`
 	As   casework.Role   `json:"as" doc:"A role of the account: perawat, pengasuh, psikolog or terapis; for a course also instruktur or pendamping"`
+
+	GivesDoses bool `json:"givesDoses,omitempty" doc:"Lets a carer of a house see and give the listed doses; only the head may set it"`
 }
 
 // NewAssignments adds staff to a house or a course. It replaces the assignments that they have there.
@@ -99,8 +103,12 @@ func (a *Accounts) AssignStaff(ctx context.Context, by casework.Actor, id care.I
 		}
 		for _, one := range in.Staff {
 			s := StaffAssignment{ID: newID(), Place: id, User: one.User, As: one.As, Since: now, Until: in.Until.UTC(), By: by.User}
+			s.GivesDoses = one.GivesDoses
 			line := r.Line
 			line.Why = "account " + string(s.User) + " joins " + string(id)
+			if s.GivesDoses {
+				line.Why += ", and gives doses"
+			}
 			if err := cmp.Or(s.save(r), a.trail.Record(r, line)); err != nil {
 				return err
 			}
@@ -128,6 +136,8 @@ func (in NewAssignments) check(tx casework.Tx, by casework.Actor, place Workplac
 			faults.Addf("staff", "holds somebody whose account lacks a profession for this place")
 		case slices.ContainsFunc(in.Staff[:i], func(other Assignee) bool { return other.User == one.User }):
 			faults.Addf("staff", "holds somebody twice; choose one profession for each")
+		case one.GivesDoses && (one.As != Carer || place.Kind != AtHouse || !slices.Contains(by.Roles, casework.Head)):
+			faults.Addf("staff", "only the kepala balai can let somebody give doses, and only a carer of a house")
 		case one.User == by.User && !slices.Contains(by.Roles, casework.Head): // a supervisor would reach other units
 			faults.Addf("staff", "holds yourself; ask the kepala balai to assign you")
 		}

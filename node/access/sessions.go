@@ -152,12 +152,19 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by casework.Acto
 	if err != nil {
 		return casework.Actor{}, Session{}, err
 	}
-	if casework.Elapsed(now, one.Seen) >= time.Minute {
+	if casework.Elapsed(now, one.Seen) >= time.Minute && ctx.Value(unattendedKey{}) == nil {
 		s.a.writeBestEffort(ctx, func(tx casework.Tx) error {
 			return s.changeIn(ctx, tx, cookie, func(casework.Tx, *session) error { return nil })
 		})
 	}
 	return by, out, nil
+}
+
+type unattendedKey struct{}
+
+// Unattended marks a request that a page makes by itself. It does not keep an idle session alive.
+func Unattended(ctx context.Context) context.Context {
+	return context.WithValue(ctx, unattendedKey{}, true)
 }
 
 // shown is the session as the pages see it.

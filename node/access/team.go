@@ -35,6 +35,8 @@ type TeamMember struct {
 	Guest  bool `json:"guest,omitempty" doc:"Only until she has answered what she was asked"`
 
 	Through Workplace `json:"through,omitzero" doc:"The house or course whose staff they are; absent if they were added to this case"`
+
+	GivesDoses bool `json:"givesDoses,omitempty" doc:"A carer whom the head lets give the listed doses in the person's house"`
 }
 
 // Holds reports whether m helps at that time.

@@ -17,6 +17,7 @@ import (
 
 func (s StaffAssignment) memberAt(place Workplace) TeamMember {
 	m := TeamMember{User: s.User, As: string(s.As), Since: s.Since, Until: s.Until, By: s.By, Narrow: true, Through: place}
+	m.GivesDoses = s.GivesDoses
 	if end := place.accessEnds; !end.IsZero() && (m.Until.IsZero() || end.Before(m.Until)) {
 		m.Until = end
 	}
@@ -67,6 +68,7 @@ func MemberAmong(team []TeamMember, user casework.UserID, at time.Time) (member 
 			member, found = m, true
 		}
 	}
+	member.GivesDoses = slices.ContainsFunc(team, func(m TeamMember) bool { return m.User == user && m.Holds(at) && m.GivesDoses })
 	return member, found
 }
 

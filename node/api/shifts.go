@@ -50,10 +50,6 @@ func houseShiftRoutes(r chapter, shifts *shift.Service) {
 		withBody(func(c call, b shift.DailyNotes) (noContent, error) {
 			return done(shifts.AddNotes(c, c.by, care.ID(c.id()), b))
 		}))
-	r.post("/cases/{id}/rounds", "recordRound", access.Assist).does("Record one person's doses of one time; 409 if a colleague has",
-		withBody(func(c call, b shift.GivenRound) (noContent, error) {
-			return done(shifts.RecordRound(c, c.by, c.caseID(), b))
-		}))
 	r.post("/cases/{id}/portrait", "setPortrait", casework.AddToCase).does("Choose the photo by which the team recognises the person",
 		withBody(func(c call, b shift.PortraitChoice) (noContent, error) {
 			return done(shifts.SetPortrait(c, c.by, c.caseID(), b))

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"time"
+
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 )
@@ -18,11 +20,12 @@ func (a careCalls) stayRoutes() {
 	r.post("/cases/{id}/stays/away", "goAway", casework.AddToCase, ifMatch, stayETag).does(
 		"Elsewhere for a while, as in a hospital; the bed is kept",
 		withBody(func(c call, b awayInBody) (stayRecord, error) {
-			return records.GoAway(c, c.by, c.caseID(), c.version, into[care.Absence](b))
+			away := care.Absence{Kind: b.Kind, Where: b.Where, From: casework.Day(b.From), LeftAt: b.At}
+			return records.GoAway(c, c.by, c.caseID(), c.version, away)
 		}))
 	r.post("/cases/{id}/stays/back", "comeBack", casework.AddToCase, ifMatch, stayETag).does("Back again",
 		withBody(func(c call, b backInBody) (stayRecord, error) {
-			return records.ComeBack(c, c.by, c.caseID(), c.version, casework.Day(b.Day))
+			return records.ComeBackAt(c, c.by, c.caseID(), c.version, casework.Day(b.Day), b.At)
 		}))
 	r.post("/cases/{id}/stays/leave", "leave", casework.AddToCase, ifMatch, stayETag).does("The stay ends",
 		withBody(func(c call, b leaveInBody) (stayRecord, error) {
@@ -61,10 +64,14 @@ type awayInBody struct {
 	Kind  string `json:"kind" doc:"rumah sakit, izin, tanpa izin or lainnya"`
 	Where string `json:"where,omitempty"`
 	From  string `json:"from" doc:"2006-01-02"`
+
+	At time.Time `json:"at,omitzero" doc:"The time on that day; without it: now if the day is today"`
 }
 
 type backInBody struct {
 	Day string `json:"day" doc:"2006-01-02"`
+
+	At time.Time `json:"at,omitzero" doc:"The time on that day; without it: now if the day is today"`
 }
 
 type leaveInBody struct {

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/folder"
+	"serasi/node/internal/medicines"
 	"serasi/node/search"
 )
 
@@ -20,7 +21,7 @@ var (
 )
 
 // FillResident writes the case of an invented resident into a stopped node: a note and twelve doses for each of so many
-// days until yesterday. It returns the id of the case.
+// days until yesterday, and today's doses so far. It returns the id of the case.
 func (Bench) FillResident(ctx context.Context, cfg folder.Config, days int, lead, unit string) (string, error) {
 	return folder.Use(cfg, func(f *folder.Folder) (string, error) {
 		today, index := f.Clock().In(f.Zone), search.New()
@@ -43,39 +44,51 @@ func (Bench) FillResident(ctx context.Context, cfg folder.Config, days int, lead
 		var lines []care.ID
 		for _, name := range residentMedicines {
 			p := care.Prescription{Name: name, Dose: "1 tablet", Times: residentDoseTimes, Prescriber: "dokter puskesmas"}
-			line, err := cases.Medicines().Add(ctx, by, c.ID, caseload.NewPrescription{Prescription: p})
+			line, err := medicines.Over(cases).Add(ctx, by, c.ID, medicines.NewPrescription{Prescription: p})
 			if err != nil {
 				return "", fmt.Errorf("prescribe: %w", err)
 			}
 			lines = append(lines, line.ID)
 		}
-		everyDay := func(write func(*caseload.Cases) error) error {
-			return inParallel(days, func(day int) error {
-				cases, err := onDay(day)
-				if err != nil {
-					return err
-				}
-				return write(cases)
-			})
-		}
 		// The doses come first, because each write reads the case's notes to derive its stage.
-		if err := everyDay(func(cases *caseload.Cases) error { return writeDoses(ctx, cases, by, c.ID, lines) }); err != nil {
+		if err := writeDoses(ctx, f.CaseConfig(index), by, c.ID, lines, casework.DayOf(today).Plus(-days)); err != nil {
 			return "", err
 		}
-		return string(c.ID), everyDay(func(cases *caseload.Cases) error { return writeDailyNote(ctx, cases, by, c.ID) })
+		return string(c.ID), inParallel(days, func(day int) error {
+			cases, err := onDay(day)
+			if err != nil {
+				return err
+			}
+			return writeDailyNote(ctx, cases, by, c.ID)
+		})
 	})
 }
 
-func writeDoses(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID, lines []care.ID) error {
+// writeDoses records every round from a day on, each within its hour, except those of the last two hours.
+func writeDoses(ctx context.Context, conf caseload.Config, by casework.Actor, id casework.CaseID, lines []care.ID, day casework.Day) error {
+	var now time.Time
+	last := conf.Clock().Add(-2 * time.Hour)
+	conf.Clock = func() time.Time { return now }
+	cases, err := caseload.New(conf)
+	if err != nil {
+		return err
+	}
+	var doses []medicines.GivenDose
 	for _, line := range lines {
-		for _, at := range residentDoseTimes {
-			dose := caseload.NewDose{Medicine: line, Time: at, Outcome: care.DoseTaken}
-			if _, err := cases.Medicines().WriteDose(ctx, by, id, dose); err != nil {
-				return fmt.Errorf("write a dose: %w", err)
+		doses = append(doses, medicines.GivenDose{Medicine: line, Step: 1, Outcome: care.DoseTaken})
+	}
+	for ; ; day = day.Plus(1) {
+		for _, clock := range residentDoseTimes {
+			due, err := time.ParseInLocation("2006-01-02 15:04", string(day)+" "+clock, conf.Zone)
+			if err != nil || due.After(last) {
+				return err
+			}
+			now = due.Add(rand.N(time.Hour))
+			if err := medicines.Over(cases).RecordRound(ctx, by, id, medicines.GivenRound{Time: clock, Doses: doses}); err != nil {
+				return fmt.Errorf("write a round: %w", err)
 			}
 		}
 	}
-	return nil
 }
 
 func writeDailyNote(ctx context.Context, cases *caseload.Cases, by casework.Actor, id casework.CaseID) error {

@@ -2,149 +2,179 @@ package caseload
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
+	"serasi/node/internal/medchart"
 )
-
-// ofAllergyCheck is stored in the audit trail of a confidential case whose allergies name a medicine that somebody
-// has entered in another case.
-const ofAllergyCheck = "allergy check"
 
 type allergyRecord = care.Record[care.Allergies]
 
-// allergyList is the one list of a person, as a record of the case from which it is seen. It has no ID if nobody has asked.
-type allergyList struct {
-	allergyRecord
-	inherited []care.ID // the records of other cases that it includes
+// PersonAllergies is all that the known cases of a person say about allergies.
+type PersonAllergies struct {
+	List       allergyRecord // the current lists as one, of the case from which it is seen; without an ID if nobody has asked
+	Current    []care.ID     // the records that List is made of
+	Unlisted   []AllergyMention
+	Incomplete bool // the last entries of the balai before have not arrived
+
+	inherited []care.ID // those of Current that are of other cases
+	periods   []medchart.Allergy
 }
 
-// currentAllergies returns the newest list of each case, unless another of these cases has replaced it.
-func (p personFile) currentAllergies(cases []casework.Case) (current []allergyRecord, _ error) {
-	var replaced []care.ID
-	for _, c := range cases {
-		all, err := records[care.Allergies](p.Rows, table.Allergies, c.ID)
+// An AllergyMention is an allergy that a warning or a form names.
+type AllergyMention struct {
+	ID care.ID `json:"id"`
+	To string  `json:"to"`
+
+	Secrecy casework.Secrecy `json:"-"` // of its section, if that is more confidential than the case
+	since   time.Time
+}
+
+// replaces reports whether a list ends an earlier one. A list that names none of its own case is from release 0.5 or
+// earlier, and ends all of them with a lower step.
+func replaces(list, earlier allergyRecord, all []allergyRecord) bool {
+	if slices.Contains(list.Data.Replaces, earlier.ID) {
+		return true
+	}
+	isOwnAndNamed := func(r allergyRecord) bool { return r.Case == list.Case && slices.Contains(list.Data.Replaces, r.ID) }
+	return list.Case == earlier.Case && list.Data.Step > earlier.Data.Step && !slices.ContainsFunc(all, isOwnAndNamed)
+}
+
+// allergies merges the lists that nobody has replaced. Its step is the sum of theirs, so that nobody writes over an
+// allergy that they have not seen.
+func (p personFile) allergies() (a PersonAllergies, _ error) {
+	var all []allergyRecord
+	for _, c := range p.Known() {
+		lists, err := records[care.Allergies](p.Rows, table.Allergies, c.ID)
+		if err != nil {
+			return a, err
+		}
+		all = append(all, lists...)
+	}
+	a.mergeLists(p.own(), all)
+	mentions, err := p.allergyMentions()
+	if err != nil {
+		return a, err
+	}
+	a.addMentions(mentions, all)
+	a.Incomplete, err = awaitsLastEntries(p.Rows, p.own())
+	return a, err
+}
+
+func (a *PersonAllergies) mergeLists(own casework.Case, all []allergyRecord) {
+	var merged care.Allergies
+	for _, r := range all {
+		next, isReplaced := casework.First(all, func(next allergyRecord) bool { return replaces(next, r, all) })
+		a.periods = append(a.periods, medchart.Allergy{ID: r.ID, To: r.Data.To, Period: medchart.Period{From: r.Written, Until: next.Written}})
+		if isReplaced {
+			continue
+		}
+		merged.To = care.MergeAllergies(merged.To, r.Data.To)
+		merged.Step += r.Data.Step
+		a.Current = append(a.Current, r.ID)
+		if !r.Written.Before(a.List.Written) {
+			a.List = r
+		}
+		if r.Case != own.ID {
+			a.inherited = append(a.inherited, r.ID)
+		}
+	}
+	a.List.Data = merged
+	if len(a.inherited) > 0 {
+		a.List.ID = care.ID(signID("allergies", own.Handle, a.inherited, merged.Step))
+		a.List.Case, a.List.By, a.List.Handoff = own.ID, "", ""
+	}
+}
+
+func (a *PersonAllergies) addMentions(mentions []AllergyMention, lists []allergyRecord) {
+	namesOne := a.List.Data.To != "" ||
+		slices.ContainsFunc(mentions, func(m AllergyMention) bool { return m.To != forms.UnnamedAllergy && m.Secrecy == "" })
+	for _, m := range mentions {
+		isStruckOut := slices.ContainsFunc(lists, func(r allergyRecord) bool { return slices.Contains(r.Data.Replaces, m.ID) })
+		if isStruckOut || a.List.Data.Covers(m.To) || m.To == forms.UnnamedAllergy && namesOne {
+			continue
+		}
+		a.Unlisted = append(a.Unlisted, m)
+		a.periods = append(a.periods, medchart.Allergy{ID: m.ID, To: m.To, Period: medchart.Period{From: m.since}})
+	}
+}
+
+func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
+	add := func(source string, items []string, m AllergyMention) {
+		for _, item := range items {
+			m.ID, m.To = care.ID(signID("allergy", source, strings.ToLower(item))), item
+			mentions = append(mentions, m)
+		}
+	}
+	warnings, err := p.warnings()
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range warnings {
+		add(p.own().Handle+w.Text, forms.AllergiesIn(w.Text), AllergyMention{})
+	}
+	for _, c := range p.Known() {
+		err := eachLatestAnswer(p.Rows, c.ID, func(form forms.Form, section forms.Section, a forms.Answer) {
+			m := AllergyMention{since: a.At}
+			if group := cmp.Or(section.Secrecy, a.Secrecy); !copies.MayPrefill(p.own(), group) {
+				m.Secrecy = group
+			}
+			add(string(a.Sheet)+a.Section, form.Allergies(section, a.Values), m)
+		})
 		if err != nil {
 			return nil, err
 		}
-		for _, r := range all {
-			replaced = append(replaced, r.Data.Replaces...)
-		}
-		if latest := care.LatestAllergies(all); latest != nil {
-			current = append(current, *latest)
-		}
 	}
-	return slices.DeleteFunc(current, func(r allergyRecord) bool { return slices.Contains(replaced, r.ID) }), nil
+	return mentions, nil
 }
 
-// allergies merges the lists of the known cases. Its step is the sum of theirs, so that nobody writes over an allergy
-// that they have not seen. A list has a higher step than any that it replaces.
-func (p personFile) allergies() (list allergyList, _ error) {
-	current, err := p.currentAllergies(p.Known())
-	var merged care.Allergies
-	for _, r := range current {
-		merged.To = care.MergeAllergies(merged.To, r.Data.To)
-		merged.Step += r.Data.Step
-		if !r.Written.Before(list.Written) {
-			list.allergyRecord = r
-		}
-		if r.Case != p.own().ID {
-			list.inherited = append(list.inherited, r.ID)
-		}
-	}
-	list.Data = merged
-	if len(list.inherited) > 0 {
-		list.ID = care.ID(signID("allergies", p.own().Handle, list.inherited, merged.Step))
-		list.Case, list.By, list.Handoff = p.own().ID, "", ""
-	}
-	return list, err
-}
-
-// shown returns the list without what would give away a closed group, or nil.
-func (l allergyList) shown(closed func(casework.Secrecy) bool) *allergyRecord {
-	if l.ID == "" {
-		return nil
-	}
-	return care.LatestAllergies(care.AllergiesWithout([]allergyRecord{l.allergyRecord}, closed))
-}
-
-// An allergyCheck holds medicines against the allergies in all cases of a person.
-type allergyCheck struct {
-	known  allergyList
-	hidden []allergyRecord // never to be shown
-}
-
-func allergyCheckOf(tx casework.Tx, c casework.Case) (check allergyCheck, _ error) {
-	p, err := personFileOf(tx, c)
+func eachLatestAnswer(tx casework.Tx, id casework.CaseID, visit func(forms.Form, forms.Section, forms.Answer)) error {
+	filled, err := filledForms(tx, id)
 	if err != nil {
-		return check, err
+		return err
 	}
-	var hidden []casework.Case
-	for _, other := range p.Hidden() {
-		hidden = append(hidden, other.Case)
-	}
-	check.hidden, err = p.currentAllergies(hidden)
-	if err != nil {
-		return check, err
-	}
-	check.known, err = p.allergies()
-	return check, err
-}
-
-// hiddenCasesAgainst returns the confidential cases whose allergies name a medicine.
-func (a allergyCheck) hiddenCasesAgainst(medicine string) (ids []casework.CaseID) {
-	for _, r := range a.hidden {
-		if r.Data.Name(medicine) {
-			ids = append(ids, r.Case)
-		}
-	}
-	return ids
-}
-
-// stops reports whether m must wait for its prescriber.
-func (a allergyCheck) stops(m care.Medicine) bool {
-	return !m.DespiteAllergy && (a.known.Data.Name(m.Name) || len(a.hiddenCasesAgainst(m.Name)) > 0)
-}
-
-// recordAllergyChecks has its own transaction, because a refusal has undone that of the prescription.
-func (cs *Cases) recordAllergyChecks(ctx context.Context, by casework.Actor, ids []casework.CaseID) error {
-	var lines []casework.Line
-	for _, id := range ids {
-		line := by.Did(casework.ReadCase, ofAllergyCheck)
-		line.Case = id
-		lines = append(lines, line)
-	}
-	return cs.cfg.RecordApart(context.WithoutCancel(ctx), lines...)
-}
-
-// SetAllergies writes what the person does not bear; "" says that there is nothing. step is what the
-// caller saw, 0 if nobody had asked. It replaces the list in all cases that the caller saw it from.
-// The errors are those of Change.
-func (ms Medicines) SetAllergies(
-	ctx context.Context, by casework.Actor, id casework.CaseID, step uint64, to string,
-) (r care.Record[care.Allergies], err error) {
-	next := care.Allergies{To: strings.TrimSpace(to), Step: step + 1}
-	err = ms.keep(ctx, by, ofMedicines, id, ms.cs.cfg.Today(), func(f *caseTx, _ care.Medication) error {
-		check, err := allergyCheckOf(f.tx, f.c)
-		if err := cmp.Or(err, casework.Faulty(next.Check()...)); err != nil {
+	for _, sheet := range filled.Sheets {
+		form, err := forms.OfCase(tx, id, sheet.Form)
+		if err != nil {
 			return err
 		}
-		r = check.known.allergyRecord
-		if r.ID != "" && r.Data.To == next.To && len(check.known.inherited) == 0 {
-			return nil
+		latest := forms.Latest(filled.Answers, sheet.ID)
+		for _, section := range form.Sections {
+			if answer, found := latest[section.Key]; found {
+				visit(form, section, answer)
+			}
 		}
-		if step != r.Data.Step {
-			return casework.Stale(r.Data, next)
+	}
+	return nil
+}
+
+func awaitsLastEntries(tx casework.Tx, c casework.Case) (bool, error) {
+	if c.From == "" || c.Handoff == "" || c.State == casework.Arriving {
+		return c.State == casework.Arriving, nil
+	}
+	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	return h.Box == referral.In && h.Follow == referral.AddendaWanted, err
+}
+
+// Shown returns the list with what the warnings and forms add, and without what would give away a closed group.
+// It is nil if nobody has asked, and wherever "no allergies" might be untrue.
+func (a PersonAllergies) Shown(closed func(casework.Secrecy) bool) *allergyRecord {
+	list := a.List
+	for _, m := range a.Unlisted {
+		if m.Secrecy == "" {
+			list.Data.To = care.MergeAllergies(list.Data.To, m.To)
 		}
-		r = newRecord(f, next)
-		row := r
-		row.Data.Replaces = check.known.inherited
-		return saveRecord(f, table.Allergies, row)
-	})
-	return stored.UnlessFailed(r, err)
+	}
+	if list.Data.To == "" && (list.ID == "" || a.Incomplete || len(a.Unlisted) > 0) {
+		return nil
+	}
+	return care.LatestAllergies(care.AllergiesWithout([]allergyRecord{list}, closed))
 }

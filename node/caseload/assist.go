@@ -58,6 +58,8 @@ type Brief struct {
 	Notes    []BriefNote     `json:"notes,omitempty" doc:"Newest first, 25 a page"`
 	Next     string          `json:"next,omitempty" doc:"Cursor of older notes"`
 	AllNotes int             `json:"allNotes,omitempty" doc:"How many notes you may read on all pages"`
+
+	GivesDoses bool `json:"givesDoses,omitempty" doc:"You are a carer whom the head lets give the listed doses"`
 }
 
 // A BriefFact is one answer of an assessment.
@@ -174,14 +176,15 @@ func (a Assistance) identify(tx casework.Tx, by casework.Actor, c casework.Case)
 // outline is a brief without facts, goals and notes.
 func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) (b Brief, err error) {
 	who, p, err1 := a.identify(tx, by, c)
-	as, err2 := a.gate().ProfessionIn(tx, by, c.ID)
+	member, _, err2 := a.gate().MemberOf(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return b, err
 	}
 	b.Assisted = who
-	b.As = as
+	as := member.ProfessionFor(by)
+	b.As, b.GivesDoses = as, as == access.Carer && member.GivesDoses
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
 		b.Where, b.Away, b.House = stay.Data.Place, stay.Data.NowAway(), stay.Data.House

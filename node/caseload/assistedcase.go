@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -68,50 +67,11 @@ func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay]) error {
 	return updateRecord(c.f, table.Stays, stay, stay.Version, stay.Data)
 }
 
-// KeptMedicines is what a nurse or the lead sees of a person's medicines.
-type KeptMedicines struct {
-	care.Medication
-	Allergies *care.Allergies // nil: nobody has asked
-	Allergic  []care.ID       // the lines that must wait for their prescriber
-}
+// Case is for reading the medicines. The user may not see all of it.
+func (c *AssistedCase) Case() casework.Case { return c.f.c }
 
-// Medicines returns the list with the doses of some days, or nil if the user does not keep it.
-func (c *AssistedCase) Medicines(from, until casework.Day) (*KeptMedicines, error) {
-	if !isMedicineKeeper(c.member, c.by, c.f.c) {
-		return nil, nil
-	}
-	m, err1 := c.f.medication(c.f.tx, c.f.c, from, until)
-	allergies, err2 := allergyCheckOf(c.f.tx, c.f.c)
-	kept := &KeptMedicines{Medication: m}
-	if allergies.known.ID != "" {
-		kept.Allergies = &allergies.known.Data
-	}
-	for _, line := range m.Lines {
-		if now := line.Now().Data; !now.EndedBefore(from) && allergies.stops(now) {
-			kept.Allergic = append(kept.Allergic, now.Line)
-		}
-	}
-	return kept, cmp.Or(err1, err2)
-}
-
-// WriteDoses is Medicines.WriteDose for different doses of one day, which the caller has checked.
-func (c *AssistedCase) WriteDoses(kept *KeptMedicines, day casework.Day, doses []NewDose) error {
-	var fresh []care.Dose
-	for _, in := range doses {
-		in.Day = day
-		_, dose, err := c.f.nextDose(kept.Medication, in)
-		if err != nil {
-			return err
-		}
-		if dose != nil {
-			fresh = append(fresh, *dose)
-		}
-	}
-	if len(fresh) == 0 {
-		return nil
-	}
-	return c.f.addToRound(kept.Medication, day, fresh...)
-}
+// MedicineAccess leaves out readers of the file who give no doses.
+func (c *AssistedCase) MedicineAccess() MedicineAccess { return c.f.medicineAccess(c.by, c.member) }
 
 // ReadNote returns nil for a note that the user may not read.
 func (c *AssistedCase) ReadNote(n casework.Note) (*BriefNote, error) {

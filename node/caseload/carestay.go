@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -65,10 +66,12 @@ func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID
 		if now.Data.NowAway() != nil {
 			return casework.Conflict.Because("case %s is away already", f.c.Number)
 		}
-		a.Until = ""
+		var hourFaults []casework.Fault
+		a.Until, a.BackAt = "", time.Time{}
+		a.LeftAt, hourFaults = f.instantOn(a.From, a.LeftAt, time.Time{})
 		s := now.Data
 		s.Away = append(slices.Clone(s.Away), a)
-		faults := append(a.Check(), f.futureDayFaults("from", a.From)...)
+		faults := slices.Concat(a.Check(), f.futureDayFaults("from", a.From), hourFaults)
 		if a.From.Valid() && a.From < s.From {
 			faults = append(faults, casework.Fault{Field: "from", Words: "is before it begins"})
 		}
@@ -82,6 +85,28 @@ func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID
 // ComeBack ends the absence under way. The errors are those of MoveBed;
 // Conflict also if the person is not away.
 func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day) (care.Record[care.Stay], error) {
+	return k.ComeBackAt(ctx, by, id, version, day, time.Time{})
+}
+
+// instantOn checks the time that somebody gave for a day. Without one it is now for today, and else stays unknown.
+func (f *caseTx) instantOn(day casework.Day, given, earliest time.Time) (time.Time, []casework.Fault) {
+	var faults casework.Checker
+	switch {
+	case given.IsZero() && day == f.day(f.now):
+		return f.now, nil
+	case given.IsZero():
+	case f.day(given) != day || given.After(f.now):
+		faults.Addf("at", "must be a time on that day that has passed")
+	case given.Before(earliest.Truncate(time.Minute)):
+		faults.Addf("at", "is before it begins")
+	}
+	return given.UTC(), faults
+}
+
+// ComeBackAt is ComeBack with the time of the return, which may be zero.
+func (k *Care) ComeBackAt(
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, day casework.Day, at time.Time,
+) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() == nil {
 			return casework.Conflict.Because("case %s is not away", f.c.Number)
@@ -89,8 +114,9 @@ func (k *Care) ComeBack(ctx context.Context, by casework.Actor, id casework.Case
 		s := now.Data
 		s.Away = slices.Clone(s.Away)
 		last := &s.Away[len(s.Away)-1]
-		last.Until = day
-		if err := casework.Faulty(append(dayFaults(f, "day", day), last.Check()...)...); err != nil {
+		backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
+		last.Until, last.BackAt = day, backAt
+		if err := casework.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
 			return err
 		}
 		return updateRecord(f, table.Stays, now, now.Version, s)
@@ -239,6 +265,7 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day casework.Day, why string) 
 	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
 		s.Away = slices.Clone(s.Away)
 		s.Away[n-1].Until = max(day, s.Away[n-1].From)
+		s.Away[n-1].BackAt, _ = f.instantOn(day, time.Time{}, time.Time{})
 	}
 	faults := dayFaults(f, "day", day)
 	for _, x := range s.Check() {

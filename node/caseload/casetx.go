@@ -129,7 +129,7 @@ func put(tx casework.Tx, t table.Name, owner casework.CaseID, id string, v any) 
 	if stay, ok := v.(care.Record[care.Stay]); ok {
 		return noteNights(tx, stay)
 	}
-	return nil
+	return voidDoseDigest(tx, t, owner, id)
 }
 
 func count(tx casework.Tx, t table.Name, owner casework.CaseID) (int, error) {

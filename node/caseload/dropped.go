@@ -74,6 +74,7 @@ var wordings = []struct {
 	}},
 	{"care.services.data", "Layanan {activity} {day}", []string{"barang {item}", "nilai Rp{value}"}},
 	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
+	{"care.stays.data.away", "Di luar balai sejak {from}", []string{"pergi {leftAt}", "kembali {backAt}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
 	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
 	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}", "{cancelled}"}},

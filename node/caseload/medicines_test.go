@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/medicines"
 	"serasi/node/waits"
 )
 
@@ -28,13 +28,15 @@ func (w *careTeam) hire(login string, role casework.Role, as string) casework.Ac
 	return by
 }
 
+func (d *desk) Medicines() medicines.Service { return medicines.Over(d.Cases) }
+
 // clock sets the time of day, some days after the first.
 func (w *careTeam) clock(days, hour, minute int) {
 	w.at(time.Date(2026, 3, 2+days, hour, minute, 0, 0, wib))
 }
 
-func prescription(name string, times ...string) caseload.NewPrescription {
-	return caseload.NewPrescription{Prescription: care.Prescription{Name: name, Dose: "1 tablet", Times: times, Prescriber: "dr. Laksmi"}}
+func prescription(name string, times ...string) medicines.NewPrescription {
+	return medicines.NewPrescription{Prescription: care.Prescription{Name: name, Dose: "1 tablet", Times: times, Prescriber: "dr. Laksmi"}}
 }
 
 func (w *careTeam) prescribe(name string, times ...string) care.ID {
@@ -79,7 +81,7 @@ func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 	nurses := []casework.Actor{w.staff[access.Nurse], w.hire("yanti", access.Nurse, "perawat")}
 	line := w.prescribe("Metformin", "19:00", "06:00", "12:00")
 	same(t, w.chart(nurses[0]), "Metformin 06:00 before 12:00 later 19:00 later")
-	dose := caseload.NewDose{Medicine: line, Time: "12:00", Outcome: care.DoseTaken}
+	dose := medicines.NewDose{Medicine: line, Time: "12:00", Outcome: care.DoseTaken}
 	_, err := w.Medicines().WriteDose(ctx, nurses[0], w.c.ID, dose)
 	kind(t, err, casework.Invalid)
 
@@ -116,22 +118,25 @@ func TestAChangeOfTheListGivesNoDoseTwice(t *testing.T) {
 	w := newCareTeam(t)
 	nurse, ms := w.staff[access.Nurse], w.Medicines()
 	line, needed := w.prescribe("Amlodipin", "08:00", "19:00"), w.prescribe("Parasetamol")
-	surely(ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: line, Time: "08:00", Outcome: care.DoseTaken}))
+	surely(ms.WriteDose(ctx, nurse, w.c.ID, medicines.NewDose{Medicine: line, Time: "08:00", Outcome: care.DoseTaken}))
 	for _, minute := range []int{1, 20, 50} {
 		w.clock(0, 8, minute)
-		surely(ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: needed, Outcome: care.DoseTaken}))
+		surely(ms.WriteDose(ctx, nurse, w.c.ID, medicines.NewDose{Medicine: needed, Outcome: care.DoseTaken}))
 	}
 	surely(ms.Change(ctx, nurse, w.c.ID, line, 1, prescription("Amlodipin", "09:00", "19:00")))
 	same(t, w.chart(nurse), "Amlodipin 08:00 taken 19:00 later; Parasetamol 08:01 taken 08:50 taken")
-	_, err := ms.Stop(ctx, nurse, w.c.ID, line, 1, "dr. Laksmi")
+	_, err := ms.Stop(ctx, nurse, w.c.ID, line, 1, medicines.MedicineStop{Why: "dr. Laksmi"})
 	kind(t, err, casework.Conflict)
 	_, err = ms.Add(ctx, nurse, w.c.ID, prescription("amlodipin", "19:00"))
 	kind(t, err, casework.Invalid)
-	surely(ms.Stop(ctx, nurse, w.c.ID, line, 2, "dr. Laksmi"))
+	surely(ms.Stop(ctx, nurse, w.c.ID, line, 2, medicines.MedicineStop{Why: "dr. Laksmi"}))
 	w.clock(0, 19, 0)
 	same(t, w.errands(nurse, "dose"), "")
-	_, err = ms.WriteDose(ctx, nurse, w.c.ID, caseload.NewDose{Medicine: line, Time: "19:00", Outcome: care.DoseTaken})
-	kind(t, err, casework.Invalid)
+	afterStop := medicines.NewDose{Medicine: line, Time: "19:00", Outcome: care.DoseTaken, IfOffered: true}
+	_, err = ms.WriteDose(ctx, nurse, w.c.ID, afterStop)
+	kind(t, err, casework.Conflict)
+	afterStop.IfOffered = false
+	same(t, fmt.Sprint(surely(ms.WriteDose(ctx, nurse, w.c.ID, afterStop)).Flags), "[ended]")
 
 	surely(ms.SetAllergies(ctx, nurse, w.c.ID, 0, "Udang, amoksisilin"))
 	_, err = ms.SetAllergies(ctx, w.staff[casework.Worker], w.c.ID, 0, "")
@@ -150,7 +155,8 @@ func TestWhoReadsAMedicine(t *testing.T) {
 	tld := w.prescribe("TLD (tenofovir)", "08:00")
 	w.clock(0, 8, 2)
 	w.prescribe("Methadone sirup")
-	surely(w.Medicines().WriteDose(ctx, w.staff[access.Nurse], w.c.ID, caseload.NewDose{Medicine: tld, Time: "08:00", Outcome: care.DoseTaken}))
+	surely(w.Medicines().WriteDose(ctx, w.staff[access.Nurse], w.c.ID,
+		medicines.NewDose{Medicine: tld, Time: "08:00", Outcome: care.DoseTaken}))
 	granted := teamHead
 	granted.Grants = []casework.Secrecy{casework.SecretHIV}
 	const all = "Metformin; TLD (tenofovir) 08:00 taken; Methadone sirup"
@@ -178,7 +184,7 @@ func TestWhoReadsAMedicine(t *testing.T) {
 func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	w := newCareTeam(t)
 	nurse, lead := w.staff[access.Nurse], w.staff[casework.Worker]
-	w.prescribe("Metformin", "08:00")
+	w.prescribe("Metformin", "08:30")
 	house := surely(w.Care().PutHouse(ctx, teamHead, 0, care.House{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
 	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
 	surely(w.Care().GoAway(ctx, lead, w.c.ID, 1, care.Absence{Kind: "rumah sakit", From: "2026-03-02"}))
@@ -187,13 +193,13 @@ func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	}
 	same(t, w.errands(nurse, "dose"), "")
 	surely(w.Care().ComeBack(ctx, lead, w.c.ID, 2, "2026-03-02"))
-	same(t, w.errands(nurse, "dose"), "dose 08:00 Siti Aminah")
+	same(t, w.errands(nurse, "dose"), "dose 08:30 Siti Aminah")
 
 	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
-	same(t, w.errands(lead, "dose"), "dose 08:00 Siti Aminah")
+	same(t, w.errands(lead, "dose"), "dose 08:30 Siti Aminah")
 	surely(w.Close(ctx, lead, w.c.ID, surely(w.Get(ctx, lead, w.c.ID)).Case.Version, "meninggal dunia", ""))
 	same(t, w.errands(lead, "dose"), "")
-	same(t, w.chart(lead), "Metformin 08:00 away")
+	same(t, w.chart(lead), "Metformin 08:30 away")
 }
 
 func TestANurseWhoIsOnlyAskedForASectionKeepsNoMedicines(t *testing.T) {
@@ -231,11 +237,11 @@ func TestAfterAReturnOurOwnMedicineIsAskedAbout(t *testing.T) {
 	w := newCareTeam(t)
 	nurse, line := w.staff[access.Nurse], w.prescribe("Metformin")
 	w.clock(30, 8, 0)
-	came := casework.Step{ID: id[string]("a"), Case: w.c.ID, What: casework.Came, At: w.now(), Balai: "SRK", Other: "MGL"}
+	came := casework.Step{ID: id[string]("a"), Case: w.c.ID, What: casework.WasReceived, At: w.now(), Balai: "SRK", Other: "MGL"}
 	ok(t, w.store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Steps, string(w.c.ID), came.ID, came) }))
 	w.c = surely(w.Get(ctx, w.staff[casework.Worker], w.c.ID)).Case
 	w.change(t, func(c *casework.Case) { c.From = "MGL" })
 	same(t, w.errands(nurse, "medicines"), "medicines")
-	surely(w.Medicines().Continue(ctx, nurse, w.c.ID, line, 1))
+	surely(w.Medicines().Confirm(ctx, nurse, w.c.ID, line, 1, medicines.MedicineConfirmation{}))
 	same(t, w.errands(nurse, "medicines"), "")
 }

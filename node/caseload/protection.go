@@ -80,7 +80,7 @@ func (cs *Cases) protectionFor(tx casework.Tx, by casework.Actor, c casework.Cas
 		return out, err
 	}
 	closed := func(g casework.Secrecy) bool { return cs.gate.MaySee(tx, by, c, casework.Secret, g) != nil }
-	if shown := allergies.shown(closed); shown != nil {
+	if shown := allergies.Shown(closed); shown != nil {
 		out.Allergies = &shown.Data
 	}
 	out.Bans, err = p.bannedNames()
@@ -108,7 +108,7 @@ func (p personFile) holdsProtection() (bool, error) {
 	warnings, err1 := p.warnings()
 	allergies, err2 := p.allergies()
 	bans, err3 := p.bannedNames()
-	return len(warnings)+len(bans) > 0 || allergies.Data.To != "", errors.Join(err1, err2, err3)
+	return len(warnings)+len(bans) > 0 || allergies.List.Data.To != "" || len(allergies.Unlisted) > 0, errors.Join(err1, err2, err3)
 }
 
 // entries returns the rows of table.Protections in the known cases, and the keys that they end.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/medicines"
 	"serasi/node/waits"
 )
 
@@ -175,10 +175,13 @@ func TestJoinedRecordsGiveEachDoseOnce(t *testing.T) {
 	}
 	same(t, due(), "2")
 	w.join(c, w.c)
-	same(t, due(), "1")
-	surely(ms.WriteDose(ctx, w.nurse, w.c.ID, caseload.NewDose{Medicine: first, Time: "08:00", Outcome: care.DoseTaken}))
+	w.wantTasks(w.nurse, waits.MedicinesHeld, 1)
+	w.wantTasks(w.other, waits.MedicinesHeld, 1)
+	same(t, fmt.Sprint(surely(ms.Chart(ctx, w.nurse, w.c.ID, "")).OpenDoses[0].Holds), "[duplicate]")
+	same(t, fmt.Sprint(surely(ms.Chart(ctx, w.other, c.ID, "")).OpenDoses[0].Holds), "[duplicate]")
+	surely(ms.WriteDose(ctx, w.nurse, w.c.ID, medicines.NewDose{Medicine: first, Time: "08:00", Outcome: care.DoseTaken}))
 	same(t, due(), "0")
-	_, err := ms.WriteDose(ctx, w.other, c.ID, caseload.NewDose{Medicine: second, Time: "08:00", Outcome: care.DoseTaken})
+	_, err := ms.WriteDose(ctx, w.other, c.ID, medicines.NewDose{Medicine: second, Time: "08:00", Outcome: care.DoseTaken})
 	kind(t, err, casework.Conflict)
 }
 
@@ -262,18 +265,35 @@ func TestAWeeklyMedicineIsNeverDueDaily(t *testing.T) {
 	ok(t, json.Unmarshal(w.export(t, w.c.ID).Care.More[table.Medicines], &rows))
 	last, _ := casework.First(rows, func(r care.Record[map[string]any]) bool { return r.ID != line })
 	same(t, fmt.Sprint(last.Data), "map[dose:[HANYA tiap 7 hari, pukul 06:00; BUKAN tiap hari atau bila perlu] 1 tablet "+
-		"from:2026-03-02 line:"+string(line)+" name:Metotreksat prescriber:dr. Laksmi step:2]")
+		"format:2 from:2026-03-02 line:"+string(line)+" name:Metotreksat prescriber:dr. Laksmi "+
+		"startsAt:2026-03-02T06:00:00+07:00 step:2 utcOffset:420]")
 
 	next, there := w.transfer(w.c.ID)
 	due := ""
 	for range 9 {
 		due += fmt.Sprint(next.tasks(next.lead, waits.ToGiveDose))
+		for _, s := range surely(next.Medicines().Chart(ctx, next.lead, there, "")).OpenDoses {
+			surely(next.Medicines().WriteDose(ctx, next.lead, there, medicines.NewDose{Medicine: line, Time: s.Time, Outcome: care.DoseTaken}))
+		}
 		next.at(next.now().AddDate(0, 0, 1))
 	}
 	same(t, due, "100000010")
-	_, err := next.Medicines().WriteDose(ctx, next.lead, there, caseload.NewDose{Medicine: line, Time: "06:00", Outcome: care.DoseTaken})
+	_, err := next.Medicines().WriteDose(ctx, next.lead, there, medicines.NewDose{Medicine: line, Time: "06:00", Outcome: care.DoseTaken})
 	kind(t, err, casework.Invalid)
 	weekly.EveryDays = 1
 	surely(next.Medicines().Change(ctx, next.lead, there, line, 2, weekly))
 	next.wantTasks(next.lead, waits.ToGiveDose, 1)
+}
+
+func TestOnlyThoseWhoGiveDosesCanInferAConfidentialAllergy(t *testing.T) {
+	w := newWard(t, "SRK")
+	c := w.another()
+	surely(w.Medicines().Add(ctx, w.other, c.ID, prescription("Amoksisilin", "08:00")))
+	w.protect()
+	w.edit(w.c.ID, secretHIV)
+	onlooker := w.chief
+	w.chief.Grants = []casework.Secrecy{casework.SecretHIV}
+	w.join(w.c, c)
+	same(t, fmt.Sprint(surely(w.Medicines().Chart(ctx, w.other, c.ID, "")).OpenDoses[0].Holds), "[allergy]")
+	same(t, fmt.Sprint(surely(w.Medicines().Chart(ctx, onlooker, c.ID, "")).OpenDoses[0].Holds), "[]")
 }

@@ -69,15 +69,16 @@ var errLongAllergies = casework.Conflict.Because(
 	"the allergies from all cases of this person are too long for one list; shorten it on the page of medicines, then send again")
 
 func (b *Bundle) addAllergies(p personFile) error {
-	list, err := p.allergies()
-	if err != nil || len(list.inherited) == 0 {
+	all, err := p.allergies()
+	if err != nil || len(all.inherited) == 0 {
 		return err
 	}
+	list := all.List
 	if len(list.Data.Check()) > 0 {
 		return errLongAllergies
 	}
-	list.Data.Replaces = list.inherited
-	return addRecord(b, table.Allergies, list.allergyRecord)
+	list.Data.Replaces = all.Current
+	return addRecord(b, table.Allergies, list)
 }
 
 func (b *Bundle) addWarnings(p personFile) error {

@@ -18,9 +18,9 @@ const wantedForNeed = "Asesmen dan layanan untuk kebutuhan tersebut."
 
 // ReferralText returns what a referral is prefilled with. It is the same for the writer and the signer,
 // because it leaves out whatever is more confidential than the case. now is in the balai's time zone.
-func ReferralText(tx casework.Tx, c casework.Case, balai casework.BalaiCode, now time.Time) (referral.CaseText, error) {
+func ReferralText(tx casework.Tx, c casework.Case, now time.Time) (referral.CaseText, error) {
 	rows, err1 := care.Read(tx, c.ID, table.Plans, table.Services)
-	health, err2 := healthSummary(tx, c, balai, now)
+	health, err2 := healthSummary(tx, c, now)
 	if err := cmp.Or(err1, err2); err != nil {
 		return referral.CaseText{}, err
 	}
@@ -48,25 +48,14 @@ func ReferralText(tx casework.Tx, c casework.Case, balai casework.BalaiCode, now
 }
 
 // healthSummary has the fields of a Summary that HealthText uses.
-func healthSummary(tx casework.Tx, c casework.Case, balai casework.BalaiCode, now time.Time) (Summary, error) {
-	today := casework.Day(now.Format(time.DateOnly))
-	filled, err1 := answersFor(tx, c, seesAll)
-	medication, err2 := MedicationOf(tx, c, balai, now.Location(), today, today)
-	allergies, err3 := allergyCheckOf(tx, c)
-	if err := cmp.Or(err1, err2, err3); err != nil {
+func healthSummary(tx casework.Tx, c casework.Case, now time.Time) (Summary, error) {
+	filled, err := answersFor(tx, c, seesAll)
+	if err != nil {
 		return Summary{}, err
 	}
 	s := Summary{Case: c, Findings: forms.Findings{Health: filled.Health()}}
-	s.Allergies = allergies.known.shown(s.reveals)
-	chart := MedicineChart{Day: today, Named: filled.Medicines()}
-	for _, line := range medication.Lines {
-		chart.Named = slices.DeleteFunc(chart.Named, func(m forms.NamedMedicine) bool { return m.IsCalled(line.Now().Data.Name) })
-		if !line.Tells(s.reveals) {
-			chart.List = append(chart.List, line.Now())
-		}
-	}
-	s.addMedicines(chart)
-	return s, nil
+	err = s.addHealth(tx, filled, now, s.reveals)
+	return s, err
 }
 
 // letterField joins distinct lines, and cuts them to what a field of a referral holds.

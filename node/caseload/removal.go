@@ -90,6 +90,9 @@ func (r *removal) remove(t table.Name, id string) error {
 	if err != nil || row == nil {
 		return err
 	}
+	if err := voidDoseDigest(r.tx, t, r.c.ID, id); err != nil {
+		return err
+	}
 	return cmp.Or(r.hold(t, id, row), r.tx.Delete(t, string(r.c.ID), id))
 }
 

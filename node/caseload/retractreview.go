@@ -269,7 +269,14 @@ func (f *caseTx) putDosesBack(h heldRow) error {
 		return err
 	}
 	if now.ID != "" {
-		now.Data.Doses = union(now.Data.Doses, round.Data.Doses)
+		for _, d := range round.Data.Doses {
+			isSame := func(has care.Dose) bool {
+				return has.Medicine == d.Medicine && has.Time == d.Time && has.Extra == d.Extra && has.Step == d.Step && has.At.Equal(d.At)
+			}
+			if !slices.ContainsFunc(now.Data.Doses, isSame) {
+				now.Data.Doses = append(now.Data.Doses, d)
+			}
+		}
 		now.Version++
 		round = now
 	}

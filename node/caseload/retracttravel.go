@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/revocation"
@@ -226,4 +227,18 @@ func (f *caseTx) shareRetraction(fact room.Retracted) error {
 		row.Origin = fact.Origin
 	}
 	return f.applyAsNode(&row, room.Retracted{Notify: true, Shared: true, Phrases: fact.Phrases})
+}
+
+// lastArrival is when the file of c last came to this balai; zero if it never did.
+func lastArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (last time.Time, err error) {
+	if c.From == "" {
+		return last, nil
+	}
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
+	for _, s := range steps {
+		if at := cmp.Or(s.Written, s.At); s.What == casework.Came && s.Balai == here && at.After(last) {
+			last = at
+		}
+	}
+	return last, err
 }

@@ -3,7 +3,7 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -23,7 +23,7 @@ type Summary struct {
 
 	Sensitive bool // the reader may see health and contacts
 	Allergies *care.Record[care.Allergies]
-	Medicines []care.Medicine       // from the list, unless they have ended
+	Medicines []care.Medicine       // the orders that hold or are planned
 	Named     []forms.NamedMedicine // by an assessment, and not on the list yet
 	Withheld  int                   // medicines that the reader may see, but that are more confidential than the case
 
@@ -43,18 +43,21 @@ func (cs *Cases) SummaryIn(r *casework.Reader, by casework.Actor, c casework.Cas
 	person, err2 := casework.PersonFor(r, cs.gate, by, c)
 	contacts, err3 := cs.contacts(r, by, c, lang)
 	stays, err4 := records[care.Stay](r, table.Stays, c.ID)
-	chart, err5 := cs.Medicines().chart(r, by, c, true, cs.cfg.Today())
-	if err := cmp.Or(err1, err2, err3, err4, err5); err != nil {
+	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return Summary{}, err
 	}
-	s := Summary{Findings: filled.Findings(lang), Case: c, Person: person, Contacts: contacts, Allergies: chart.Allergies}
+	s := Summary{Findings: filled.Findings(lang), Case: c, Person: person, Contacts: contacts}
 	s.commonContacts = filled.Contacts()
 	s.Sensitive = cs.gate.MaySee(r, by, c, casework.Specific, "") == nil
 	if stay, housed := care.CurrentStay(stays, cs.cfg.Balai); housed {
 		s.Bed = stay.Data.Place
 	}
-	s.addMedicines(chart)
-	return s, nil
+	may, err := cs.Assistance().MedicineAccess(r, by, c, true)
+	if err != nil || !may.Reads {
+		return s, err
+	}
+	err = s.addHealth(r, filled, cs.cfg.Now(), may.Closed)
+	return s, err
 }
 
 // reveals reports whether naming something of a group would tell more than every reader of the case knows.
@@ -62,23 +65,40 @@ func (s Summary) reveals(group casework.Secrecy) bool {
 	return !copies.MayPrefill(s.Case, group)
 }
 
-func (s *Summary) addMedicines(chart MedicineChart) {
-	for _, r := range chart.List {
-		switch {
-		case r.Data.EndedBefore(chart.Day):
-		case s.reveals(r.Data.Secrecy):
+// addHealth adds allergies and medicines, without those of closed groups.
+func (s *Summary) addHealth(tx casework.Tx, filled forms.FilledForms, now time.Time, closed func(casework.Secrecy) bool) error {
+	p, err := personFileOf(tx, s.Case)
+	if err != nil {
+		return err
+	}
+	allergies, err := p.allergies()
+	if err != nil {
+		return err
+	}
+	list, err := medicineList(tx, s.Case.ID, now)
+	if err != nil {
+		return err
+	}
+	s.Allergies = allergies.Shown(closed)
+	for _, line := range list {
+		switch orders := line.Orders(now); {
+		case len(orders) == 0 || line.Tells(closed):
+		case line.Tells(s.reveals):
 			s.Withheld++
 		default:
-			s.Medicines = append(s.Medicines, r.Data)
+			s.Medicines = append(s.Medicines, orders...)
 		}
 	}
-	for _, m := range chart.Named {
-		if s.reveals(care.SecrecyOfMedicine(m.String())) {
+	for _, m := range withoutListed(filled.Medicines(), list) {
+		switch group := care.SecrecyOfMedicine(m.String()); {
+		case group != "" && closed(group):
+		case s.reveals(group):
 			s.Withheld++
-		} else {
+		default:
 			s.Named = append(s.Named, m)
 		}
 	}
+	return nil
 }
 
 // A sectionFilter reports whether somebody may see an answer.
@@ -108,14 +128,4 @@ func answersFor(tx casework.Tx, c casework.Case, sees sectionFilter) (forms.Fill
 	}
 	filled.Answers = seen
 	return filled, nil
-}
-
-// unlistedMedicines returns what the assessments name and the list lacks. A medicine that was stopped is not offered again.
-func (cs *Cases) unlistedMedicines(tx casework.Tx, by casework.Actor, c casework.Case, chart MedicineChart) ([]forms.NamedMedicine, error) {
-	filled, err := answersFor(tx, c, cs.seenBy(tx, by, c))
-	return slices.DeleteFunc(filled.Medicines(), func(m forms.NamedMedicine) bool {
-		group := care.SecrecyOfMedicine(m.String())
-		hidden := chart.InPart && group != "" && cs.gate.MaySee(tx, by, c, casework.Secret, group) != nil
-		return hidden || slices.ContainsFunc(chart.List, func(r care.Record[care.Medicine]) bool { return m.IsCalled(r.Data.Name) })
-	}), err
 }

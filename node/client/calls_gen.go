@@ -475,6 +475,18 @@ func (c *Client) WriteDose(ctx context.Context, id string, in NewDose) (DoseSlot
 	return call[DoseSlot](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/doses", Body: in})
 }
 
+// AnswerBacklog calls POST /api/v1/cases/{id}/doses/backlog.
+// Give one answer for all overdue daily doses.
+func (c *Client) AnswerBacklog(ctx context.Context, id string, in BacklogAnswer) (AnsweredDoses, error) {
+	return call[AnsweredDoses](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/doses/backlog", Body: in})
+}
+
+// CheckReturn calls POST /api/v1/cases/{id}/doses/return.
+// Say what was given or changed during an absence.
+func (c *Client) CheckReturn(ctx context.Context, id string, in ReturnReport) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/doses/return", Body: in}, nil)
+}
+
 // ListDoubles calls GET /api/v1/cases/{id}/doubles.
 // Cases that may be of the same person, with what was decided about each.
 func (c *Client) ListDoubles(ctx context.Context, id string) (Page[Double], error) {
@@ -631,6 +643,12 @@ func (c *Client) ListLooks(ctx context.Context, id string) (Page[Look], error) {
 	return call[Page[Look]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/looks"})
 }
 
+// PreviewMedicine calls POST /api/v1/cases/{id}/medicine-preview.
+// The last dose and the next three; nothing is saved.
+func (c *Client) PreviewMedicine(ctx context.Context, id string, in MedicineDraft) (MedicinePreview, error) {
+	return call[MedicinePreview](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/medicine-preview", Body: in})
+}
+
 // GetMedicines calls GET /api/v1/cases/{id}/medicines.
 // The medicines that you may know of, and the doses of a day.
 func (c *Client) GetMedicines(ctx context.Context, id string, q GetMedicinesQuery) (MedicineChart, error) {
@@ -647,6 +665,12 @@ func (c *Client) AddMedicine(ctx context.Context, id string, in NewPrescription)
 // Change a medicine; row is its line, and the ETag its step.
 func (c *Client) ChangeMedicine(ctx context.Context, id string, row string, version uint64, in NewPrescription) (RecordMedicine, error) {
 	return call[RecordMedicine](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/medicines/" + segment(row), IfMatch: ETag(version), Body: in})
+}
+
+// ConfirmMedicine calls POST /api/v1/cases/{id}/medicines/{row}/confirm.
+// Go on despite a stop, an allergy or a second line.
+func (c *Client) ConfirmMedicine(ctx context.Context, id string, row string, version uint64, in MedicineConfirmation) (RecordMedicine, error) {
+	return call[RecordMedicine](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/medicines/" + segment(row) + "/confirm", IfMatch: ETag(version), Body: in})
 }
 
 // ContinueMedicine calls POST /api/v1/cases/{id}/medicines/{row}/continue.
@@ -935,6 +959,12 @@ func (c *Client) ReviewRetraction(ctx context.Context, id string, row string, in
 // Record one person's doses of one time; 409 if a colleague has.
 func (c *Client) RecordRound(ctx context.Context, id string, in GivenRound) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/rounds", Body: in}, nil)
+}
+
+// TakeBackRound calls POST /api/v1/cases/{id}/rounds/take-back.
+// Take back a round that you recorded for the wrong person.
+func (c *Client) TakeBackRound(ctx context.Context, id string, in WrongRound) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/rounds/take-back", Body: in}, nil)
 }
 
 // WithdrawSectionRequest calls DELETE /api/v1/cases/{id}/section-requests/{row}.

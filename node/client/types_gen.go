@@ -6,10 +6,12 @@ import "time"
 
 // Absence is the schema Absence of the OpenAPI document.
 type Absence struct {
-	Kind  string `json:"kind"`
-	Where string `json:"where,omitempty"`
-	From  string `json:"from"`
-	Until string `json:"until,omitempty"`
+	Kind   string    `json:"kind"`
+	Where  string    `json:"where,omitempty"`
+	From   string    `json:"from"`
+	Until  string    `json:"until,omitempty"`
+	LeftAt time.Time `json:"leftAt,omitzero"` // Absent if only the day is known
+	BackAt time.Time `json:"backAt,omitzero"` // Absent if only the day is known
 }
 
 // AccompanyingMember is the schema AccompanyingMember of the OpenAPI document.
@@ -185,7 +187,14 @@ type Allergies struct {
 
 // AllergyInput is the schema AllergyInput of the OpenAPI document.
 type AllergyInput struct {
-	To string `json:"to,omitempty"` // Left out: there are none
+	StrikeOut string `json:"strikeOut,omitempty"` // One of unlistedAllergies that is no allergy of this person
+	To        string `json:"to,omitempty"`        // Left out: there are none
+}
+
+// AllergyMention is the schema AllergyMention of the OpenAPI document.
+type AllergyMention struct {
+	ID string `json:"id"`
+	To string `json:"to"`
 }
 
 // Alone is the schema Alone of the OpenAPI document.
@@ -238,6 +247,12 @@ type AnswerInquiryInput struct {
 	From   string `json:"from,omitempty"`  // Day from which there is a place: 2006-01-02
 	Hours  int    `json:"hours,omitempty"` // For how long a yes holds the place: 1 to 336; left out: 48
 	Text   string `json:"text,omitempty"`  // Conditions, or advice
+}
+
+// AnsweredDoses is the schema AnsweredDoses of the OpenAPI document.
+type AnsweredDoses struct {
+	Answered int `json:"answered"`
+	Left     int `json:"left"` // One call answers the oldest 2,000; repeat it for these
 }
 
 // App is the schema App of the OpenAPI document.
@@ -428,8 +443,9 @@ type AssignHandoffsInput struct {
 
 // Assignee is the schema Assignee of the OpenAPI document.
 type Assignee struct {
-	As   string `json:"as"` // A role of the account: perawat, pengasuh, psikolog or terapis; for a course also instruktur or pendamping
-	User string `json:"user"`
+	As         string `json:"as"`                   // A role of the account: perawat, pengasuh, psikolog or terapis; for a course also instruktur or pendamping
+	GivesDoses bool   `json:"givesDoses,omitempty"` // Lets a carer of a house see and give the listed doses; only the head may set it
+	User       string `json:"user"`
 }
 
 // Assisted is the schema Assisted of the OpenAPI document.
@@ -484,6 +500,13 @@ type AuditQuery struct {
 	User   string `url:"user"`
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
+}
+
+// BacklogAnswer is the schema BacklogAnswer of the OpenAPI document.
+type BacklogAnswer struct {
+	Before  time.Time `json:"before"` // It answers the overdue doses that were due before this
+	Outcome string    `json:"outcome"`
+	Remark  string    `json:"remark"` // How you know
 }
 
 // BackupInput is the schema BackupInBody of the OpenAPI document.
@@ -694,31 +717,32 @@ type Breakdown struct {
 
 // Brief is the schema Brief of the OpenAPI document.
 type Brief struct {
-	Case     string           `json:"case"`
-	Number   string           `json:"number"`
-	Name     string           `json:"name"`
-	Age      string           `json:"age,omitempty"`
-	As       string           `json:"as,omitempty"` // The profession of the reader in this team
-	Alert    string           `json:"alert,omitempty"`
-	Where    string           `json:"where,omitempty"` // The bed or the address, for professions that go there
-	Away     *Absence         `json:"away,omitempty"`  // The person is not in that bed now
-	Tasks    []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
-	Danger   DangerMark       `json:"danger,omitzero"`
-	House    string           `json:"house,omitempty"` // Of that bed
-	Initials string           `json:"initials"`
-	Sex      string           `json:"sex,omitempty"`
-	Language string           `json:"language,omitempty"`
-	Phone    string           `json:"phone,omitempty"`
-	Worker   string           `json:"worker,omitempty"`   // Name of the social worker who leads the case
-	Need     string           `json:"need,omitempty"`     // Why the person is here; for psychologists, nurses and therapists
-	Requests []SectionRequest `json:"requests,omitempty"` // Sections that the reader is asked for
-	Planned  bool             `json:"planned,omitempty"`  // A plan is approved
-	Sessions []BriefSession   `json:"sessions,omitempty"` // The newest 12 of the reader's profession
-	Facts    []BriefFact      `json:"facts,omitempty"`
-	Goals    []BriefGoal      `json:"goals,omitempty"`
-	Notes    []BriefNote      `json:"notes,omitempty"`    // Newest first, 25 a page
-	Next     string           `json:"next,omitempty"`     // Cursor of older notes
-	AllNotes int              `json:"allNotes,omitempty"` // How many notes you may read on all pages
+	Case       string           `json:"case"`
+	Number     string           `json:"number"`
+	Name       string           `json:"name"`
+	Age        string           `json:"age,omitempty"`
+	As         string           `json:"as,omitempty"` // The profession of the reader in this team
+	Alert      string           `json:"alert,omitempty"`
+	Where      string           `json:"where,omitempty"` // The bed or the address, for professions that go there
+	Away       *Absence         `json:"away,omitempty"`  // The person is not in that bed now
+	Tasks      []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
+	Danger     DangerMark       `json:"danger,omitzero"`
+	House      string           `json:"house,omitempty"` // Of that bed
+	Initials   string           `json:"initials"`
+	Sex        string           `json:"sex,omitempty"`
+	Language   string           `json:"language,omitempty"`
+	Phone      string           `json:"phone,omitempty"`
+	Worker     string           `json:"worker,omitempty"`   // Name of the social worker who leads the case
+	Need       string           `json:"need,omitempty"`     // Why the person is here; for psychologists, nurses and therapists
+	Requests   []SectionRequest `json:"requests,omitempty"` // Sections that the reader is asked for
+	Planned    bool             `json:"planned,omitempty"`  // A plan is approved
+	Sessions   []BriefSession   `json:"sessions,omitempty"` // The newest 12 of the reader's profession
+	Facts      []BriefFact      `json:"facts,omitempty"`
+	Goals      []BriefGoal      `json:"goals,omitempty"`
+	Notes      []BriefNote      `json:"notes,omitempty"`      // Newest first, 25 a page
+	Next       string           `json:"next,omitempty"`       // Cursor of older notes
+	AllNotes   int              `json:"allNotes,omitempty"`   // How many notes you may read on all pages
+	GivesDoses bool             `json:"givesDoses,omitempty"` // You are a carer whom the head lets give the listed doses
 }
 
 // BriefFact is the schema BriefFact of the OpenAPI document.
@@ -1069,7 +1093,7 @@ type ChangedCases struct {
 
 // ChartRow is the schema ChartRow of the OpenAPI document.
 type ChartRow struct {
-	Medicine Medicine   `json:"medicine"`
+	Medicine Medicine   `json:"medicine"`        // The order that holds now, or else the last of that day
 	Slots    []DoseSlot `json:"slots,omitempty"` // By time
 }
 
@@ -1320,7 +1344,8 @@ type ColumnTarget struct {
 
 // ComeBackInput is the schema BackInBody of the OpenAPI document.
 type ComeBackInput struct {
-	Day string `json:"day"` // 2006-01-02
+	At  time.Time `json:"at,omitzero"` // The time on that day; without it: now if the day is today
+	Day string    `json:"day"`         // 2006-01-02
 }
 
 // Companion is the schema Companion of the OpenAPI document.
@@ -2126,11 +2151,26 @@ type DoseCharts struct {
 
 // DoseSlot is the schema DoseSlot of the OpenAPI document.
 type DoseSlot struct {
-	Time    string        `json:"time"`
-	At      time.Time     `json:"at"`
-	State   string        `json:"state"`             // taken, refused or withheld; else later, due, late, missed, away, before (the medicine was listed), or slip (it is due no more)
-	Version uint64        `json:"version"`           // What a correction names
-	Written []WrittenDose `json:"written,omitempty"` // Oldest first; the last counts
+	Time           string        `json:"time"`
+	At             time.Time     `json:"at"`
+	State          string        `json:"state"`              // taken, refused, withheld, unknown or cancelled; else later, due, late, missed, away, before (the order began), or slip (it is due no more)
+	Version        uint64        `json:"version"`            // What a correction names
+	Written        []WrittenDose `json:"written,omitempty"`  // The last counts; the others are oldest first
+	Medicine       string        `json:"medicine,omitempty"` // Its line
+	Day            string        `json:"day,omitempty"`
+	Extra          bool          `json:"extra,omitempty"`
+	Name           string        `json:"name,omitempty"`
+	Dose           string        `json:"dose,omitempty"` // The amount that was given, or else that is ordered
+	Giver          string        `json:"giver,omitempty"`
+	Rare           bool          `json:"rare,omitempty"` // It is due less often than daily, and stays open until it is taken or cancelled
+	VariableAmount bool          `json:"variableAmount,omitempty"`
+	Open           bool          `json:"open,omitempty"`        // It waits for an answer
+	Offered        bool          `json:"offered,omitempty"`     // Nothing in the chart speaks against giving it now. Go by this, not by the state
+	Holds          []string      `json:"holds,omitempty"`       // Why it is not offered: allergy, stop, unreconciled, duplicate, return, away, ended, gap, maximum, early, late, answered, unscheduled
+	NotBefore      time.Time     `json:"notBefore,omitzero"`    // When gap and maximum allow it
+	Flags          []string      `json:"flags,omitempty"`       // Why a dose that was taken would not have been offered
+	Last           LastDose      `json:"last,omitzero"`         // Only for a dose that is open or asked about
+	CancelledBy    string        `json:"cancelledBy,omitempty"` // Whose backdated order or stop has removed it
 }
 
 // Double is the schema Double of the OpenAPI document.
@@ -2603,6 +2643,12 @@ type FinishTaskInput struct {
 	Visit  bool   `json:"visit,omitempty"` // The task was a visit: save the result as its note
 }
 
+// FirstDose is the schema FirstDose of the OpenAPI document.
+type FirstDose struct {
+	At       time.Time `json:"at"`
+	StartsAt time.Time `json:"startsAt"` // What the order needs for that
+}
+
 // FirstLinkInput is the schema FirstLinkInBody of the OpenAPI document.
 type FirstLinkInput struct {
 	Token string `json:"token"` // From status.token in the data folder
@@ -2843,17 +2889,21 @@ type GiveWorkerInput struct {
 
 // GivenDose is the schema GivenDose of the OpenAPI document.
 type GivenDose struct {
-	Medicine string `json:"medicine"`
-	Outcome  string `json:"outcome"`
-	Reason   string `json:"reason,omitempty"` // Needed unless it was taken
-	Step     uint64 `json:"step"`             // Of the medicine, as you saw it
+	Amount    string `json:"amount,omitempty"`    // As in writeDose
+	AtDueTime bool   `json:"atDueTime,omitempty"` // As in writeDose
+	Despite   string `json:"despite,omitempty"`   // As in writeDose
+	Medicine  string `json:"medicine"`
+	Outcome   string `json:"outcome"`
+	Reason    string `json:"reason,omitempty"` // Needed if it was refused or withheld
+	Step      uint64 `json:"step"`             // Of the medicine, as you saw it
 }
 
 // GivenRound is the schema GivenRound of the OpenAPI document.
 type GivenRound struct {
-	Day   string      `json:"day,omitempty"` // Without it: today
-	Doses []GivenDose `json:"doses"`
-	Time  string      `json:"time"` // When they were due
+	Day       string      `json:"day,omitempty"` // Without it: today
+	Doses     []GivenDose `json:"doses"`
+	IfOffered bool        `json:"ifOffered,omitempty"` // As in writeDose
+	Time      string      `json:"time"`                // When they were due
 }
 
 // Glass is the schema Glass of the OpenAPI document.
@@ -2882,9 +2932,10 @@ type GlassReview struct {
 
 // GoAwayInput is the schema AwayInBody of the OpenAPI document.
 type GoAwayInput struct {
-	From  string `json:"from"` // 2006-01-02
-	Kind  string `json:"kind"` // rumah sakit, izin, tanpa izin or lainnya
-	Where string `json:"where,omitempty"`
+	At    time.Time `json:"at,omitzero"` // The time on that day; without it: now if the day is today
+	From  string    `json:"from"`        // 2006-01-02
+	Kind  string    `json:"kind"`        // rumah sakit, izin, tanpa izin or lainnya
+	Where string    `json:"where,omitempty"`
 }
 
 // Goal is the schema Goal of the OpenAPI document.
@@ -3150,10 +3201,10 @@ type House struct {
 
 // HouseEvent is the schema HouseEvent of the OpenAPI document.
 type HouseEvent struct {
-	Kind      string    `json:"kind"` // incident, dose (not taken), medicine or arrival
+	Kind      string    `json:"kind"` // incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine or arrival
 	Case      string    `json:"case"`
 	At        time.Time `json:"at"`
-	State     string    `json:"state,omitempty"` // The incident's event; the dose's state; added, changed or stopped; bed or back
+	State     string    `json:"state,omitempty"` // The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; bed or back
 	Medicines []string  `json:"medicines,omitempty"`
 }
 
@@ -3616,6 +3667,12 @@ type KnownSigns struct {
 type Label struct {
 	ID string `json:"id"`
 	EN string `json:"en"`
+}
+
+// LastDose is the schema LastDose of the OpenAPI document.
+type LastDose struct {
+	Given     *WrittenDose `json:"given,omitempty"`    // By its true time; absent if none is recorded
+	Uncertain time.Time    `json:"uncertain,omitzero"` // The latest dose since then that is unknown or has no answer
 }
 
 // LateHandoffs is the schema LateHandoffs of the OpenAPI document.
@@ -4344,32 +4401,93 @@ type Matter struct {
 
 // Medicine is the schema Medicine of the OpenAPI document.
 type Medicine struct {
-	Name           string   `json:"name"`            // With its strength: Metformin 500 mg
-	Dose           string   `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
-	Times          []string `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
-	Prescriber     string   `json:"prescriber"`
-	From           string   `json:"from,omitempty"`        // First day; without it: today
-	Until          string   `json:"until,omitempty"`       // Last day; without it: until it is stopped
-	Secrecy        string   `json:"secrecy,omitempty"`     // The group that it would give away; the node sets it for the names that it knows
-	EveryDays      int      `json:"everyDays,omitempty"`   // Days between doses, from the first day: 7 is weekly, 1 daily
-	EveryMonths    int      `json:"everyMonths,omitempty"` // Months between doses. Without both, a new medicine is daily and a change keeps the interval
-	Line           string   `json:"line"`
-	Step           uint64   `json:"step"`
-	Stopped        string   `json:"stopped,omitempty"`        // Why it is not taken any more
-	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name it
+	Name           string    `json:"name"`            // With its strength: Metformin 500 mg
+	Dose           string    `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
+	Times          []string  `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
+	Prescriber     string    `json:"prescriber"`
+	From           string    `json:"from,omitempty"`           // First day; without it: today
+	Until          string    `json:"until,omitempty"`          // Last day; without it: until it is stopped
+	Secrecy        string    `json:"secrecy,omitempty"`        // The group that it would give away; the node sets it for the names that it knows
+	EveryDays      int       `json:"everyDays,omitempty"`      // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths    int       `json:"everyMonths,omitempty"`    // Months between doses. Without both, a new medicine is daily and a change keeps the interval
+	StartsAt       time.Time `json:"startsAt,omitzero"`        // When it begins, and the order before it ends. Without it: with its next dose from the first day on
+	EndsAt         time.Time `json:"endsAt,omitzero"`          // It holds until just before this. Without it: to the end of the last day
+	Weekdays       []string  `json:"weekdays,omitempty"`       // Only on these days: mon, tue, wed, thu, fri, sat, sun
+	AsNeededFor    string    `json:"asNeededFor,omitempty"`    // What a medicine without times is given for
+	MinGap         int       `json:"minGap,omitempty"`         // Minutes since the substance was last given. Without it: half the shortest interval, or 30 if as needed
+	MaxPer24h      int       `json:"maxPer24h,omitempty"`      // Doses of the substance in any 24 hours
+	TimeCritical   bool      `json:"timeCritical,omitempty"`   // A dose is offered 30 minutes either side of its time, instead of an hour
+	VariableAmount bool      `json:"variableAmount,omitempty"` // Staff enter the amount with each dose
+	Giver          string    `json:"giver,omitempty"`          // Who gives it, if not the staff of the balai
+	Line           string    `json:"line"`
+	Step           uint64    `json:"step"`
+	Stopped        string    `json:"stopped,omitempty"`        // Why it is not taken any more
+	DespiteAllergy bool      `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name it
+	Format         int       `json:"format,omitempty"`         // 2. Absent if release 0.5 or earlier wrote the step or passed it on
+	UtcOffset      int       `json:"utcOffset,omitempty"`      // Minutes, at the balai that wrote the step
+	StoppedAt      time.Time `json:"stoppedAt,omitzero"`
+	Confirms       bool      `json:"confirms,omitempty"`  // The step changes no order
+	Seen           []string  `json:"seen,omitempty"`      // Opaque: the stops, allergies and orders of other balai that its author has seen
+	Alongside      []string  `json:"alongside,omitempty"` // Other lines of the substance that are meant to go on
 }
 
 // MedicineChart is the schema MedicineChart of the OpenAPI document.
 type MedicineChart struct {
-	Day       string           `json:"day"`
-	Rows      []ChartRow       `json:"rows,omitempty"`      // What is taken on that day
-	List      []RecordMedicine `json:"list,omitempty"`      // The step of each medicine that counts, also of those that have ended
-	Brought   []string         `json:"brought,omitempty"`   // Lines from another balai: go on with each, or stop it
-	Open      []OpenDose       `json:"open,omitempty"`      // What is asked for now, of today and yesterday
-	Allergies *RecordAllergies `json:"allergies,omitempty"` // Absent: nobody has asked
-	Keeps     bool             `json:"keeps,omitempty"`     // You may change the list and write doses now
-	InPart    bool             `json:"inPart,omitempty"`    // You would not see a medicine whose grant you lack; this does not say that there is one
-	Allergic  []string         `json:"allergic,omitempty"`  // Lines that an allergy names: stop each, or change it with despiteAllergy
+	Day               string           `json:"day"`
+	Rows              []ChartRow       `json:"rows,omitempty"`      // What is taken on that day
+	List              []RecordMedicine `json:"list,omitempty"`      // The newest order or the stop of each medicine. It may be only planned: see status
+	Brought           []string         `json:"brought,omitempty"`   // Lines from another balai: go on with each, or stop it
+	Open              []OpenDose       `json:"open,omitempty"`      // The times of openDoses, oldest first
+	Allergies         *RecordAllergies `json:"allergies,omitempty"` // With what warnings and forms name. Absent: not known
+	Keeps             bool             `json:"keeps,omitempty"`     // You may change the list and write doses now
+	InPart            bool             `json:"inPart,omitempty"`    // You would not see a medicine whose grant you lack; this does not say that there is one
+	Allergic          []string         `json:"allergic,omitempty"`  // Lines that an allergy names: stop each, or change it with despiteAllergy
+	Gives             bool             `json:"gives,omitempty"`     // You may write doses now
+	Status            MedicineStatus   `json:"status,omitzero"`
+	OpenDoses         []DoseSlot       `json:"openDoses,omitempty"`         // The newest 40 doses that wait for an answer, of any day
+	OpenCount         int              `json:"openCount,omitempty"`         // How many there are in all
+	Return            []DoseSlot       `json:"return,omitempty"`            // What checkReturn should answer: each medicine's last dose during the absence, and the rare ones
+	ReturnOthers      int              `json:"returnOthers,omitempty"`      // How many other doses of the absence are open
+	Incomplete        bool             `json:"incomplete,omitempty"`        // The last entries of the balai before have not arrived
+	Basis             string           `json:"basis,omitempty"`             // Send it with an order or a confirmation, to say that you have seen all this
+	ListedAllergies   *Allergies       `json:"listedAllergies,omitempty"`   // The list alone, for those who keep it
+	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Named by a warning or a form: add each with setAllergies, or strike it out
+}
+
+// MedicineConfirmation is the schema MedicineConfirmation of the OpenAPI document.
+type MedicineConfirmation struct {
+	Alongside      []string `json:"alongside,omitempty"`      // Other lines of the substance that are meant to go on too
+	Basis          string   `json:"basis,omitempty"`          // From getMedicines. Without it, the stop of another line still holds this one
+	DespiteAllergy bool     `json:"despiteAllergy,omitempty"` // The prescriber knows that the allergies name this medicine
+}
+
+// MedicineDraft is the schema MedicineDraft of the OpenAPI document.
+type MedicineDraft struct {
+	Line  string          `json:"line,omitempty"` // Left out: a new medicine
+	Order NewPrescription `json:"order"`
+}
+
+// MedicineLineStatus is the schema MedicineLineStatus of the OpenAPI document.
+type MedicineLineStatus struct {
+	Line     string     `json:"line"`
+	Step     uint64     `json:"step"`
+	Orders   []Medicine `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
+	Holds    []string   `json:"holds,omitempty"` // What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate
+	Last     LastDose   `json:"last,omitzero"`
+	Next     *DoseSlot  `json:"next,omitempty"`     // The first dose whose time has not come
+	AsNeeded *DoseSlot  `json:"asNeeded,omitempty"` // A dose at this moment, if the order has no times
+}
+
+// MedicinePreview is the schema MedicinePreview of the OpenAPI document.
+type MedicinePreview struct {
+	Order   Prescription `json:"order"` // As it would be saved
+	Last    LastDose     `json:"last,omitzero"`
+	Next    []DoseSlot   `json:"next,omitempty"`  // The next three doses of the line
+	First   *DoseSlot    `json:"first,omitempty"` // The first dose of the new order
+	Choices []FirstDose  `json:"choices,omitempty"`
+	Dropped []Medicine   `json:"dropped,omitempty"` // Planned orders that it replaces
+	Others  []Medicine   `json:"others,omitempty"`  // The orders of the substance on other lines
+	Stops   []Medicine   `json:"stops,omitempty"`   // The stops of the substance
 }
 
 // MedicineRound is the schema MedicineRound of the OpenAPI document.
@@ -4380,9 +4498,22 @@ type MedicineRound struct {
 	Doses []RoundDose `json:"doses"`
 }
 
+// MedicineStatus is the schema MedicineStatus of the OpenAPI document.
+type MedicineStatus struct {
+	Lines      []MedicineLineStatus `json:"lines,omitempty"`   // The medicines that have not ended
+	Overdue    []DoseSlot           `json:"overdue,omitempty"` // The newest three open doses that are rarer than daily, and over twelve hours old
+	Backlog    int                  `json:"backlog,omitempty"` // How many other open doses are over twelve hours old
+	Oldest     time.Time            `json:"oldest,omitzero"`   // The first of all those
+	AwayFrom   time.Time            `json:"awayFrom,omitzero"`
+	BackAt     time.Time            `json:"backAt,omitzero"`     // The person has returned, and nothing is offered until checkReturn
+	ValidUntil time.Time            `json:"validUntil,omitzero"` // When an offer next begins or ends by itself
+}
+
 // MedicineStop is the schema MedicineStop of the OpenAPI document.
 type MedicineStop struct {
-	Why string `json:"why"` // Who decided it, and why
+	At         time.Time `json:"at,omitzero"`          // If it was stopped earlier: the doses since then count as cancelled by you
+	OthersGoOn bool      `json:"othersGoOn,omitempty"` // The other lines of the substance go on. Otherwise each waits for a confirmation
+	Why        string    `json:"why"`                  // Who decided it, and why
 }
 
 // Meeting is the schema Meeting of the OpenAPI document.
@@ -4642,12 +4773,20 @@ type NewComplaint struct {
 
 // NewDose is the schema NewDose of the OpenAPI document.
 type NewDose struct {
-	Corrects uint64 `json:"corrects,omitempty"` // The version of the slot, to write over what stands there
-	Day      string `json:"day,omitempty"`      // Without it: today
-	Medicine string `json:"medicine"`           // Its line
-	Outcome  string `json:"outcome"`            // slip takes back what was written
-	Remark   string `json:"remark,omitempty"`
-	Time     string `json:"time,omitempty"` // When it was due; without it: now, of a medicine for when it is needed
+	Amount    string    `json:"amount,omitempty"`    // If not as ordered. With ifOffered, an order with variableAmount needs it
+	AtDueTime bool      `json:"atDueTime,omitempty"` // In place of givenAt: at about its due time, as from a list on paper
+	Corrects  uint64    `json:"corrects,omitempty"`  // The version of the slot, to write over what stands there
+	Day       string    `json:"day,omitempty"`       // Without it: today
+	Despite   string    `json:"despite,omitempty"`   // With ifOffered: the holds that you have seen and accept, separated by spaces
+	Extra     bool      `json:"extra,omitempty"`     // It is a further dose, beside any that was due or recorded at that minute
+	GivenAt   time.Time `json:"givenAt,omitzero"`    // When it happened. With it, a dose outside the schedule is stored too
+	Giver     string    `json:"giver,omitempty"`     // Who gave it, if not you
+	IfOffered bool      `json:"ifOffered,omitempty"` // 409 if the chart does not offer a dose that is taken now or at givenAt. Otherwise that is stored and flagged
+	Medicine  string    `json:"medicine"`            // Its line
+	Outcome   string    `json:"outcome"`             // slip takes back what was written
+	Remark    string    `json:"remark,omitempty"`
+	Step      uint64    `json:"step,omitempty"` // Of the medicine as you saw it; 409 if it has changed
+	Time      string    `json:"time,omitempty"` // When it was due. Without it the entry answers no due dose, and is of givenAt or of now
 }
 
 // NewErasure is the schema NewErasure of the OpenAPI document.
@@ -4765,17 +4904,29 @@ type NewPrepared struct {
 
 // NewPrescription is the schema NewPrescription of the OpenAPI document.
 type NewPrescription struct {
-	AllergiesCompared *bool    `json:"allergiesCompared,omitempty"` // false is refused if the person has an allergy; left out: not asked
-	DespiteAllergy    bool     `json:"despiteAllergy,omitempty"`    // The prescriber knows that the allergies name this medicine
-	Dose              string   `json:"dose"`                        // How much at a time, and how: 1 tablet, after a meal
-	EveryDays         int      `json:"everyDays,omitempty"`         // Days between doses, from the first day: 7 is weekly, 1 daily
-	EveryMonths       int      `json:"everyMonths,omitempty"`       // Months between doses. Without both, a new medicine is daily and a change keeps the interval
-	From              string   `json:"from,omitempty"`              // First day; without it: today
-	Name              string   `json:"name"`                        // With its strength: Metformin 500 mg
-	Prescriber        string   `json:"prescriber"`
-	Secrecy           string   `json:"secrecy,omitempty"` // The group that it would give away; the node sets it for the names that it knows
-	Times             []string `json:"times,omitempty"`   // Times of day such as 07:00; none: only when needed
-	Until             string   `json:"until,omitempty"`   // Last day; without it: until it is stopped
+	AllergiesCompared *bool     `json:"allergiesCompared,omitempty"` // false is refused if the person has an allergy; left out: not asked
+	Alongside         []string  `json:"alongside,omitempty"`         // Other lines of the substance that are meant to go on too. Without this, neither is offered
+	AsNeededFor       string    `json:"asNeededFor,omitempty"`       // What a medicine without times is given for
+	Basis             string    `json:"basis,omitempty"`             // From getMedicines: you have seen its stops and allergies. 409 if they have changed
+	Complete          bool      `json:"complete,omitempty"`          // A change removes the weekdays and limits that are left out. Otherwise it keeps them
+	DespiteAllergy    bool      `json:"despiteAllergy,omitempty"`    // The prescriber knows that the allergies name this medicine
+	Dose              string    `json:"dose"`                        // How much at a time, and how: 1 tablet, after a meal
+	EndsAt            time.Time `json:"endsAt,omitzero"`             // It holds until just before this. Without it: to the end of the last day
+	EveryDays         int       `json:"everyDays,omitempty"`         // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths       int       `json:"everyMonths,omitempty"`       // Months between doses. Without both, a new medicine is daily and a change keeps the interval
+	From              string    `json:"from,omitempty"`              // First day; without it: today
+	Giver             string    `json:"giver,omitempty"`             // Who gives it, if not the staff of the balai
+	MaxPer24h         int       `json:"maxPer24h,omitempty"`         // Doses of the substance in any 24 hours
+	MinGap            int       `json:"minGap,omitempty"`            // Minutes since the substance was last given. Without it: half the shortest interval, or 30 if as needed
+	Name              string    `json:"name"`                        // With its strength: Metformin 500 mg
+	Prescriber        string    `json:"prescriber"`
+	Secrecy           string    `json:"secrecy,omitempty"`        // The group that it would give away; the node sets it for the names that it knows
+	StartsAt          time.Time `json:"startsAt,omitzero"`        // When it begins, and the order before it ends. Without it: with its next dose from the first day on
+	TimeCritical      bool      `json:"timeCritical,omitempty"`   // A dose is offered 30 minutes either side of its time, instead of an hour
+	Times             []string  `json:"times,omitempty"`          // Times of day such as 07:00; none: only when needed
+	Until             string    `json:"until,omitempty"`          // Last day; without it: until it is stopped
+	VariableAmount    bool      `json:"variableAmount,omitempty"` // Staff enter the amount with each dose
+	Weekdays          []string  `json:"weekdays,omitempty"`       // Only on these days: mon, tue, wed, thu, fri, sat, sun
 }
 
 // NewProposal is the schema NewProposal of the OpenAPI document.
@@ -5572,6 +5723,28 @@ type PreparedView struct {
 	Sent      []string    `json:"sent,omitempty"`      // Handoffs, or the letter to the partner
 	Updated   time.Time   `json:"updated,omitzero"`    // When it last changed with its case, which makes a new version
 	Obstacles []Obstacle  `json:"obstacles,omitempty"` // Why it cannot be signed now; not in a list
+}
+
+// Prescription is the schema Prescription of the OpenAPI document.
+type Prescription struct {
+	Name           string    `json:"name"`            // With its strength: Metformin 500 mg
+	Dose           string    `json:"dose"`            // How much at a time, and how: 1 tablet, after a meal
+	Times          []string  `json:"times,omitempty"` // Times of day such as 07:00; none: only when needed
+	Prescriber     string    `json:"prescriber"`
+	From           string    `json:"from,omitempty"`           // First day; without it: today
+	Until          string    `json:"until,omitempty"`          // Last day; without it: until it is stopped
+	Secrecy        string    `json:"secrecy,omitempty"`        // The group that it would give away; the node sets it for the names that it knows
+	EveryDays      int       `json:"everyDays,omitempty"`      // Days between doses, from the first day: 7 is weekly, 1 daily
+	EveryMonths    int       `json:"everyMonths,omitempty"`    // Months between doses. Without both, a new medicine is daily and a change keeps the interval
+	StartsAt       time.Time `json:"startsAt,omitzero"`        // When it begins, and the order before it ends. Without it: with its next dose from the first day on
+	EndsAt         time.Time `json:"endsAt,omitzero"`          // It holds until just before this. Without it: to the end of the last day
+	Weekdays       []string  `json:"weekdays,omitempty"`       // Only on these days: mon, tue, wed, thu, fri, sat, sun
+	AsNeededFor    string    `json:"asNeededFor,omitempty"`    // What a medicine without times is given for
+	MinGap         int       `json:"minGap,omitempty"`         // Minutes since the substance was last given. Without it: half the shortest interval, or 30 if as needed
+	MaxPer24h      int       `json:"maxPer24h,omitempty"`      // Doses of the substance in any 24 hours
+	TimeCritical   bool      `json:"timeCritical,omitempty"`   // A dose is offered 30 minutes either side of its time, instead of an hour
+	VariableAmount bool      `json:"variableAmount,omitempty"` // Staff enter the amount with each dose
+	Giver          string    `json:"giver,omitempty"`          // Who gives it, if not the staff of the balai
 }
 
 // Profile is the schema Profile of the OpenAPI document.
@@ -6403,16 +6576,20 @@ type Resident struct {
 	Bed       string             `json:"bed"`
 	ReadsFile bool               `json:"readsFile,omitempty"` // You may open the whole case
 	Portrait  bool               `json:"portrait,omitempty"`  // getPortrait has a picture
-	Medicines *ResidentMedicines `json:"medicines,omitempty"` // Only for the nurses and the lead
+	Medicines *ResidentMedicines `json:"medicines,omitempty"` // Only for the nurses, the lead, and carers who give doses
 	Notes     []BriefNote        `json:"notes,omitempty"`     // Those written in the last 24 hours that you may read, oldest first
 }
 
 // ResidentMedicines is the schema ResidentMedicines of the OpenAPI document.
 type ResidentMedicines struct {
-	Allergies *Allergies      `json:"allergies,omitempty"` // Absent: nobody has asked
-	Rounds    []MedicineRound `json:"rounds,omitempty"`    // From twelve hours ago to one hour ahead, or of the day that you asked for
-	Next      string          `json:"next,omitempty"`      // The time of today's next round after these
-	AsNeeded  []string        `json:"asNeeded,omitempty"`  // Medicines without times, each with its dose
+	Allergies         *Allergies       `json:"allergies,omitempty"` // With what warnings and forms name. Absent: not known
+	Rounds            []MedicineRound  `json:"rounds,omitempty"`    // From twelve hours ago to one hour ahead, or of the day that you asked for
+	Next              string           `json:"next,omitempty"`      // The time of today's next round after these
+	AsNeeded          []string         `json:"asNeeded,omitempty"`  // Medicines without times, each with its dose; status says whether one is offered
+	Status            MedicineStatus   `json:"status,omitzero"`
+	Keeps             bool             `json:"keeps,omitempty"`             // You keep the list. Otherwise you see no medicine whose grant you lack
+	Incomplete        bool             `json:"incomplete,omitempty"`        // As in getMedicines
+	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // As in getMedicines
 }
 
 // RestoreReview is the schema RestoreReview of the OpenAPI document.
@@ -6487,6 +6664,13 @@ type ReturnPreparedInput struct {
 	Text string `json:"text"` // What is to be mended
 }
 
+// ReturnReport is the schema ReturnReport of the OpenAPI document.
+type ReturnReport struct {
+	Changed string    `json:"changed"`          // Whether a medicine was added, changed or stopped. Unless no, each line waits for a confirmation
+	Doses   []NewDose `json:"doses,omitempty"`  // What was given elsewhere, or not. A due dose without an answer stays open
+	Others  string    `json:"others,omitempty"` // The outcome of all other daily doses of the absence
+}
+
 // ReviewAnswer is the schema ReviewAnswer of the OpenAPI document.
 type ReviewAnswer struct {
 	Code string   `json:"code"`          // Of the link
@@ -6550,6 +6734,7 @@ type RoundDose struct {
 	State    string       `json:"state"`              // As in getMedicines
 	Allergic bool         `json:"allergic,omitempty"` // An allergy names it, so the round cannot record it as taken
 	Written  *WrittenDose `json:"written,omitempty"`
+	Slot     *DoseSlot    `json:"slot,omitempty"` // Whether it is offered, why not, and the last dose
 }
 
 // RowFile is the schema RowFile of the OpenAPI document.
@@ -6957,13 +7142,14 @@ type Staff struct {
 
 // StaffAssignment is the schema StaffAssignment of the OpenAPI document.
 type StaffAssignment struct {
-	ID    string    `json:"id"`
-	Place string    `json:"place"` // The house or the course
-	User  string    `json:"user"`
-	As    string    `json:"as"`
-	Since time.Time `json:"since"`
-	Until time.Time `json:"until,omitzero"` // The end for a stand-in
-	By    string    `json:"by"`
+	ID         string    `json:"id"`
+	Place      string    `json:"place"` // The house or the course
+	User       string    `json:"user"`
+	As         string    `json:"as"`
+	Since      time.Time `json:"since"`
+	Until      time.Time `json:"until,omitzero"` // The end for a stand-in
+	By         string    `json:"by"`
+	GivesDoses bool      `json:"givesDoses,omitempty"` // The head lets this carer see and give the listed doses
 }
 
 // StaffCertificate is the schema StaffCertificate of the OpenAPI document.
@@ -7200,14 +7386,15 @@ type Task struct {
 
 // TeamMember is the schema TeamMember of the OpenAPI document.
 type TeamMember struct {
-	User    string    `json:"user"`
-	As      string    `json:"as"`
-	Since   time.Time `json:"since"`
-	Until   time.Time `json:"until,omitzero"`
-	By      string    `json:"by"`
-	Narrow  bool      `json:"narrow,omitempty"` // Sees what the profession needs, and not the file
-	Guest   bool      `json:"guest,omitempty"`  // Only until she has answered what she was asked
-	Through Workplace `json:"through,omitzero"` // The house or course whose staff they are; absent if they were added to this case
+	User       string    `json:"user"`
+	As         string    `json:"as"`
+	Since      time.Time `json:"since"`
+	Until      time.Time `json:"until,omitzero"`
+	By         string    `json:"by"`
+	Narrow     bool      `json:"narrow,omitempty"`     // Sees what the profession needs, and not the file
+	Guest      bool      `json:"guest,omitempty"`      // Only until she has answered what she was asked
+	Through    Workplace `json:"through,omitzero"`     // The house or course whose staff they are; absent if they were added to this case
+	GivesDoses bool      `json:"givesDoses,omitempty"` // A carer whom the head lets give the listed doses in the person's house
 }
 
 // TellCompanionReportInput is the schema TellInBody of the OpenAPI document.
@@ -8125,13 +8312,25 @@ type WriteBack struct {
 
 // WrittenDose is the schema WrittenDose of the OpenAPI document.
 type WrittenDose struct {
-	Medicine string    `json:"medicine"`
-	What     string    `json:"what"`
-	Time     string    `json:"time"`
-	Outcome  string    `json:"outcome"`
-	Remark   string    `json:"remark,omitempty"`
-	Step     uint64    `json:"step"`
-	At       time.Time `json:"at"`
-	By       string    `json:"by,omitempty"`
-	Balai    string    `json:"balai"`
+	Medicine  string    `json:"medicine"`
+	What      string    `json:"what"`
+	Time      string    `json:"time"`
+	Outcome   string    `json:"outcome"`
+	Remark    string    `json:"remark,omitempty"`
+	Step      uint64    `json:"step"`
+	At        time.Time `json:"at"`
+	GivenAt   time.Time `json:"givenAt,omitzero"`    // When it happened. Absent in entries of release 0.5 and earlier
+	Estimated bool      `json:"estimated,omitempty"` // Nobody has entered givenAt, so do not show it
+	Giver     string    `json:"giver,omitempty"`     // Who gave it, if not its author
+	Extra     bool      `json:"extra,omitempty"`     // It answers no due dose
+	Replaces  string    `json:"replaces,omitempty"`  // Opaque: the entries of other balai that it corrects
+	By        string    `json:"by,omitempty"`
+	Balai     string    `json:"balai"`
+}
+
+// WrongRound is the schema WrongRound of the OpenAPI document.
+type WrongRound struct {
+	Day     string    `json:"day"`
+	Time    string    `json:"time"`
+	Written time.Time `json:"written"` // The field at of those entries
 }

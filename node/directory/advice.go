@@ -111,7 +111,7 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 
 // prefill adds the text that a referral begins with, and what stands against any referral of the case.
 func (d *Directory) prefill(tx casework.Tx, c casework.Case, a *Advice) error {
-	text, err := caseload.ReferralText(tx, c, d.cfg.Balai, d.cfg.Now())
+	text, err := caseload.ReferralText(tx, c, d.cfg.Now())
 	a.Reason, a.Wanted, a.Given, a.Health = text.Reason, text.Wanted, text.Given, text.Health
 	if err == nil && d.cfg.Obstacles != nil {
 		a.Obstacles, err = d.cfg.Obstacles(c)

@@ -13,6 +13,7 @@ import (
 
 // unseen are routes of GET that show no page of their own.
 var unseen = map[string]string{
+	"/perubahan":              "a stream",
 	"/aliran":                 "a stream",
 	"/simpul":                 "leads to /pantau",
 	"/simpul/{balai}":         "leads to /pantau",

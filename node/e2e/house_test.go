@@ -86,6 +86,7 @@ func TestTheShiftOfAHouse(t *testing.T) {
 	h.morningRound()
 	h.rollCall(carer)
 	h.dailyNotes(carer)
+	h.returnAtNight(carer)
 	h.attendance()
 	h.findOldNote(worker)
 }
@@ -123,6 +124,10 @@ func (h *fullHouse) choosePortrait(p *tab) {
 const (
 	loseConnection    = "!(window.online = window.fetch, window.fetch = () => Promise.reject())"
 	restoreConnection = "!(window.fetch = window.online)"
+	// loseUpdates follows loseConnection, and lets only forms through.
+	loseUpdates = "!(window.fetch = (to, how) => how.method ? window.online(to, how) : Promise.reject())"
+	// Only the tab in front is visible, and a hidden page does not follow the chart.
+	seemVisible = "!Object.defineProperty(document, 'hidden', {value: false})"
 )
 
 func (p *tab) awaitWords(words string) {
@@ -138,11 +143,11 @@ func (h *fullHouse) morningRound() {
 	const photo = `document.querySelector('img[src$="/foto"]')`
 	second.must("!("+photo+".loading = 'eager')", nil) // a tab that is not painted loads no lazy picture
 	second.waitFor("the photo", photo+".naturalWidth > 0")
-	second.see("Alergi: penisilin", "Alergi dicek, 3 obat diberikan")
+	second.see("Alergi: penisilin", "Alergi dicek, berikan 3 obat")
 	second.must(loseConnection, nil)
 	second.hit(next, "the first dose")
 	second.awaitWords("mungkin belum tercatat")
-	second.must(restoreConnection, nil)
+	second.must(loseUpdates, nil)
 
 	p.click("Catat obat")
 	for i := range h.size {
@@ -162,7 +167,25 @@ func (h *fullHouse) morningRound() {
 	second.awaitWords("Jangan diberikan lagi")
 	second.see("Uji petugas0")
 	second.shootBoth("house-second")
+	h.wrongPerson(p, second)
 	h.refusal(p)
+}
+
+// wrongPerson has the second nurse's page follow the first nurse's taps.
+func (h *fullHouse) wrongPerson(p, second *tab) {
+	const openRows = "document.querySelectorAll('[data-open]').length === "
+	second.must(seemVisible, nil)
+	second.awaitWords("tidak lagi diperbarui")
+	second.must(restoreConnection, nil)
+	second.waitFor("all rows to catch up", openRows+"0 && document.getElementById('terputus').hidden")
+	p.visit(h.path("/obat"))
+	p.hit("document.querySelector('form[action$=batal] button')", "the button for a wrong person")
+	p.waitFor("the doses to be open again", openRows+"1")
+	second.waitFor("the open doses", openRows+"1")
+	second.see("berikan 3 obat")
+	p.visit(h.path("/obat"))
+	p.hit("document.querySelector('[data-open] button')", "the dose")
+	second.waitFor("the colleague's entry", openRows+"0")
 }
 
 func (h *fullHouse) refusal(p *tab) {
@@ -194,6 +217,42 @@ func (h *fullHouse) rollCall(p *tab) {
 	p.see(fmt.Sprint(h.size-2, " dari ", h.size), "dilaporkan sebagai kejadian", "Meninggalkan balai")
 	p.lacks("Obat")
 	h.inspect(p, "rollcall")
+}
+
+// returnAtNight has a carer, once the head allows it, take a resident back and give a medicine as needed.
+func (h *fullHouse) returnAtNight(p *tab) {
+	id := h.people[h.rooms]
+	asNeeded := tablet("Diazepam 5 mg")
+	asNeeded.MinGap = 8 * 60
+	h.Must("worker", http.MethodPost, "/cases/"+id+"/medicines", asNeeded, nil)
+	head := h.phone("head")
+	head.visit("/penugasan/" + string(h.house.ID))
+	head.click("Izinkan memberi obat : Uji petugas3")
+	p.visit(h.path(""))
+	p.fill("hadir-"+id, "hadir")
+	p.click("Simpan kehadiran")
+	p.visit(h.path("/obat"))
+	p.lacks("Berikan sekarang")
+	p.click("Jawab sekarang")
+	p.submit()
+	p.see("Ada yang perlu diperbaiki")
+	h.inspect(p, "return")
+	p.must("!document.querySelectorAll('[value=withheld], [value=no]').forEach(choice => choice.click())", nil)
+	p.submit()
+	p.press("Berikan sekarang")
+	p.awaitWords("Belum boleh diberikan")
+	p.see("Paling cepat", "jarak minimal 8 jam")
+	p.click("Catat atau putuskan")
+	p.pick("outcome", care.DoseTaken)
+	p.submit()
+	p.see("Catatan Anda tidak disimpan", "Terlalu dekat")
+	p.pick("despite", "1")
+	p.submit()
+	p.see("Obat di luar aturan: 1")
+	h.inspect(p, "flagged")
+	p.visit(h.path(""))
+	p.fill("hadir-"+id, "rumah sakit")
+	p.click("Simpan kehadiran")
 }
 
 func (h *fullHouse) dailyNotes(p *tab) {

@@ -19,6 +19,10 @@ var colleaguePages = []pageRow{
 	{name: "medicines, wrong", as: "worker", path: "/kasus/{bare}/obat", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "medicine", as: "worker", path: "/kasus/{served}/obat/{medicine}", says: "Hentikan obat ini"},
 	{name: "dose", as: "worker", path: "/kasus/{served}/obat/{medicine}/dosis?jam=00:00", says: "Apa yang terjadi?"},
+	{name: "return", as: "worker", path: "/kasus/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
+	{name: "open doses", as: "worker", path: "/kasus/{served}/obat/tertunda", says: "Satu per satu"},
+	{name: "return of a nurse", as: "nurse", path: "/dampingan/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
+	{name: "open doses of a nurse", as: "nurse", path: "/dampingan/{served}/obat/tertunda", says: "Satu per satu"},
 	{name: "brief with doses", as: "nurse", path: "/dampingan/{served}", says: "Obat hari ini"},
 	{name: "medicines of a nurse", as: "nurse", path: "/dampingan/{served}/obat", says: "Metformin 500 mg"},
 	{name: "medicine of a nurse", as: "nurse", path: "/dampingan/{served}/obat/{medicine}", says: "Hentikan obat ini"},
@@ -173,14 +177,16 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 	yanti.fill("name", "Metformin 500 mg")
 	yanti.fill("dose", "1 tablet, sesudah makan")
 	yanti.fill("prescriber", "dr. Laksmi")
-	yanti.click("Masukkan ke daftar obat")
+	yanti.click("Lihat jadwalnya")
 	yanti.see("pilih jamnya")
 	yanti.fill("other", now.Format("15.04"))
+	yanti.click("Lihat jadwalnya")
+	yanti.see("Belum pernah tercatat diberikan", "Resep baru mulai")
 	yanti.click("Masukkan ke daftar obat")
 	yanti.see("bandingkan obat ini dengan alergi")
 	yanti.pick("allergiesCompared", "1")
 	yanti.click("Masukkan ke daftar obat")
-	b.Must("worker", "POST", "/cases/"+string(id)+"/medicines", tablet("Dolutegravir 50 mg", "23:59"), nil)
+	b.Must("worker", "POST", "/cases/"+string(id)+"/medicines", tablet("Dolutegravir 50 mg", now.Add(6*time.Hour).Format("15:04")), nil)
 	yanti.visit("/dampingan/" + string(id) + "/obat")
 	yanti.shootBoth("medicines")
 	worker.visit("/kasus/" + string(id) + "/layanan")
@@ -200,6 +206,7 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 	wulan.click("Catat diminum")
 	wulan.see("Jangan diberikan lagi", "Uji yanti")
 	wulan.shootBoth("dose")
+	planChange(wulan, id, now)
 	yanti.visit("/dampingan/" + string(id))
 	yanti.click("Diminum")
 	yanti.pick("outcome", care.DoseRefused)
@@ -213,6 +220,23 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 	head.visit("/kasus/" + string(id) + "/layanan")
 	head.see("Metformin")
 	head.lacks("Dolutegravir", "Catat diminum")
+}
+
+// planChange doubles a daily dose from the day after tomorrow.
+func planChange(p *tab, id casework.CaseID, due time.Time) {
+	p.visit("/dampingan/" + string(id) + "/obat")
+	p.click("Ubah atau hentikan : Metformin")
+	p.fill("dose", "2 tablet")
+	p.click("Lihat jadwalnya")
+	p.lacks("Masih resep lama")
+	p.pick("startsAt", due.AddDate(0, 0, 2).Format("20060102T1504"))
+	p.pick("allergiesCompared", "1")
+	p.click("Simpan obat")
+	p.see("Periksa sebelum menyimpan", "Terakhir hari ini", "· 1 tablet, sesudah makan", "Masih resep lama", "· 2 tablet")
+	p.accessible()
+	p.shootBoth("preview")
+	p.click("Simpan obat")
+	p.see("1 tablet, sesudah makan, pukul", ": Metformin 500 mg, 2 tablet")
 }
 
 func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID) {
@@ -237,7 +261,7 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID
 	sari.click("Lanjutkan di sini, alergi sudah dicek : Dolutegravir")
 	sari.click("Metformin 500 mg")
 	sari.fill("why", "dr. Hadi: gula darah normal")
-	sari.click("Hentikan mulai sekarang")
+	sari.click("Hentikan obat")
 	sari.visit(medicines)
 	sari.see("Obat yang sudah dihentikan")
 	sari.visit("/")

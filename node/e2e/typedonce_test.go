@@ -149,6 +149,7 @@ func registerAndAssess(p *tab, typed typedFacts) {
 	typed.give(p, "dose", "1 tablet")
 	typed.give(p, "prescriber", "dr. Contoh")
 	p.pick("times", "07:00")
+	p.click("Lihat jadwalnya")
 	p.click("Masukkan ke daftar obat")
 	p.visit(at + "/formulir/F3")
 	typed.give(p, "obat", factMedicine)

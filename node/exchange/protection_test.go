@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
+	"serasi/node/internal/medicines"
 )
 
 // finished does the work that a call has started, without a background loop.
@@ -47,8 +47,8 @@ func TestAnImportedAllergyStopsTheMedicine(t *testing.T) {
 	}
 	c.Lead = worker.User
 	w.must(w.db.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }))
-	medicine := caseload.NewPrescription{Prescription: care.Prescription{Name: "Amoksisilin 500 mg"}}
-	_, err := w.cases.Medicines().Add(t.Context(), worker, c.ID, medicine)
+	medicine := medicines.NewPrescription{Prescription: care.Prescription{Name: "Amoksisilin 500 mg"}}
+	_, err := medicines.Over(w.cases).Add(t.Context(), worker, c.ID, medicine)
 	if _, stopped := casework.First(casework.Faults(err), func(f casework.Fault) bool { return f.Field == "despiteAllergy" }); !stopped {
 		t.Errorf("the prescription: %v", err)
 	}

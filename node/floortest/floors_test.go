@@ -25,6 +25,7 @@ const cliDir = "cmd/serasi/internal/"
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
 	"node/internal/copies",
+	"node/internal/medchart",
 	"node/internal/namematch",
 	"node/internal/writehook",
 	"node/casework/auditbatch",

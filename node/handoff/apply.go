@@ -184,6 +184,9 @@ func (svc *Service) copyLedgerState(rec *record, s pulledEvent) {
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
 		rec.Aside = wallTime(0) // the other side is there after all
 		rec.Stage, rec.Head, rec.Last = s.Outcome.Stage.String(), s.Outcome.Head, s.Act.String()
+		if s.Act == ledger.Depart {
+			rec.Departed = s.Time.Time()
+		}
 		if s.step.Reason != 0 {
 			rec.Reason = reasonWord(s.Act, s.step.Reason)
 		}

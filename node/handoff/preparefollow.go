@@ -44,7 +44,7 @@ func (svc *Service) currentSource(tx casework.Tx, p referral.Prepared) (referral
 		person, err1 := casework.PersonOf(tx, c)
 		risks, err2 := caseload.DangersOf(tx, c, svc.cfg.Balai)
 		if len(p.What.About()) == 1 {
-			source.Text, err = caseload.ReferralText(tx, c, svc.cfg.Balai, svc.cfg.Now())
+			source.Text, err = caseload.ReferralText(tx, c, svc.cfg.Now())
 			source.Groups = c.Secrecy
 		}
 		if err := cmp.Or(err, err1, err2); err != nil {

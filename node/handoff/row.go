@@ -82,7 +82,6 @@ type record struct {
 	SealKey  ledger.KeyID          `json:"sealKey"`            // the key the offer names
 	Accepted bool                  `json:"accepted,omitempty"` // was accepted once
 	Arrives  casework.CaseID       `json:"arrives,omitempty"`  // destination: id of the case, if its handle is new
-	Follow   string                `json:"follow,omitempty"`   // addenda of the other end: wanted, here
 	Ready    map[string]sealedFile `json:"ready,omitempty"`    // parts sealed for the other end, by name
 	Basis    casework.Basis        `json:"basis,omitempty"`    // source: what the sending rests on
 	Erased   bool                  `json:"erased,omitempty"`   // its person was erased here
@@ -102,7 +101,7 @@ type record struct {
 
 // Words of record.Follow.
 const (
-	followWanted = "wanted"
+	followWanted = referral.AddendaWanted
 	followHere   = "here"
 )
 

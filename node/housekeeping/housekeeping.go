@@ -15,6 +15,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/internal/medicines"
 	"serasi/node/internal/schedule"
 	"serasi/node/member"
 	"serasi/node/room"
@@ -92,6 +93,7 @@ func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
 // mend finishes what an earlier start or release left. Once a week, and after a crash, it reads the
 // whole database; at a start, once the indexes are loaded.
 func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
+	h.report(ctx, "doses of older orders may stay open for twelve hours only", medicines.Over(h.Cases).NoteUpgrade(ctx))
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
 	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))

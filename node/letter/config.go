@@ -38,7 +38,7 @@ type Config struct {
 	// UpdateHead puts the current name of the balai into a letterhead that is still in use.
 	UpdateHead func(Letterhead) Letterhead
 	// ReferralText returns what a referral is prefilled with. Without it, a draft keeps the text of its referral.
-	ReferralText func(casework.Tx, casework.Case, casework.BalaiCode, time.Time) (referral.CaseText, error)
+	ReferralText func(casework.Tx, casework.Case, time.Time) (referral.CaseText, error)
 	// UnitName is what new drafts call a centre.
 	UnitName string
 }

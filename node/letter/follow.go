@@ -63,7 +63,7 @@ func (svc *Service) currentParts(f *file, w writer) ([]Part, error) {
 		}
 	}
 	if f.l.Handoff != "" && f.l.Kind == ReferralLetter && svc.cfg.ReferralText != nil {
-		text, err := svc.cfg.ReferralText(f.tx, *f.c, svc.cfg.Balai, svc.cfg.Now())
+		text, err := svc.cfg.ReferralText(f.tx, *f.c, svc.cfg.Now())
 		if err != nil {
 			return nil, err
 		}

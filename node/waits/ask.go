@@ -266,7 +266,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			}
 		}
 		for _, w := range more.rounds.waitsFor(by.User, now) {
-			list = append(list, candidate{Wait: w, on: on, house: &more.rounds.house})
+			list = append(list, candidate{Wait: w, on: on, house: more.rounds.foldsInto(w, now)})
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
 			list = append(list, candidate{Wait: x.task(d), on: on, due: &d})

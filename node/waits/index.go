@@ -183,6 +183,8 @@ var caseTables = map[table.Name]bool{
 	table.Medicines:       true,
 	table.Reviews:         true,
 	table.Rounds:          true,
+	table.ReturnChecks:    true,
+	table.Allergies:       true,
 	table.Decisions:       true,
 	table.DangerReadings:  true,
 }

@@ -58,6 +58,7 @@ var kinds = map[string]Kind{
 	ToReassess:       {Harm: HarmSafety},
 	IncidentOpen:     {Harm: HarmSafety},
 	ToCheckMedicines: {Harm: HarmSafety},
+	MedicinesHeld:    {Harm: HarmSafety},
 	ToGiveDose:       {Harm: HarmCare},
 	MedicinesUnseen:  {Harm: HarmCare, Acknowledged: true, ReturnsAfter: week},
 	MissedContact:    {Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within},

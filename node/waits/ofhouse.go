@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/medchart"
 )
 
 // MedicinesUnseen tells the lead that no nurse of the house or the team may see a resident's medicines. Words is the house.
@@ -73,37 +74,49 @@ func (r *rounds) hasNurse(now time.Time) bool {
 
 // ofUnseen returns the lead's task for a resident who has no nurse. A house without any staff does not use assignments.
 func (r *rounds) ofUnseen(now time.Time) []Wait {
-	today := casework.DayOf(now.In(r.Zone))
-	isTaken := func(line care.MedicineLine) bool { return !line.Now().Data.EndedBefore(today) }
-	if r.house.ID == "" || !slices.ContainsFunc(r.Lines, isTaken) {
+	isTaken := func(line *medchart.Line) bool { return len(line.Orders(now)) > 0 }
+	if r.house.ID == "" || !slices.ContainsFunc(r.chart.Lines(), isTaken) {
 		return nil
 	}
 	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{r.lead}, May: casework.ReadCase}}
 	w.Kind, w.Words, w.Path = MedicinesUnseen, r.house.Name, "/kasus/"+string(w.Case)+"/orang#tim"
-	w.Since = r.LastChange()
+	w.Since = r.lastChange()
 	return []Wait{w}
 }
 
-// foldRounds makes one task of the doses that are due at one time in a house with staff. The list has passed the access check.
-func foldRounds(list []candidate) []candidate {
-	type round struct {
-		house care.ID
-		at    int64
+// foldsInto returns the house whose one task stands for w, or nil. In a house without staff each lead sees to their
+// own residents, until doses have gone unrecorded for a day.
+func (r *rounds) foldsInto(w Wait, now time.Time) *access.Workplace {
+	switch {
+	case w.Kind != ToGiveDose:
+		return nil
+	case r.house.ID != "":
+		return &r.house
+	case r.home.ID != "" && w.Since.Before(now.AddDate(0, 0, -1)):
+		return &r.home
 	}
-	places := map[round]int{}
+	return nil
+}
+
+// foldRounds makes one task of all open doses in a house. The list has passed the access check.
+func foldRounds(list []candidate) []candidate {
+	places := map[care.ID]int{}
 	out := list[:0]
 	for _, f := range list {
-		if f.Kind != ToGiveDose || f.house == nil || f.house.ID == "" || f.Secret {
+		if f.house == nil || f.Secret {
 			out = append(out, f)
 			continue
 		}
-		key := round{f.house.ID, f.At.Unix()}
-		if _, known := places[key]; !known {
-			places[key] = len(out)
-			task := Errand{Kind: ToGiveDose, Words: f.house.Name, Path: "/wisma/" + string(key.house) + "/obat", At: f.At, Since: f.At, Due: f.Due}
+		if _, known := places[f.house.ID]; !known {
+			places[f.house.ID] = len(out)
+			task := Errand{Kind: ToGiveDose, Words: f.house.Name, Path: "/wisma/" + string(f.house.ID) + "/obat", Since: f.Since, Due: f.Due}
 			out = append(out, candidate{Wait: Wait{Errand: task}})
 		}
-		out[places[key]].Count++
+		task := &out[places[f.house.ID]]
+		task.Count++
+		task.At = slices.MaxFunc([]time.Time{task.At, f.At}, time.Time.Compare)
+		task.Since = slices.MinFunc([]time.Time{task.Since, f.Since}, time.Time.Compare)
+		task.Due = slices.MinFunc([]time.Time{task.Due, f.Due}, time.Time.Compare)
 	}
 	return out
 }

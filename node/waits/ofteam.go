@@ -2,13 +2,10 @@ package waits
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/access"
-	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -21,8 +18,9 @@ const (
 	SectionSigned    = "section signed"   // she has signed it; Words is her name
 	SectionGivenBack = "section declined" // or given it back
 	SectionStuck     = "section stuck"    // or is late, or cannot open the case any more
-	ToGiveDose       = "dose"             // At is its time
+	ToGiveDose       = "dose"             // At is the newest open dose, and Since the oldest
 	ToCheckMedicines = "medicines"        // the person came with medicines: go on with them, or stop them
+	MedicinesHeld    = "medicines held"   // a medicine waits for a confirmation, or an allergy is not on the list
 )
 
 // A caseTeam is who helps with a case.
@@ -66,77 +64,14 @@ func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []Wait {
 	return []Wait{ask, back}
 }
 
-// rounds are the medicines of a case. Their doses come back each day without a row being written, so
-// they are worked out when somebody asks. Only those who keep the list hear of them: to other readers
-// of the case an errand would tell of a medicine that they may not see.
-type rounds struct {
-	care.Medication
-	about  Errand
-	here   casework.BalaiCode
-	lead   casework.UserID
-	groups []casework.Secrecy // of the case; a nurse may lack the grant
-	house  access.Workplace   // if it has staff
-	team   []access.TeamMember
-	nurses []casework.UserID
-	grants []access.Grant // of the nurses, if the case needs one
-}
-
-// keepers returns all who may be waited for.
-func (r *rounds) keepers() (all []casework.UserID) {
-	if r == nil {
-		return nil
-	}
-	all = slices.Clone(r.nurses)
-	if r.lead != "" {
-		all = append(all, r.lead)
-	}
-	return all
-}
-
-// waitsFor returns what waits for a user at now: for the nurses, and for the lead where none of them may come.
-func (r *rounds) waitsFor(user casework.UserID, now time.Time) (list []Wait) {
-	if r == nil {
-		return nil
-	}
-	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{user}, May: access.Assist}}
-	onlyLate, page := false, "/dampingan/"+string(w.Case)
-	switch {
-	case user == r.lead:
-		onlyLate, page = r.hasNurse(now), "/kasus/"+string(w.Case)+"/layanan"
-		if !onlyLate {
-			list = r.ofUnseen(now)
-		}
-		onlyLate = onlyLate && !r.isNurse(user, now)
-	case !r.isNurse(user, now):
-		return nil
-	}
-	if onlyLate && len(r.groups) == 0 {
-		return nil
-	}
-	w.Path = page + "#obat"
-	if brought := r.Brought(r.here, casework.DayOf(now.In(r.Zone))); len(brought) > 0 {
-		check := w
-		check.Kind, check.Due, check.Path = ToCheckMedicines, check.Since.Add(within), strings.TrimSuffix(page, "/layanan")+"/obat"
-		list = append(list, check)
-	}
-	for _, open := range r.Open(now) {
-		w.Kind, w.At, w.Since, w.Due = ToGiveDose, open.At, open.At, open.At.Add(care.DoseLeeway)
-		if !onlyLate || now.After(w.Due) {
-			list = append(list, w)
-		}
-	}
-	return list
-}
-
 // addTeamWork adds what waits for the colleagues of an open case. since is when it came to this balai.
 func (r *reader) addTeamWork(t *entry, c casework.Case, since time.Time) error {
-	today := casework.DayOf(r.cfg.Clock().In(r.cfg.Zone))
-	m, err := caseload.MedicationOf(r.tx, c, r.cfg.Balai, r.cfg.Zone, today.Plus(-1), today)
+	lastStep, err := r.tx.Last(table.Medicines, string(c.ID))
 	if err != nil {
 		return err
 	}
 	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
-	if err != nil || len(requests)+len(m.Lines) == 0 {
+	if err != nil || len(requests) == 0 && lastStep == "" {
 		return err
 	}
 	team := caseTeam{c: c, staff: r.staff}
@@ -144,10 +79,8 @@ func (r *reader) addTeamWork(t *entry, c casework.Case, since time.Time) error {
 		return err
 	}
 	t.followsStaff = true
-	if len(m.Lines) > 0 && !m.Gone {
-		about := Errand{Case: c.ID, Number: c.Number, Since: since}
-		t.rounds = &rounds{Medication: m, about: about, here: r.cfg.Balai, lead: c.Lead, groups: c.Groups()}
-		if err := r.addNurses(t.rounds, c); err != nil {
+	if lastStep != "" {
+		if t.rounds, err = r.readRounds(c, since); err != nil {
 			return err
 		}
 	}

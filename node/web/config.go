@@ -24,6 +24,7 @@ type Config struct {
 
 	Sessions Sessions
 	News     News
+	Changes  *Changes   // nil: open pages do not follow a case
 	Once     *once.Book // remembers the forms that were sent
 
 	Cases    *caseload.Cases   // drafts, and the frame of a case

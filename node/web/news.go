@@ -13,6 +13,7 @@ const streamPath = "/aliran"
 
 func newsRoutes(r router) {
 	r.add("GET "+streamPath, (*Visit).stream, onlyNews, routeKind{span: streamTime}, NoRight)
+	r.WithoutSession("GET "+changesPath, awaitChanges, onlyNews)
 }
 
 // A stream sends heartbeats to detect dead connections, and ends after a while so that

@@ -23,6 +23,12 @@ func (v *Visit) MedicineTimes(p care.Prescription) string {
 	}
 	times := v.T("medicine.at", "times", strings.ReplaceAll(strings.Join(p.Times, ", "), ":", "."))
 	switch {
+	case len(p.Weekdays) > 0:
+		var days []string
+		for _, day := range p.Weekdays {
+			days = append(days, v.Code("medicine.weekday", day))
+		}
+		return words.Dotted(strings.Join(days, ", "), times)
 	case p.EveryMonths > 0:
 		return words.Dotted(v.N("medicine.every.months", p.EveryMonths), times)
 	case p.HasInterval():

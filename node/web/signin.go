@@ -82,12 +82,16 @@ func (v *Visit) BrowserSecret() string {
 
 // findSession reads who the visitor is. If the session is over, the actor is zero.
 func (v *Visit) findSession() (by casework.Actor, s access.Session, err error) {
+	ctx := v.Ctx
+	if v.Request.Header.Get(refreshHeader) != "" {
+		ctx = access.Unattended(ctx)
+	}
 	for _, name := range []string{v.site.cookieName(), v.site.sharedCookie()} {
 		c, missing := v.Request.Cookie(name)
 		if missing != nil || c.Value == "" {
 			continue
 		}
-		by, s, err = v.site.cfg.Sessions.Session(v.Ctx, c.Value)
+		by, s, err = v.site.cfg.Sessions.Session(ctx, c.Value)
 		if errors.Is(err, casework.Unknown) {
 			continue
 		}

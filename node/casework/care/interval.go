@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 )
@@ -17,7 +16,7 @@ const (
 	MaxEveryMonths = 12
 )
 
-// HasInterval reports whether p is due less often than daily.
+// HasInterval reports whether p is due every so many days or months.
 func (p Prescription) HasInterval() bool { return p.EveryDays > 1 || p.EveryMonths > 0 }
 
 func (p Prescription) checkInterval(f *casework.Checker) {
@@ -35,31 +34,11 @@ func (p Prescription) checkInterval(f *casework.Checker) {
 	}
 }
 
-// NextDay returns the first day, from day on, that fits the interval. It counts from p.From. In a month that is too
-// short, a monthly medicine is due on the last day.
-func (p Prescription) NextDay(day casework.Day) casework.Day {
-	switch {
-	case day <= p.From:
-		return p.From
-	case p.EveryMonths > 0:
-		from, to := p.From.In(time.UTC), day.In(time.UTC)
-		months := 12*(to.Year()-from.Year()) + int(to.Month()-from.Month())
-		months -= months % p.EveryMonths
-		if p.From.Months(months) < day {
-			months += p.EveryMonths
-		}
-		return p.From.Months(months)
-	case p.EveryDays > 1:
-		return day.Plus((p.EveryDays - p.From.Until(day)%p.EveryDays) % p.EveryDays)
-	}
-	return day
-}
-
-// DueOn reports whether m is to be given on a day.
-func (m Medicine) DueOn(day casework.Day) bool { return m.TakenOn(day) && m.NextDay(day) == day }
-
 // SharesDayWith is false for intervals that never meet, such as each Monday and each Thursday.
 func (p Prescription) SharesDayWith(other Prescription) bool {
+	if len(p.Weekdays) > 0 && len(other.Weekdays) > 0 {
+		return slices.ContainsFunc(p.Weekdays, func(day string) bool { return slices.Contains(other.Weekdays, day) })
+	}
 	return p.EveryDays < 2 || p.EveryDays != other.EveryDays || p.From.Until(other.From)%p.EveryDays == 0
 }
 
@@ -82,8 +61,9 @@ func (p Prescription) intervalPrefix() string {
 	return fmt.Sprintf(intervalFormat, p.intervalInWords(), strings.Join(p.Times, " "))
 }
 
-// Encoded returns p as it is stored and sent.
+// Encoded returns p as it is stored and sent if release 0.5 can schedule it. See EncodedInWords for the others.
 func (p Prescription) Encoded() Prescription {
+	p.Dose = rulesPrefix(p.limitsInWords()) + p.Dose
 	if p.HasInterval() {
 		p.Dose = p.intervalPrefix() + p.Dose
 		p.Times = nil
@@ -92,8 +72,15 @@ func (p Prescription) Encoded() Prescription {
 	return p
 }
 
-// Decoded undoes Encoded. Words that make no valid prescription stay in the dose.
+// Decoded undoes Encoded and EncodedInWords. Words that make no valid prescription stay in the dose.
 func (p Prescription) Decoded() Prescription {
+	if !strings.HasPrefix(p.Dose, "[") {
+		return p
+	}
+	return p.decodedInterval().decodedRules()
+}
+
+func (p Prescription) decodedInterval() Prescription {
 	match := intervalPattern.FindStringSubmatch(p.Dose)
 	if match == nil || p.HasInterval() {
 		return p

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"serasi/node/casework"
@@ -24,6 +25,17 @@ type Prescription struct {
 
 	EveryDays   int `json:"everyDays,omitempty" doc:"Days between doses, from the first day: 7 is weekly, 1 daily"`
 	EveryMonths int `json:"everyMonths,omitempty" doc:"Months between doses. Without both, a new medicine is daily and a change keeps the interval"`
+
+	StartsAt time.Time `json:"startsAt,omitzero" doc:"When it begins, and the order before it ends. Without it: with its next dose from the first day on"`
+	EndsAt   time.Time `json:"endsAt,omitzero" doc:"It holds until just before this. Without it: to the end of the last day"`
+	Weekdays []string  `json:"weekdays,omitempty" doc:"Only on these days: mon, tue, wed, thu, fri, sat, sun"`
+
+	AsNeededFor    string `json:"asNeededFor,omitempty" doc:"What a medicine without times is given for"`
+	MinGap         int    `json:"minGap,omitempty" doc:"Minutes since the substance was last given. Without it: half the shortest interval, or 30 if as needed"`
+	MaxPer24h      int    `json:"maxPer24h,omitempty" doc:"Doses of the substance in any 24 hours"`
+	TimeCritical   bool   `json:"timeCritical,omitempty" doc:"A dose is offered 30 minutes either side of its time, instead of an hour"`
+	VariableAmount bool   `json:"variableAmount,omitempty" doc:"Staff enter the amount with each dose"`
+	Giver          string `json:"giver,omitempty" doc:"Who gives it, if not the staff of the balai"`
 }
 
 // Check returns what is wrong with p.
@@ -42,6 +54,7 @@ func (p Prescription) Check() []casework.Fault {
 	f.InOrder("until", p.From, p.Until)
 	f.OneOfOrEmpty("secrecy", string(p.Secrecy), casework.StringsOf(casework.Secrecies...)...)
 	p.checkInterval(&f)
+	p.checkLimits(&f)
 	return f
 }
 
@@ -50,37 +63,42 @@ func (p Prescription) Check() []casework.Fault {
 type Medicine struct {
 	Prescription
 	Line    ID     `json:"line"` // the id of the first step
-	Step    uint64 `json:"step"` // 1, 2, ...; the highest counts
+	Step    uint64 `json:"step"` // 1, 2, ...; two balai can write the same number
 	Stopped string `json:"stopped,omitempty" doc:"Why it is not taken any more"`
 
 	DespiteAllergy bool `json:"despiteAllergy,omitempty" doc:"The prescriber knows that the allergies name it"`
+
+	Format    int       `json:"format,omitempty" doc:"2. Absent if release 0.5 or earlier wrote the step or passed it on"`
+	UTCOffset int       `json:"utcOffset,omitempty" doc:"Minutes, at the balai that wrote the step"`
+	StoppedAt time.Time `json:"stoppedAt,omitzero"`
+	Confirms  bool      `json:"confirms,omitempty" doc:"The step changes no order"`
+	Seen      []ID      `json:"seen,omitempty" doc:"Opaque: the stops, allergies and orders of other balai that its author has seen"`
+	Alongside []ID      `json:"alongside,omitempty" doc:"Other lines of the substance that are meant to go on"`
 }
+
+// MedicineFormat is the Format of the steps that this program writes.
+const MedicineFormat = 2
+
+// maxUTCOffset is in minutes.
+const maxUTCOffset = 14 * 60
 
 // Check returns what is wrong with m.
 func (m Medicine) Check() []casework.Fault {
 	f := casework.Checker(m.Prescription.Check())
 	f.NeedID("line", string(m.Line))
 	f.Text("stopped", m.Stopped, casework.MaxValue)
+	if m.UTCOffset < -maxUTCOffset || m.UTCOffset > maxUTCOffset {
+		f.Addf("utcOffset", "must be %d to %d", -maxUTCOffset, maxUTCOffset)
+	}
+	for _, id := range slices.Concat(m.Seen, m.Alongside) {
+		f.NeedID("seen", string(id))
+	}
 	return f
 }
-
-// TakenOn reports whether m is taken on a day.
-func (m Medicine) TakenOn(day casework.Day) bool { return m.From <= day && !m.EndedBefore(day) }
 
 // EndedBefore reports whether m was stopped, or its last day lies before day.
 func (m Medicine) EndedBefore(day casework.Day) bool {
 	return m.Stopped != "" || m.Until != "" && m.Until < day
-}
-
-// A MedicineLine is the steps of one medicine, oldest first. It is never empty.
-type MedicineLine []Record[Medicine]
-
-// Now returns the step that counts.
-func (l MedicineLine) Now() Record[Medicine] { return l[len(l)-1] }
-
-// Tells reports whether any step of l gives away a group of which the reader must not know.
-func (l MedicineLine) Tells(closed func(casework.Secrecy) bool) bool {
-	return slices.ContainsFunc(l, func(r Record[Medicine]) bool { return r.Data.Secrecy != "" && closed(r.Data.Secrecy) })
 }
 
 // WithoutMedicines returns a copy of c that lacks the medicines of some secrecy groups, their doses, and allergies to them.
@@ -113,23 +131,6 @@ func (c Care) WithoutMedicines(closed func(casework.Secrecy) bool) Care {
 		}
 		return true
 	})
-}
-
-// MedicineLines decodes stored steps and sorts them into their lines, in the order in which these were begun.
-func MedicineLines(steps []Record[Medicine]) (lines []MedicineLine) {
-	steps = slices.Clone(steps)
-	slices.SortFunc(steps, func(a, b Record[Medicine]) int {
-		return cmp.Or(cmp.Compare(a.Data.Step, b.Data.Step), a.Written.Compare(b.Written), cmp.Compare(a.Data.Name, b.Data.Name), cmp.Compare(a.ID, b.ID))
-	})
-	place := map[ID]int{}
-	for _, r := range steps {
-		r.Data.Prescription = r.Data.Decoded()
-		if _, known := place[r.Data.Line]; !known {
-			place[r.Data.Line], lines = len(lines), append(lines, nil)
-		}
-		lines[place[r.Data.Line]] = append(lines[place[r.Data.Line]], r)
-	}
-	return lines
 }
 
 // tellingNames are how the names of medicines begin that give a secret away, in Indonesian and in English.
@@ -167,12 +168,12 @@ func wordsOf(s string) []string {
 	return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return !unicode.IsLetter(r) })
 }
 
-// Allergies are what somebody does not bear. Rows are only added, and the highest step counts.
+// Allergies are what somebody does not bear. Rows are only added, and a list counts until a later one replaces it.
 type Allergies struct {
 	To   string `json:"to,omitempty" doc:"Empty: it was asked, and there are none"`
 	Step uint64 `json:"step"`
 
-	Replaces []ID `json:"replaces,omitempty" hidden:"true"` // the lists of other cases of the person that its author saw
+	Replaces []ID `json:"replaces,omitempty" hidden:"true"` // the lists that its author saw, and the mentions that they struck out
 }
 
 // Check returns what is wrong with a.
@@ -189,6 +190,15 @@ func (a Allergies) Check() []casework.Fault {
 // It knows nothing of brands and related substances.
 func (a Allergies) Name(medicine string) bool {
 	return slices.ContainsFunc(AllergyItems(a.To), func(item string) bool { return namesSubstance(item, medicine) })
+}
+
+// Covers reports whether a has every substance of an item, so that the item would add nothing to the check.
+func (a Allergies) Covers(item string) bool {
+	listed, wanted := substanceKeys(wordsOf(a.To)), substanceKeys(wordsOf(item))
+	if len(wanted) == 0 {
+		return MergeAllergies(a.To, item) == a.To
+	}
+	return !slices.ContainsFunc(wanted, func(key string) bool { return !slices.Contains(listed, key) })
 }
 
 // AllergiesWithout returns the records without the items that give away a group of which the reader must not

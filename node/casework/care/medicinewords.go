@@ -21,9 +21,10 @@ func (m Medicine) InWords() string {
 	if len(m.Times) > 0 {
 		when = "pukul " + strings.Join(m.Times, ", ")
 	}
-	if m.HasInterval() {
-		when = m.intervalInWords() + " " + when
+	if m.IsRare() {
+		when = m.daysInWords() + " " + when
 	}
+	when = strings.Join(append([]string{when}, m.limitsInWords()...), ", ")
 	if m.Until != "" {
 		until = " sampai " + string(m.Until)
 	}
@@ -38,13 +39,24 @@ func (a Allergies) InWords() string {
 	return "Alergi: " + a.To
 }
 
-var doseWords = map[string]string{DoseTaken: "diminum", DoseRefused: "tidak mau", DoseWithheld: "tidak diberikan", DoseSlip: "salah catat"}
+var doseWords = map[string]string{
+	DoseTaken: "diminum", DoseRefused: "tidak mau", DoseWithheld: "tidak diberikan", DoseSlip: "salah catat",
+	DoseUnknown: "tidak diketahui", DoseCancelled: "dibatalkan",
+}
 
 // InWords says r in Indonesian.
 func (r Round) InWords() string {
 	parts := []string{string(r.Day)}
 	for _, d := range r.Doses {
-		parts = append(parts, joined(d.What+" pukul "+d.Time+" "+doseWords[d.Outcome], d.Remark))
+		d = d.Decoded()
+		text := d.What + " pukul " + d.Time + " " + doseWords[d.Outcome]
+		if d.Outcome == DoseTaken && !d.GivenAt.IsZero() && !d.Estimated {
+			text += " pada " + d.GivenAt.Format(instantInWords)
+		}
+		if d.Giver != "" {
+			text += ", " + wordsGiver + d.Giver
+		}
+		parts = append(parts, joined(text, d.Remark))
 	}
 	return joined(parts...)
 }

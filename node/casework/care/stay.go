@@ -101,6 +101,9 @@ type Absence struct {
 	Where string       `json:"where,omitempty"`
 	From  casework.Day `json:"from"`
 	Until casework.Day `json:"until,omitempty"` // "": not back yet
+
+	LeftAt time.Time `json:"leftAt,omitzero" doc:"Absent if only the day is known"`
+	BackAt time.Time `json:"backAt,omitzero" doc:"Absent if only the day is known"`
 }
 
 // A Stay is one bed that somebody had for a while. The names of house and bed

@@ -97,3 +97,44 @@ func SameMedicine(a, b string) bool {
 	}
 	return strings.EqualFold(joined(a), joined(b)) || folded(a) == folded(b)
 }
+
+// fillerWords name no substance in the name of a medicine, although an allergy may consist of one.
+var fillerWords = substanceKeys(strings.Fields(
+	"vitamin kompleks forte plus retard tetes mata telinga suntik ampul vial oral syrup cream injection suspensi puyer sachet gram unit " +
+		"pagi siang sore malam anak dewasa generik lepas lambat dekanoat besilat fumarat klorida fosfat asetat sitrat laktat karbonat"))
+
+var shortName = regexp.MustCompile(`\b\pL[\pL\d]*`)
+
+// A Substance is what the name of a medicine says of its ingredients.
+type Substance []string
+
+// SubstanceOf reads a name as the allergy check does. Short words count only at its beginning, as in TLD, or if
+// it has no other, as in Vitamin B12.
+func SubstanceOf(name string) Substance {
+	isFiller := func(key string) bool { return slices.Contains(commonWords, key) || slices.Contains(fillerWords, key) }
+	isUnit := func(word string) bool {
+		return slices.Contains([]string{"mg", "mcg", "ml", "iu", "tab", "inj", "vit", "pil"}, word)
+	}
+	var keys Substance
+	words := slices.DeleteFunc(wordsOf(name), isUnit)
+	for i, word := range words {
+		own := slices.DeleteFunc(substanceKeys([]string{word}), isFiller)
+		keys = append(keys, own...)
+		if i > 0 && len(own) > 0 {
+			keys = append(keys, substanceKeys([]string{words[i-1] + word})...)
+		}
+		if i == 0 && len(word) == shortestSubstance-1 {
+			keys = append(keys, word)
+		}
+	}
+	if len(keys) > 0 {
+		return keys
+	}
+	words = slices.DeleteFunc(shortName.FindAllString(strings.ToLower(name), -1), func(w string) bool { return isUnit(w) || w == "tablet" })
+	return Substance{foldSpelling(strings.Join(words, " "))}
+}
+
+// Overlaps reports whether two medicines share an ingredient.
+func (s Substance) Overlaps(other Substance) bool {
+	return slices.ContainsFunc(s, func(key string) bool { return slices.Contains(other, key) })
+}

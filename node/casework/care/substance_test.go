@@ -73,3 +73,23 @@ func TestSpellingHidesNeitherADoubleNorASecret(t *testing.T) {
 		t.Error("a spelling makes an antiretroviral an ordinary medicine")
 	}
 }
+
+func TestWhichMedicinesShareASubstance(t *testing.T) {
+	for names, want := range map[[2]string]bool{
+		{"Amlodipin 5 mg", "amlodipine besilat 10mg tablet"}: true,
+		{"Haloperidol 2 mg", "Haloperidol dekanoat"}:         true,
+		{"PCT", "Parasetamol sirup"}:                         true,
+		{"Co-trimoxazole", "Kotrimoksazol"}:                  true,
+		{"TLD", "TLD (tenofovir)"}:                           true,
+		{"Vitamin B12", "vitamin b12 50 mcg tablet"}:         true,
+		{"Vitamin B12", "Vitamin B6"}:                        false,
+		{"Vitamin B kompleks", "Vitamin C"}:                  false,
+		{"Tablet Fe", "Amlodipin tablet"}:                    false,
+		{"Asam folat", "Asam mefenamat"}:                     false,
+		{"Flufenazin dekanoat", "Haloperidol dekanoat"}:      false,
+	} {
+		if care.SubstanceOf(names[0]).Overlaps(care.SubstanceOf(names[1])) != want {
+			t.Errorf("%q: want %v", names, want)
+		}
+	}
+}

@@ -228,7 +228,13 @@ type Stored struct {
 
 	// Forgotten says how confidential the offer was, once its summary is due to be destroyed. It names no group.
 	Forgotten Forgotten `json:"forgotten,omitempty"`
+
+	Departed time.Time `json:"departed,omitzero"` // when the ledger learned that the person had set out
+	Follow   string    `json:"follow,omitempty"`  // addenda of the other end: wanted, here
 }
+
+// AddendaWanted is Stored.Follow until the other end's last entries are here.
+const AddendaWanted = "wanted"
 
 // Forgotten is what remains of the secrecy groups of an offer after its retention period. The words are stored.
 type Forgotten string

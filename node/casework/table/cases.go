@@ -32,7 +32,7 @@ var (
 	Services      = ofCase("services", "care.Service", travels, aboutCase, revokesNothing)
 	Provisions    = ofCase("provisions", "care.Provision", travels, aboutCase, revokesNothing)
 	Tasks         = ofCase("tasks", "care.Task", travels, aboutCase, revokesNothing)
-	Stays         = ofCase("stays", "care.Stay", travels, aboutCase, onCard, revokesNothing) // the board of beds
+	Stays         = ofCase("stays", "care.Stay", travels, aboutBoth, onCard, revokesNothing) // the board of beds
 	Discharges    = ofCase("discharges", "care.Discharge", travels, aboutCase, revokesNothing)
 	Visits        = ofCase("visits", "care.Visit", travels, aboutCase, revokesNothing)
 	CareIncidents = ofCase("care incidents", "care.Incident", travels, aboutCase, revokesNothing)

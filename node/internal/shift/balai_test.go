@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/client"
+	"serasi/node/internal/medicines"
 	"serasi/node/internal/shift"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -96,12 +97,12 @@ func tablet(name string) object {
 }
 
 // prescribe returns the round in which all is taken.
-func (b balai) prescribe(id casework.CaseID, names ...string) shift.GivenRound {
-	round := shift.GivenRound{Time: roundTime}
+func (b balai) prescribe(id casework.CaseID, names ...string) medicines.GivenRound {
+	round := medicines.GivenRound{Time: roundTime}
 	for _, name := range names {
 		var made struct{ ID care.ID }
 		b.Must("worker", http.MethodPost, casePath(id, "/medicines"), tablet(name), &made)
-		round.Doses = append(round.Doses, shift.GivenDose{Medicine: made.ID, Step: 1, Outcome: care.DoseTaken})
+		round.Doses = append(round.Doses, medicines.GivenDose{Medicine: made.ID, Step: 1, Outcome: care.DoseTaken})
 	}
 	return round
 }

@@ -65,31 +65,35 @@ func (s *Service) Charts(ctx context.Context, by casework.Actor, id care.ID, mon
 }
 
 func (r request) chart(o occupant, first, last casework.Day) (*DoseChart, error) {
-	kept, err := o.Medicines(first, last)
-	if kept == nil || len(kept.Lines) == 0 || err != nil {
+	doses, medicines, err := r.medicines(o, first, last)
+	if doses == nil || len(doses.Lines()) == 0 {
 		return nil, err
 	}
 	now := r.base.Now()
 	person, err := o.Person()
-	medicines := &ResidentMedicines{Allergies: kept.Allergies, AsNeeded: asNeeded(kept, casework.DayOf(now))}
 	chart := &DoseChart{Resident: Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, Medicines: medicines}}
-	for _, round := range roundsOf(kept, first, last, now) {
+	for _, round := range roundsOf(doses, first, last, now) {
 		for _, dose := range round.Doses {
 			if dose.State == care.DoseAway && round.At.After(now) { // the person may be back by then
 				dose.State = care.DoseLater
 			}
-			chart.row(dose, round.Time, first.Until(last)+1).States[first.Until(round.Day)] = dose.State
+			day := first.Until(round.Day)
+			row := chart.row(dose, round.Time, day, first.Until(last)+1)
+			row.States[day], row.Allergic = dose.State, row.Allergic || dose.Allergic
 		}
 	}
 	slices.SortStableFunc(chart.Rows, func(a, b DoseChartRow) int { return cmp.Compare(a.Time, b.Time) })
 	return chart, err
 }
 
-func (c *DoseChart) row(dose RoundDose, at string, days int) *DoseChartRow {
-	i := slices.IndexFunc(c.Rows, func(r DoseChartRow) bool { return r.Name == dose.Name && r.Dose == dose.Dose && r.Time == at })
+// row gives a second dose of one minute its own row.
+func (c *DoseChart) row(dose RoundDose, at string, day, days int) *DoseChartRow {
+	i := slices.IndexFunc(c.Rows, func(r DoseChartRow) bool {
+		return r.Name == dose.Name && r.Dose == dose.Dose && r.Time == at && r.States[day] == ""
+	})
 	if i < 0 {
 		i = len(c.Rows)
-		c.Rows = append(c.Rows, DoseChartRow{Name: dose.Name, Dose: dose.Dose, Time: at, Allergic: dose.Allergic, States: make([]string, days)})
+		c.Rows = append(c.Rows, DoseChartRow{Name: dose.Name, Dose: dose.Dose, Time: at, States: make([]string, days)})
 	}
 	return &c.Rows[i]
 }

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/medchart"
 )
 
 // An EventKind is something that the next shift must know.
@@ -19,19 +19,20 @@ type EventKind string
 const (
 	Incident        EventKind = "incident"
 	MissedDose      EventKind = "dose"
+	FlaggedDose     EventKind = "flagged"
 	Arrival         EventKind = "arrival"
 	ChangedMedicine EventKind = "medicine"
 )
 
 // EventKinds has the most pressing kind first.
-var EventKinds = []EventKind{Incident, MissedDose, ChangedMedicine, Arrival}
+var EventKinds = []EventKind{Incident, FlaggedDose, MissedDose, ChangedMedicine, Arrival}
 
 // A HouseEvent is something that happened to a resident.
 type HouseEvent struct {
-	Kind      EventKind       `json:"kind" doc:"incident, dose (not taken), medicine or arrival"`
+	Kind      EventKind       `json:"kind" doc:"incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine or arrival"`
 	Case      casework.CaseID `json:"case"`
 	At        time.Time       `json:"at"`
-	State     string          `json:"state,omitempty" doc:"The incident's event; the dose's state; added, changed or stopped; bed or back"`
+	State     string          `json:"state,omitempty" doc:"The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; bed or back"`
 	Medicines []string        `json:"medicines,omitempty"`
 }
 
@@ -78,32 +79,67 @@ func arrivals(stay care.Record[care.Stay], since time.Time) (events []HouseEvent
 	return events
 }
 
-var missedStates = []string{care.DoseRefused, care.DoseWithheld, care.DoseLate, care.DoseMissed}
+var missedStates = []string{care.DoseRefused, care.DoseWithheld, care.DoseUnknown, care.DoseLate, care.DoseMissed}
 
-func missedDoses(recent []MedicineRound, since time.Time) (events []HouseEvent) {
-	for _, round := range recent {
-		names := map[string][]string{}
-		for _, dose := range round.Doses {
-			names[dose.State] = append(names[dose.State], dose.Name)
+// isHarmless is true for a flag that says only when or where a dose was given.
+func isHarmless(flag care.DoseHold) bool { return flag == care.HoldLate || flag == care.HoldAway }
+
+func doseEvents(recent []MedicineRound, since time.Time) (events []HouseEvent) {
+	add := func(kind EventKind, at time.Time, state, name string) {
+		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.Kind == kind && e.State == state && e.At.Equal(at) })
+		if i < 0 {
+			i = len(events)
+			events = append(events, HouseEvent{Kind: kind, At: at, State: state})
 		}
-		for _, state := range missedStates {
-			if len(names[state]) > 0 && round.At.After(since) {
-				events = append(events, HouseEvent{Kind: MissedDose, At: round.At, State: state, Medicines: names[state]})
+		events[i].Medicines = append(events[i].Medicines, name)
+	}
+	for _, round := range recent {
+		for _, dose := range round.Doses {
+			switch flags := slices.DeleteFunc(slices.Clone(dose.Slot.Flags), isHarmless); {
+			case !round.At.After(since):
+			case len(flags) > 0:
+				add(FlaggedDose, round.At, string(flags[0]), dose.Name)
+			case slices.Contains(missedStates, dose.State) || dose.State == care.DoseAway && dose.IsOpen():
+				add(MissedDose, round.At, dose.State, dose.Name)
 			}
 		}
 	}
 	return events
 }
 
-func changedMedicines(kept *caseload.KeptMedicines, since time.Time) (events []HouseEvent) {
-	for _, line := range kept.Lines {
-		step, state := line.Now(), "changed"
+// StillOpen is the state of the one MissedDose that stands for all open doses from before the other events.
+const StillOpen = "open"
+
+func olderDoses(status medchart.Status, since time.Time) []HouseEvent {
+	if status.Oldest.IsZero() || status.Oldest.After(since) {
+		return nil
+	}
+	return []HouseEvent{{Kind: MissedDose, At: status.Oldest, State: StillOpen}}
+}
+
+// lastChange counts a planned order once more when it starts.
+func lastChange(changes []medchart.Step, now time.Time) (last medchart.Step) {
+	for _, step := range changes {
+		if start := step.Data.StartsAt; step.Data.Stopped == "" && last.Data.Stopped == "" && start.After(step.Written) && !start.After(now) {
+			step.Written = start
+		}
+		if step.Data.Stopped != "" || !step.Written.Before(last.Written) {
+			last = step
+		}
+	}
+	return last
+}
+
+func changedMedicines(chart *medchart.Chart, since, now time.Time) (events []HouseEvent) {
+	for _, line := range chart.Lines() {
+		changes := line.Changes()
+		step, state := lastChange(changes, now), "changed"
 		switch {
 		case step.Written.Before(since):
 			continue
-		case step.Data.Stopped != "":
+		case line.Head().Data.Stopped != "":
 			state = "stopped"
-		case len(line) == 1:
+		case len(changes) == 1:
 			state = "added"
 		}
 		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.State == state && distance(e.At, step.Written) < time.Hour })

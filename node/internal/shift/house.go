@@ -38,7 +38,7 @@ type Resident struct {
 	Bed       string               `json:"bed"`
 	ReadsFile bool                 `json:"readsFile,omitempty" doc:"You may open the whole case"`
 	Portrait  bool                 `json:"portrait,omitempty" doc:"getPortrait has a picture"`
-	Medicines *ResidentMedicines   `json:"medicines,omitempty" doc:"Only for the nurses and the lead"`
+	Medicines *ResidentMedicines   `json:"medicines,omitempty" doc:"Only for the nurses, the lead, and carers who give doses"`
 	Notes     []caseload.BriefNote `json:"notes,omitempty" doc:"Those written in the last 24 hours that you may read, oldest first"`
 }
 
@@ -140,7 +140,7 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	now, firstDay := r.base.Now(), casework.DayOf(to.Since)
 	person, err1 := o.Person()
 	picture, err2 := portraitDocument(r.tx, o.ID())
-	kept, err3 := o.Medicines(min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
+	chart, given, err3 := r.medicines(o, min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
 	events, err4 := r.incidents(o, to.Since)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return err
@@ -148,10 +148,15 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	person.Away = o.stay.Data.NowAway()
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	events = append(events, arrivals(*o.stay, to.Since)...)
-	if kept != nil {
-		recent := roundsOf(kept, firstDay, casework.DayOf(now), now)
-		row.Medicines = medicinesOf(kept, recent, q.Day, now)
-		events = slices.Concat(events, missedDoses(recent, to.Since), changedMedicines(kept, to.Since))
+	if chart != nil {
+		recent := roundsOf(chart, firstDay, casework.DayOf(now.Add(care.DoseLeeway)), now)
+		row.Medicines = given
+		if q.Day == "" {
+			given.addRounds(recent, now)
+		} else {
+			given.Rounds = roundsOf(chart, q.Day, q.Day, now)
+		}
+		events = slices.Concat(events, doseEvents(recent, to.Since), olderDoses(given.Status, to.Since), changedMedicines(chart, to.Since, now))
 	}
 	for _, e := range events {
 		e.Case = o.ID()

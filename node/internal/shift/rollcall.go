@@ -94,7 +94,7 @@ func (r request) changeState(house care.House, change RollCallChange, day casewo
 	if StateOf(o.stay.Data.NowAway()) == change.State {
 		return nil
 	}
-	if err := setState(&o.stay.Data, change.State, day); err != nil {
+	if err := setState(&o.stay.Data, change.State, day, r.base.Now()); err != nil {
 		return err
 	}
 	if err := o.SaveStay(o.stay); err != nil || change.State != Missing {
@@ -103,20 +103,27 @@ func (r request) changeState(house care.House, change RollCallChange, day casewo
 	return o.ReportIncident(caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
 }
 
-func setState(stay *care.Stay, state string, day casework.Day) error {
+// setState leaves the hour of an earlier day unknown.
+func setState(stay *care.Stay, state string, day casework.Day, now time.Time) error {
+	var at time.Time
+	if day == casework.DayOf(now) {
+		at = now.UTC()
+	}
 	var faults casework.Checker
 	faults.OneOf("state", state, append([]string{Present}, care.AbsenceKinds...)...)
 	lastChange := stay.From
 	if len(stay.Away) > 0 {
 		last := &stay.Away[len(stay.Away)-1]
 		lastChange = max(last.From, last.Until)
-		last.Until = cmp.Or(last.Until, day)
+		if last.Until == "" {
+			last.Until, last.BackAt = day, at
+		}
 	}
 	if day < lastChange {
 		faults.Addf("state", "a later day is recorded for this person already; enter the days in their order")
 	}
 	if state != Present {
-		stay.Away = append(stay.Away, care.Absence{Kind: state, From: day})
+		stay.Away = append(stay.Away, care.Absence{Kind: state, From: day, LeftAt: at})
 	}
 	return casework.Faulty(faults...)
 }

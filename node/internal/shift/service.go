@@ -19,7 +19,6 @@ import (
 const (
 	ofShift      = "house shift"
 	ofRollCall   = "stay"
-	ofDose       = "dose"
 	ofMedicines  = "medicines"
 	ofNotes      = "notes"
 	ofAttendance = "attendance"
@@ -27,7 +26,7 @@ const (
 )
 
 // PaperDays is for how many days back a list on paper can be entered.
-const PaperDays = caseload.DoseDays
+const PaperDays = 7
 
 // maxPeople is the size of the largest house.
 const maxPeople = 500

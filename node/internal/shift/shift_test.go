@@ -41,8 +41,9 @@ func TestTwoNursesRecordADoseOnce(t *testing.T) {
 		if first != nil || !client.IsStatus(second, http.StatusConflict) {
 			t.Errorf("the nurses hear %v and %v", first, second)
 		}
-		if chart := b.text("yanti", casePath(id, "/medicines")); strings.Count(chart, `"outcome":"taken"`) != 3 {
-			t.Errorf("the chart is %s", chart)
+		rows, _, _ := strings.Cut(b.text("yanti", casePath(id, "/medicines")), `"list":`)
+		if strings.Count(rows, `"outcome":"taken"`) != 3 {
+			t.Errorf("the chart is %s", rows)
 		}
 	})
 }
@@ -87,7 +88,9 @@ func (b balai) wantEvents(login, query, want string) {
 func TestAMissingPersonGetsOneIncident(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		missing, ill, path := b.admit("Kasmin", 1), b.admit("Paimin", 2), b.housePath("/roll-call")
-		b.prescribe(ill, "Amlodipin 5 mg")
+		afterLeaving := tablet("Amlodipin 5 mg")
+		afterLeaving["times"] = []string{"09:30"}
+		b.post("worker", casePath(ill, "/medicines"), afterLeaving)
 		call := shift.RollCall{Changes: []shift.RollCallChange{
 			{Case: missing, State: shift.Missing}, {Case: ill, State: "rumah sakit"}, {Case: b.Open("Slamet", nil).ID, State: "izin"},
 		}}

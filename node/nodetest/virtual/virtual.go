@@ -37,6 +37,13 @@ func Test(t *testing.T, test func(*testing.T)) {
 	run(t, test)
 }
 
+// TestAt is Test for one that needs certain days of the calendar.
+func TestAt(t *testing.T, start time.Time, test func(*testing.T)) {
+	t.Helper()
+	t.Parallel()
+	runAt(t, start, test)
+}
+
 // Run is t.Run for a subtest with a clock and a network of its own.
 func Run(t *testing.T, name string, test func(*testing.T)) {
 	t.Helper()
@@ -67,7 +74,12 @@ func Sleep(d time.Duration) {
 
 func run(t *testing.T, test func(*testing.T)) {
 	t.Helper()
-	wait.BubbleAt(t, morning, func(t *testing.T) {
+	runAt(t, morning, test)
+}
+
+func runAt(t *testing.T, start time.Time, test func(*testing.T)) {
+	t.Helper()
+	wait.BubbleAt(t, start, func(t *testing.T) {
 		enter(t)
 		test(t)
 	})

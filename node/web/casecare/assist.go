@@ -70,7 +70,7 @@ func (v *visit) showBrief(f *ui.Form) error {
 	if part.session == f {
 		f = web.FormTo(paths.Brief(b.Case))
 	}
-	if b.As == access.Nurse {
+	if b.As == access.Nurse || b.GivesDoses {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
 			return err
 		}

@@ -74,8 +74,8 @@ func TestThePagesOfAPersonWhoReturns(t *testing.T) {
 	w.See(w.Get(at), "Sering kejang", "amoksisilin", "Jangan dihubungi", "Warso Menantu")
 	w.See(w.Get(at+"/orang"), "Sering kejang", "Warso Menantu")
 	medicine := []string{"dose", "1 tablet", "times", "07:00", "prescriber", "dr. Laksmi", "every", "1", "unit", "week", "name"}
-	w.See(w.Post(at+"/obat", append(medicine, "Amoksisilin")...), `name="despiteAllergy"`)
-	w.See(w.Post(at+"/obat", append(medicine, "Metotreksat", "allergiesCompared", "1")...), "tiap 7 hari · pukul 07.00", "Jadwal terdekat")
+	w.See(w.PostOrder(at+"/obat", append(medicine, "Amoksisilin")...), `name="despiteAllergy"`)
+	w.See(w.PostOrder(at+"/obat", append(medicine, "Metotreksat", "allergiesCompared", "1")...), "tiap 7 hari · pukul 07.00", "berikutnya")
 
 	o, err := w.Cases.Get(t.Context(), webtest.Ani, c.ID)
 	w.OK(err)

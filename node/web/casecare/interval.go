@@ -50,12 +50,3 @@ func fillInterval(f *ui.Form, p care.Prescription) {
 	f.Set("every", strconv.Itoa(n))
 	f.Set("unit", unit)
 }
-
-// nextDose says when a medicine with an interval is due next, or is "".
-func (v *visit) nextDose(m care.Medicine) string {
-	next := m.NextDay(v.Today())
-	if !m.HasInterval() || !m.TakenOn(next) {
-		return ""
-	}
-	return v.T("medicine.next", "day", v.Day(next))
-}

@@ -12,10 +12,12 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/medchart"
+	"serasi/node/internal/medicines"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
+	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -24,23 +26,37 @@ import (
 func medicineRoutes(r router, under string) {
 	at := under + "/obat"
 	r.Page("GET "+at, (*visit).medicinesPage, "getMedicines", access.Assist, casework.ReadCase)
-	r.Page("POST "+at, (*visit).addMedicine, "addMedicine", access.Assist)
+	r.Page("POST "+at, (*visit).addMedicine, "previewMedicine addMedicine", access.Assist)
 	r.Page("POST "+at+"/alergi", (*visit).setAllergies, "setAllergies", access.Assist)
+	r.Page("GET "+at+"/kembali", web.Unfilled((*visit).showReturn), "getMedicines", access.Assist, casework.ReadCase)
+	r.Page("POST "+at+"/kembali", (*visit).checkReturn, "checkReturn", access.Assist)
+	r.Page("GET "+at+"/tertunda", web.Unfilled((*visit).showBacklog), "getMedicines", access.Assist, casework.ReadCase)
+	r.Page("POST "+at+"/tertunda", (*visit).answerBacklog, "answerBacklog", access.Assist)
 	r.Page("GET "+at+"/{row}", (*visit).medicinePage, "getMedicines", access.Assist)
-	r.Page("POST "+at+"/{row}", (*visit).changeMedicine, "changeMedicine continueMedicine stopMedicine", access.Assist)
+	r.Page("POST "+at+"/{row}", (*visit).changeMedicine,
+		"previewMedicine changeMedicine continueMedicine confirmMedicine stopMedicine", access.Assist)
 	r.Page("GET "+at+"/{row}/dosis", (*visit).dosePage, "getMedicines", access.Assist)
 	r.Page("POST "+at+"/{row}/dosis", (*visit).writeDose, "writeDose", access.Assist)
 }
 
+func (v *visit) medicines() medicines.Service { return medicines.Over(v.cases) }
+
 // medicineDay is a chart as the pages show it.
 type medicineDay struct {
-	caseload.MedicineChart
-	who map[casework.UserID]string
+	medicines.MedicineChart
+	show  doseparts.Chart
+	stamp string // "": the page does not follow the chart
 }
 
 func (v *visit) readMedicines(day casework.Day) (m medicineDay, err error) {
-	if m.MedicineChart, err = v.cases.Medicines().Chart(v.Ctx, v.By, v.CaseID(), day); err == nil && len(m.List) > 0 {
-		m.who, _ = v.ColleaguesByID()
+	stamper := web.NewStamper(v.Visit)
+	m.MedicineChart, err = v.medicines().Chart(v.Ctx, v.By, v.CaseID(), day)
+	m.show = doseparts.Chart{V: v.Visit, Path: careparts.OwnPath(v.Visit, "obat"), House: v.roundHouse(), Gives: m.Gives, Keeps: m.Keeps}
+	if len(m.List) > 0 {
+		m.show.Colleagues, _ = v.ColleaguesByID()
+	}
+	if len(m.List) > 0 && m.Gives {
+		m.stamp = stamper.Stamp(m.Cases, m.Status.ValidUntil)
 	}
 	return m, err
 }
@@ -58,22 +74,25 @@ func (m medicineDay) line(id string) (care.Record[care.Medicine], bool) {
 	return casework.First(m.List, func(r care.Record[care.Medicine]) bool { return string(r.Data.Line) == id })
 }
 
-// list returns the medicines that have ended before a day, or the others.
-func (m medicineDay) list(day casework.Day, ended bool) []care.Record[care.Medicine] {
-	return sliceutil.Filter(m.List, func(r care.Record[care.Medicine]) bool { return r.Data.EndedBefore(day) == ended })
+// status has no orders if the medicine has ended.
+func (m medicineDay) status(line care.ID) medchart.LineStatus {
+	s, _ := casework.First(m.Status.Lines, func(s medchart.LineStatus) bool { return s.Line == line })
+	return s
+}
+
+// list returns the medicines that have ended, or the others.
+func (m medicineDay) list(ended bool) []care.Record[care.Medicine] {
+	return sliceutil.Filter(m.List, func(r care.Record[care.Medicine]) bool { return (len(m.status(r.Data.Line).Orders) == 0) == ended })
+}
+
+func (m medicineDay) allergies() *care.Allergies {
+	if m.Allergies == nil {
+		return nil
+	}
+	return &m.Allergies.Data
 }
 
 func (m medicineDay) hasAllergy() bool { return m.Allergies != nil && m.Allergies.Data.To != "" }
-
-func (v *visit) allergyWords(m medicineDay) string {
-	switch {
-	case m.Allergies == nil:
-		return v.T("medicine.allergy.unknown")
-	case m.Allergies.Data.To == "":
-		return v.T("medicine.allergy.none")
-	}
-	return v.T("medicine.allergy.to", "what", m.Allergies.Data.To)
-}
 
 func spokenTime(clock string) string { return strings.Replace(clock, ":", ".", 1) }
 
@@ -81,27 +100,35 @@ func spokenTimes(times []string) string {
 	return strings.ReplaceAll(strings.Join(times, ", "), ":", ".")
 }
 
+func (v *visit) orderWords(p care.Prescription) string {
+	return format.JoinNonEmpty(p.Dose, v.MedicineTimes(p), doseparts.Limits(v.Visit, p))
+}
+
+// medicineLine shows the order that holds now, and not a planned one.
 func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (string, ui.LineProps) {
-	d, at := r.Data, careparts.OwnPath(v.Visit, "obat", string(r.Data.Line))
-	when, period := v.MedicineTimes(d.Prescription), v.T("medicine.from", "who", d.Prescriber, "from", v.Day(d.From))
+	d, status, at := r.Data, m.status(r.Data.Line), careparts.OwnPath(v.Visit, "obat", string(r.Data.Line))
+	if len(status.Orders) > 0 {
+		d = status.Orders[0]
+	}
+	period := v.T("medicine.from", "who", d.Prescriber, "from", v.Day(d.From))
 	if d.Until != "" {
 		period = v.T("medicine.until", "who", d.Prescriber, "from", v.Day(d.From), "until", v.Day(d.Until))
 	}
-	p := ui.LineProps{What: words.Sentences(d.Dose+", "+when, v.nextDose(d), period)}
+	p := ui.LineProps{What: words.Sentences(v.orderWords(d.Prescription), period)}
 	if d.Secrecy != "" {
 		p.Note = v.T("medicine.secret")
 	}
 	if d.Stopped != "" {
-		p.What = words.Sentences(p.What, v.T("medicine.stopped", "day", v.Day(v.DayOf(r.Written)), "why", d.Stopped))
+		p.What = words.Sentences(p.What, v.T("medicine.stopped", "day", v.Day(v.DayOf(cmp.Or(d.StoppedAt, r.Written))), "why", d.Stopped))
 	}
 	switch {
 	case !m.Keeps:
-	case slices.Contains(m.Brought, d.Line) && !slices.Contains(m.Allergic, d.Line):
+	case slices.Equal(status.Holds, []care.DoseHold{care.HoldUnreconciled}):
 		label := v.T("medicine.continue")
 		if m.hasAllergy() {
 			label = v.T("house.allergy.continue")
 		}
-		p.Href, p.Act = at, ui.PostTo(at, label, "cara", "lanjut", "_versi", strconv.FormatUint(d.Step, 10))
+		p.Href, p.Act = at, ui.PostTo(at, label, fieldWay, wayConfirm, "_versi", strconv.FormatUint(status.Step, 10))
 	case d.Stopped != "":
 		p.Act = ui.GoTo(at, v.T("medicine.again"))
 	default:
@@ -129,9 +156,9 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 	if len(m.Named) > 0 {
 		add.Set("name", m.Named[0].Name)
 	}
-	if m.Allergies != nil {
-		allergies.Set("to", m.Allergies.Data.To)
-		allergies.SetVersion(m.Allergies.Data.Step)
+	if m.Listed != nil {
+		allergies.Set("to", m.Listed.To)
+		allergies.SetVersion(m.Listed.Step)
 	}
 	if sent != nil && sent.Action == add.Action {
 		add = sent
@@ -141,65 +168,52 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("medicine.list"), Form: sent}, medicinesBody(v, m, add, allergies))
 }
 
-// usualTimes are the rounds of most houses.
-var usualTimes = []string{"07:00", "12:00", "19:00"}
+func (v *visit) addMedicine() error { return v.finishOrder(v.showMedicines, v.T("medicine.added")) }
 
-// asNeeded stands among the times for none.
-const asNeeded = "perlu"
-
-func (v *visit) timeOptions() (options []ui.Option) {
-	for _, t := range usualTimes {
-		options = append(options, ui.Option{Value: t, Label: format.JoinNonEmpty(v.T("dose.part."+dayParts[partOfDay(t)].name), spokenTime(t))})
-	}
-	return append(options, ui.Option{Value: asNeeded, Label: v.T("medicine.asneeded.option")})
-}
-
-// readPrescription refuses a form without a word about times: a medicine for which nothing is ever due must be meant.
-func readPrescription(f *ui.Form) (in caseload.NewPrescription, err error) {
-	in.Prescription = care.Prescription{
-		Name: f.Trim("name"), Dose: f.Trim("dose"), Prescriber: f.Trim("prescriber"), Secrecy: casework.Secrecy(f.Value("secrecy")),
-		From: casework.Day(f.Date("from")), Until: casework.Day(f.Date("until")),
-	}
-	in.DespiteAllergy = f.Value("despiteAllergy") != ""
-	in.AllergiesCompared = new(f.Value("allergiesCompared") != "")
-	in.Times = slices.DeleteFunc(ui.Chosen[string](f, "times"), func(t string) bool { return t == asNeeded })
-	for _, typed := range strings.FieldsFunc(f.Value("other"), func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
-		in.Times = append(in.Times, parts.TypedTimeOfDay(typed))
-	}
-	err = readInterval(f, &in.Prescription)
-	if err == nil && f.Has("times", asNeeded) == (len(in.Times) > 0) {
-		checked := in.Prescription
-		checked.From = cmp.Or(checked.From, checked.Until, "2000-01-01") // the use case takes today
-		err = casework.Faulty(append(checked.Check(), casework.Fault{Field: "times", Words: "choose times, or else when needed"})...)
-	}
-	return in, err
-}
-
-func fillPrescription(f *ui.Form, m care.Medicine) {
-	ui.Fill(f, m.Prescription, "name", "dose", "prescriber", "secrecy")
-	fillInterval(f, m.Prescription)
-	f.SetDate("from", string(m.From))
-	f.SetDate("until", string(m.Until))
-	f.Values["times"] = slices.Clone(m.Times)
-	if len(m.Times) == 0 {
-		f.Set("times", asNeeded)
-	}
-	f.Set("other", spokenTimes(slices.DeleteFunc(slices.Clone(m.Times), func(t string) bool { return slices.Contains(usualTimes, t) })))
-	f.SetVersion(m.Step)
-}
-
-func (v *visit) addMedicine() error {
+// finishOrder leads from the form of an order to its preview, and from there to the list.
+func (v *visit) finishOrder(showForm func(*ui.Form) error, told string) error {
 	f := v.Form()
-	in, err := readPrescription(f)
-	if err == nil {
-		_, err = v.cases.Medicines().Add(v.Ctx, v.By, v.CaseID(), in)
+	preview, err := v.saveOrder(f, care.ID(v.Part("row")))
+	if preview == nil || errors.Is(err, casework.Conflict) {
+		return v.finishStep(f, err, showForm, told)
 	}
-	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.Visit, "obat"), v.T("medicine.added"))
+	if err != nil && !v.MarkFaults(f, err) {
+		return err
+	}
+	return v.showPreview(f, *preview)
+}
+
+// finishStep shows the form again if the list has changed meanwhile.
+func (v *visit) finishStep(f *ui.Form, err error, showForm func(*ui.Form) error, told string) error {
+	if _, stale := casework.BothVersions(err); stale || errors.Is(err, medicines.ErrChanged) {
+		m, err := v.readMedicines("")
+		if err != nil {
+			return err
+		}
+		now, _ := m.line(v.Part("row"))
+		f.Values.Del("despiteAllergy")
+		f.Values.Del("alongside")
+		web.Rebase(f, now.Data.Step, v.T("medicine.stale"))
+		return showForm(f)
+	}
+	return v.Finish(f, err, showForm, v.backToRound(careparts.OwnPath(v.Visit, "obat")), told)
+}
+
+// mentionActs offers to strike a mention out only once somebody has asked, because that saves the list as it is.
+func (v *visit) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui.Act {
+	listed, path := cmp.Or(m.Listed, &care.Allergies{}), m.show.Path+"/alergi"
+	version := strconv.FormatUint(listed.Step, 10)
+	add := ui.PostTo(path, v.T("medicine.unlisted.add"), "to", care.MergeAllergies(listed.To, mention.To), "_versi", version)
+	if m.Listed == nil {
+		return []ui.Act{add.About(mention.To)}
+	}
+	strike := ui.PostTo(path, v.T("medicine.unlisted.strike"), "to", listed.To, "_versi", version, "coret", string(mention.ID))
+	return []ui.Act{add.About(mention.To), strike.About(mention.To)}
 }
 
 func (v *visit) setAllergies() error {
 	f := v.Form()
-	_, err := v.cases.Medicines().SetAllergies(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("to"))
+	_, err := v.medicines().SetAllergies(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("to"), care.ID(f.Value("coret")))
 	if both, stale := casework.BothVersions(err); stale {
 		now, _ := both.Current.(care.Allergies)
 		web.Rebase(f, now.Step, v.T("medicine.stale"))
@@ -214,7 +228,15 @@ func (v *visit) setAllergies() error {
 
 func (v *visit) medicinePage() error { return v.showMedicine(nil) }
 
-// showMedicine has the forms that change and stop one medicine.
+// The forms on the page of one medicine.
+const (
+	fieldWay   = "cara"
+	wayChange  = ""
+	wayConfirm = "lanjut"
+	wayStop    = "henti"
+)
+
+// showMedicine has the forms that change, confirm and stop one medicine.
 func (v *visit) showMedicine(sent *ui.Form) error {
 	m, err := v.readMedicines("")
 	if err != nil {
@@ -224,37 +246,48 @@ func (v *visit) showMedicine(sent *ui.Form) error {
 	if !found || !m.Keeps {
 		return v.Redirect(careparts.OwnPath(v.Visit, "obat"))
 	}
-	change, stop := ui.NewForm(nil), ui.NewForm(nil)
-	change.Action, stop.Action = v.Request.URL.Path, v.Request.URL.Path
-	fillPrescription(change, r.Data)
-	stop.SetVersion(r.Data.Step)
-	if sent != nil && sent.Value("cara") == "henti" {
-		stop = sent
-	} else if sent != nil && sent.Value("cara") == "" {
-		change = sent
+	forms := map[string]*ui.Form{}
+	for _, way := range []string{wayChange, wayConfirm, wayStop} {
+		forms[way] = web.FormTo(v.Request.URL.Path)
+		forms[way].SetVersion(r.Data.Step)
 	}
-	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("medicine.change"), Form: sent}, medicineBody(v, m, r, change, stop))
+	v.fillPrescription(forms[wayChange], r.Data)
+	if sent != nil {
+		forms[sent.Value(fieldWay)] = sent
+	}
+	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("medicine.change"), Form: sent}, medicineBody(v, m, r, forms))
 }
 
-func (v *visit) changeMedicine() (err error) {
-	f, medicines, line, told := v.Form(), v.cases.Medicines(), care.ID(v.Part("row")), v.T("care.saved")
-	switch f.Value("cara") {
-	case "lanjut":
-		_, err = medicines.Continue(v.Ctx, v.By, v.CaseID(), line, v.Version())
-		told = v.T("medicine.continued")
-	case "henti":
-		_, err = medicines.Stop(v.Ctx, v.By, v.CaseID(), line, v.Version(), f.Trim("why"))
-		told = v.T("medicine.stop.done")
-	default:
-		var in caseload.NewPrescription
-		if in, err = readPrescription(f); err == nil {
-			_, err = medicines.Change(v.Ctx, v.By, v.CaseID(), line, v.Version(), in)
-		}
+func (v *visit) changeMedicine() error {
+	switch f := v.Form(); f.Value(fieldWay) {
+	case wayConfirm:
+		return v.finishStep(f, v.confirmMedicine(f), v.showMedicine, v.T("medicine.continued"))
+	case wayStop:
+		return v.finishStep(f, v.stopMedicine(f), v.showMedicine, v.T("medicine.stop.done"))
 	}
-	if both, stale := casework.BothVersions(err); stale {
-		now, _ := both.Current.(care.Medicine)
-		web.Rebase(f, now.Step, v.T("medicine.stale"))
-		return v.showMedicine(f)
+	return v.finishOrder(v.showMedicine, v.T("care.saved"))
+}
+
+func (v *visit) confirmMedicine(f *ui.Form) error {
+	in := medicines.MedicineConfirmation{
+		DespiteAllergy: f.Value("despiteAllergy") != "", Alongside: ui.Chosen[care.ID](f, "others"), Basis: f.Value("basis"),
 	}
-	return v.Finish(f, err, v.showMedicine, careparts.OwnPath(v.Visit, "obat"), told)
+	if len(in.Alongside) > 0 && f.Value("alongside") == "" {
+		return errOtherLine
+	}
+	_, err := v.medicines().Confirm(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), v.Version(), in)
+	return err
+}
+
+func (v *visit) stopMedicine(f *ui.Form) error {
+	at, err := v.readInstant(f, cmp.Or(f.Date("on"), string(v.Today())), "at")
+	if err != nil {
+		return err
+	}
+	if at.IsZero() && f.Date("on") != "" {
+		return casework.Faulty(casework.Fault{Field: "at", Words: "is missing"})
+	}
+	in := medicines.MedicineStop{Why: f.Trim("why"), At: at, OthersGoOn: f.Value("othersGoOn") != ""}
+	_, err = v.medicines().Stop(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), v.Version(), in)
+	return err
 }

@@ -38,8 +38,10 @@ var (
 		{Name: "kind", Kind: careparts.InPick, Label: "absence.kind", List: "absence", Codes: care.AbsenceKinds},
 		{Name: "where", Optional: true, Unfolded: true, Beside: true},
 		{Name: "from", Kind: careparts.InDay, Label: "sincewhen"},
+		hourInput,
 	}
-	backInputs  = []careparts.Input{{Name: "day", Kind: careparts.InDay}}
+	hourInput   = careparts.Input{Name: "at", Kind: careparts.InTime, Label: "hour", Optional: true, Unfolded: true}
+	backInputs  = []careparts.Input{{Name: "day", Kind: careparts.InDay}, hourInput}
 	leaveInputs = []careparts.Input{
 		{Name: "left", Kind: careparts.InPick, List: "left", Codes: care.LeavingKinds},
 		{Name: "day", Kind: careparts.InDay},
@@ -65,10 +67,18 @@ var staySteps = []stayStep{
 		return stay, err
 	})},
 	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *visit, a care.Absence) (any, error) {
+		var err error
+		if a.LeftAt, err = v.readInstant(v.Form(), string(a.From), "at"); err != nil {
+			return nil, err
+		}
 		return v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a)
 	})},
 	{path: "kembali", words: "back", inputs: backInputs, living: true, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
-		return v.care.ComeBack(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day)
+		at, err := v.readInstant(v.Form(), string(d.Day), "at")
+		if err != nil {
+			return nil, err
+		}
+		return v.care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
 	})},
 	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
 		return v.care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)

@@ -90,8 +90,11 @@ func (v *visit) medicineWords(s caseload.Summary) string {
 	var lines []string
 	for _, m := range s.Medicines {
 		line := format.JoinNonEmpty(m.Name, m.Dose)
-		if m.HasInterval() {
+		if m.IsRare() {
 			line = format.JoinNonEmpty(line, v.MedicineTimes(m.Prescription))
+		}
+		if m.StartsAt.After(v.Now()) {
+			line = v.T("medicine.planned", "when", v.DayAndTime(m.StartsAt), "what", line)
 		}
 		lines = append(lines, line)
 	}

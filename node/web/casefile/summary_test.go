@@ -38,7 +38,8 @@ func TestTheSummaryShowsWhatTheFormsWereTold(t *testing.T) {
 		t.Error("an answer has scheduled a medicine")
 	}
 	w.See(w.Get(w.At+"/obat"), `value="Amlodipin 5 mg"`)
-	w.Post(w.At+"/obat", "allergiesCompared", "1", "name", "Amlodipin 10 mg", "dose", "1 tablet", "times", "07:00", "prescriber", "dr. Contoh")
+	w.PostOrder(w.At+"/obat", "allergiesCompared", "1", "name", "Amlodipin 10 mg",
+		"dose", "1 tablet", "times", "07:00", "prescriber", "dr. Contoh")
 	full := w.Begun("F3")
 	w.Post(full+"/sosial", "rumah", "Menumpang di pasar")
 	w.Post(full+"/analisis", "analisis", "Telantar sejak Mei", "rekomendasi", "Layanan residensial")

@@ -115,18 +115,28 @@ func rowID(id casework.CaseID) string { return "pm-" + string(id) }
 func (v *visit) rowProps(r shift.Resident, withPhoto bool) ui.ResidentProps {
 	p := ui.ResidentProps{ID: rowID(r.Person.Case), Bed: r.Bed, Note: v.YearsOld(r.Person.Age), Href: personPath(r)}
 	p.Due, p.Open = hasRound(r), hasOpenRound(r)
+	if m := r.Medicines; m != nil {
+		p.Stamp = v.stamper.Stamp(m.Cases, m.Status.ValidUntil)
+	}
+	if p.Stamp != "" {
+		p.From = v.housePath(partRound, "pm", string(r.Person.Case))
+	}
 	if withPhoto && r.Portrait {
 		p.Photo = paths.Brief(r.Person.Case) + "/foto"
 	}
 	return p
 }
 
-// colleague reads the accounts once for the whole list.
-func (v *visit) colleague(id casework.UserID) string {
+// colleagues reads the accounts once for the whole list.
+func (v *visit) colleagues() map[casework.UserID]string {
 	if v.names == nil {
 		v.names = v.ColleagueNames()
 	}
-	return cmp.Or(v.names[id], v.T("care.somebody"))
+	return v.names
+}
+
+func (v *visit) colleague(id casework.UserID) string {
+	return cmp.Or(v.colleagues()[id], v.T("care.somebody"))
 }
 
 func eventsOf(h shift.HouseShift, kind shift.EventKind) []shift.HouseEvent {
@@ -146,6 +156,9 @@ func (v *visit) eventCounts(h shift.HouseShift) string {
 func (v *visit) eventState(e shift.HouseEvent) string {
 	if e.Kind == shift.Incident {
 		return v.Code("event", e.State)
+	}
+	if e.Kind == shift.FlaggedDose {
+		return v.Code("dose.hold", e.State)
 	}
 	if e.Kind == shift.MissedDose {
 		return v.Code("dose.state", e.State)

@@ -16,7 +16,8 @@ type visit struct {
 	cases    *caseload.Cases
 	accounts *access.Accounts
 
-	names map[casework.UserID]string // see colleague
+	names   map[casework.UserID]string // see colleagues
+	stamper web.Stamper                // only the round has one
 }
 
 // Pages returns the pages of this package.
@@ -27,6 +28,7 @@ func Pages(shifts *shift.Service, cases *caseload.Cases, accounts *access.Accoun
 	r.Page("GET /wisma/{row}/obat", (*visit).roundPage, "getShift", access.Assist)
 	r.Page("GET /wisma/{row}/obat/{id}", (*visit).dosesPage, "getShift", access.Assist)
 	r.Page("POST /wisma/{row}/obat/{id}", (*visit).recordRound, "recordRound", access.Assist)
+	r.Page("POST /wisma/{row}/obat/{id}/batal", (*visit).takeBackRound, "takeBackRound", access.Assist)
 	r.Page("GET /wisma/{row}/catatan", (*visit).notesPage, "getShift", access.Assist)
 	r.Page("POST /wisma/{row}/catatan", (*visit).addNotes, "addDailyNotes", access.Assist)
 	r.Page("GET /wisma/{row}/cetak", (*visit).paperListPage, "getShift", access.Assist)
@@ -39,6 +41,7 @@ func Pages(shifts *shift.Service, cases *caseload.Cases, accounts *access.Accoun
 
 	r.Page("GET /penugasan/{row}", web.Unfilled((*visit).showStaff), "listWorkplaceStaff", casework.ReadStatus)
 	r.Page("POST /penugasan/{row}", (*visit).assignStaff, "assignStaff", casework.SetDuty)
+	r.Page("POST /penugasan/{row}/obat", (*visit).allowDoses, "assignStaff", casework.SetDuty)
 	r.Page("POST /penugasan/{row}/akhiri", (*visit).endAssignment, "endAssignment", casework.SetDuty)
 
 	r.Page("GET /dampingan/{id}/foto", (*visit).portrait, "getPortrait", access.Assist)

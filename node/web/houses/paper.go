@@ -1,14 +1,17 @@
 package houses
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/medchart"
 	"serasi/node/internal/shift"
 	"serasi/node/report"
+	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -18,7 +21,10 @@ import (
 const emptyBox = "☐"
 
 // doseMarks are explained by the text house.chart.key. A dose without a record has an empty cell.
-var doseMarks = map[string]string{"": "–", care.DoseTaken: "✓", care.DoseRefused: "M", care.DoseWithheld: "T", care.DoseAway: "L"}
+var doseMarks = map[string]string{
+	"": "–", care.DoseTaken: "✓", care.DoseRefused: "M", care.DoseWithheld: "T", care.DoseAway: "L",
+	care.DoseUnknown: "?", care.DoseCancelled: "B",
+}
 
 func lines(texts ...string) string {
 	return strings.Join(sliceutil.Filter(texts, func(s string) bool { return s != "" }), "\n")
@@ -43,32 +49,71 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 			row[1] = lines(emptyBox, v.Code("care.absence", away.Kind))
 		}
 		if withMedicines {
-			row = append(row, v.paperDoses(r.Medicines))
+			row = append(row, v.paperDoses(r))
 		}
 		rows = append(rows, append(row, ""))
 	}
 	return v.Day(v.Today()), append(columns, v.T("house.notes")), rows
 }
 
-func (v *visit) paperDoses(m *shift.ResidentMedicines) string {
+// paperWarnings is what must stand above a person's doses on any sheet.
+func (v *visit) paperWarnings(r shift.Resident) string {
+	m := r.Medicines
+	texts := []string{v.WordsIf(m.Incomplete, "medicine.incomplete"), doseparts.AllergyWords(v.Visit, m.Allergies)}
+	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
+	for _, line := range m.Status.Lines {
+		if len(line.Holds) > 0 {
+			texts = append(texts, words.Dotted(line.Orders[0].Name, v.chartOf(r).Holds(line.Holds)))
+		}
+	}
+	return lines(texts...)
+}
+
+func (v *visit) paperDoses(r shift.Resident) string {
+	m := r.Medicines
 	if m == nil {
 		return v.T("house.round.others")
 	}
-	texts := []string{v.allergyWords(m)}
+	show, texts := v.chartOf(r), []string{v.paperWarnings(r)}
+	for _, s := range m.Status.Overdue {
+		_, title := show.Heading(s)
+		texts = append(texts, words.Dotted(s.Name, title))
+	}
 	for _, round := range m.Rounds {
 		for _, d := range round.Doses {
-			if d.Written != nil || d.Allergic {
-				texts = append(texts, v.HourAndMinute(round.At)+" "+v.doseLine(d))
-			} else {
-				texts = append(texts, emptyBox+" "+v.HourAndMinute(round.At)+" "+d.Name+", "+d.Dose)
-			}
+			texts = append(texts, v.paperDose(show, d))
 		}
 	}
-	return lines(append(texts, v.asNeededWords(m))...)
+	for _, line := range m.Status.Lines {
+		name := line.Orders[0].Name
+		texts = append(texts, words.Dotted(cmp.Or(v.asNeededWords(line), name), show.Last(line.Last, name)))
+	}
+	return lines(texts...)
 }
 
-func (v *visit) asNeededWords(m *shift.ResidentMedicines) string {
-	return v.TOf("house.asneeded", "what", strings.Join(m.AsNeeded, "; "))
+// paperDose has a box to tick only if nothing but the clock stands in the way.
+func (v *visit) paperDose(show doseparts.Chart, d shift.RoundDose) string {
+	slot, at := *d.Slot, v.HourAndMinute(d.Slot.At)+" "
+	if d.Written != nil {
+		return at + v.doseLine(d)
+	}
+	passing := []care.DoseHold{care.HoldEarly}
+	if slot.NotBefore.Before(slot.At) {
+		slot.NotBefore, passing = time.Time{}, append(passing, care.HoldGap, care.HoldMaximum)
+	}
+	if why := show.Why(slot, passing...); why != "" {
+		return words.Dotted(at+d.Name+", "+d.Dose, why)
+	}
+	return emptyBox + " " + at + d.Name + ", " + d.Dose
+}
+
+// asNeededWords is "" for a medicine with times, and for one that waits for a confirmation.
+func (v *visit) asNeededWords(line medchart.LineStatus) string {
+	if line.AsNeeded == nil || len(line.Holds) > 0 {
+		return ""
+	}
+	order := line.Orders[0].Prescription
+	return v.T("house.asneeded", "what", format.JoinNonEmpty(order.Name, order.Dose, doseparts.Limits(v.Visit, order)))
 }
 
 func (v *visit) chartsPage() error {
@@ -105,8 +150,10 @@ func (v *visit) chartGrid(chart shift.DoseChart, first time.Time) (caption strin
 		rows = append(rows, append([]string{name}, sliceutil.Map(row.States, func(state string) string { return doseMarks[state] })...))
 	}
 	r := chart.Resident
-	for _, name := range r.Medicines.AsNeeded {
-		rows = append(rows, append([]string{v.T("house.asneeded", "what", name)}, make([]string, days)...))
+	for _, line := range r.Medicines.Status.Lines {
+		if name := v.asNeededWords(line); name != "" {
+			rows = append(rows, append([]string{name}, make([]string, days)...))
+		}
 	}
-	return lines(words.Dotted(r.Room, r.Bed, r.Person.Name, r.Person.Number), v.allergyWords(r.Medicines)), columns, rows
+	return lines(words.Dotted(r.Room, r.Bed, r.Person.Name, r.Person.Number), v.paperWarnings(r)), columns, rows
 }

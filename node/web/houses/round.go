@@ -7,25 +7,42 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/medchart"
+	"serasi/node/internal/medicines"
 	"serasi/node/internal/shift"
-	"serasi/node/web/internal/format"
+	"serasi/node/web"
+	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// fieldDoses holds each medicine that the nurse saw, with its step.
-const fieldDoses = "obat"
+const (
+	// fieldDoses holds each medicine that the nurse saw, with its step and its holds.
+	fieldDoses = "obat"
+	// takenOnTime is the outcome of a dose that was given at its time, and is recorded only now.
+	takenOnTime = "ontime"
+	// takeBackWithin is how long a round offers to take back its entries. The page of a dose always does.
+	takeBackWithin = 2 * time.Hour
+)
 
 func doseRef(d shift.RoundDose) string {
 	return string(d.Medicine) + "." + strconv.FormatUint(d.Step, 10)
 }
 
 func outcomeField(medicine care.ID) string { return "hasil-" + string(medicine) }
+
+func amountField(medicine care.ID) string { return "takaran-" + string(medicine) }
+
+func isAnswered(d shift.RoundDose) bool { return d.Written != nil }
+func isUnanswered(d shift.RoundDose) bool {
+	return d.Written == nil && (d.IsOpen() || d.State == care.DoseMissed)
+}
 
 func hasRound(r shift.Resident) bool {
 	isDue := func(d shift.RoundDose) bool { return d.IsOpen() || d.Written != nil }
@@ -40,18 +57,29 @@ func hasOpenRound(r shift.Resident) bool {
 
 func hasAllergy(m *shift.ResidentMedicines) bool { return m.Allergies != nil && m.Allergies.To != "" }
 
-func (v *visit) allergyWords(m *shift.ResidentMedicines) string {
-	switch {
-	case m.Allergies == nil:
-		return v.T("medicine.allergy.unknown")
-	case m.Allergies.To == "":
-		return v.T("medicine.allergy.none")
-	}
-	return v.T("medicine.allergy.to", "what", m.Allergies.To)
+// seesPart reports whether the user is a carer, who sees no medicine that needs a grant.
+func seesPart(h shift.HouseShift) bool {
+	return slices.ContainsFunc(h.Residents, func(r shift.Resident) bool { return r.Medicines != nil && !r.Medicines.Keeps })
 }
 
-func isAllTaken(round shift.MedicineRound) bool {
-	return !slices.ContainsFunc(round.Doses, func(d shift.RoundDose) bool { return d.State != care.DoseTaken })
+func (v *visit) chartOf(r shift.Resident) doseparts.Chart {
+	return doseparts.Chart{
+		V: v.Visit, Path: personPath(r) + "/obat", Person: r.Person.Name, House: v.placeID(),
+		Gives: true, Keeps: r.Medicines.Keeps, Colleagues: v.colleagues(),
+	}
+}
+
+// restingLines are the medicines whose last dose the row shows nowhere else.
+func restingLines(m *shift.ResidentMedicines) []medchart.LineStatus {
+	shown := map[care.ID]bool{}
+	for _, round := range m.Rounds {
+		for _, d := range round.Doses {
+			shown[d.Medicine] = shown[d.Medicine] || d.IsOpen()
+		}
+	}
+	return sliceutil.Filter(m.Status.Lines, func(l medchart.LineStatus) bool {
+		return !m.Status.BackAt.IsZero() || !shown[l.Line] && l.AsNeeded == nil
+	})
 }
 
 func (v *visit) roundTitle(round shift.MedicineRound) string {
@@ -62,42 +90,75 @@ func (v *visit) roundTitle(round shift.MedicineRound) string {
 	return title
 }
 
-func (v *visit) doseAuthor(d care.WrittenDose) string {
-	if d.Balai != v.Balai {
-		return v.SpokenBalai(d.Balai)
-	}
-	return format.JoinNonEmpty(v.colleague(d.By), v.NearMoment(d.At))
-}
-
-// doseLine says what to give, or what became of it.
+// doseLine says what became of a dose that has an entry.
 func (v *visit) doseLine(d shift.RoundDose) string {
-	switch {
-	case d.Written != nil:
-		return words.Dotted(d.Name, v.Code("dose.state", d.State), d.Written.Remark)
-	case d.Allergic:
-		return words.Dotted(d.Name, v.T("medicine.allergic"))
-	case d.IsOpen():
-		return d.Name + ", " + d.Dose
-	}
-	return words.Dotted(d.Name, v.Code("dose.state", d.State))
+	return words.Dotted(d.Name, v.Code("dose.state", d.State), d.Written.Remark)
 }
 
-// roundActs are the one tap, which leaves out what an allergy names, and the way to the form.
-func (v *visit) roundActs(r shift.Resident, round shift.MedicineRound) (acts []ui.Act) {
-	page, about := partRound+"/"+string(r.Person.Case), r.Person.Name+", "+v.HourAndMinute(round.At)
-	safe := sliceutil.Filter(round.Doses, func(d shift.RoundDose) bool { return d.IsOpen() && !d.Allergic })
-	fields := []string{"day", string(round.Day), "time", round.Time, queryDay, string(v.paperDay()), "semua", care.DoseTaken}
-	for _, d := range safe {
+// isCopied reports whether a dose is entered from a list on paper, and not given now.
+func (v *visit) isCopied(d shift.RoundDose) bool {
+	return v.paperDay() != "" && d.Slot.At.Before(v.Now())
+}
+
+// sortOpen divides the unanswered doses into those for the one tap, the late ones, and those that must wait.
+func (v *visit) sortOpen(round shift.MedicineRound) (ready, late, waiting []shift.RoundDose) {
+	for _, d := range sliceutil.Filter(round.Doses, isUnanswered) {
+		switch {
+		case d.Slot.Offered || v.isCopied(d) && !d.Allergic && !d.Slot.Rare && d.State != care.DoseAway:
+			ready = append(ready, d)
+		case d.State == care.DoseDue:
+			waiting = append(waiting, d)
+		default:
+			late = append(late, d)
+		}
+	}
+	return ready, late, waiting
+}
+
+func (v *visit) about(r shift.Resident, round shift.MedicineRound) string {
+	return r.Person.Name + ", " + v.HourAndMinute(round.At)
+}
+
+func (v *visit) formAct(r shift.Resident, round shift.MedicineRound, label string) ui.Act {
+	page := v.housePath(partRound+"/"+string(r.Person.Case), "day", string(round.Day), "time", round.Time)
+	return ui.GoTo(page, v.T(label)).About(v.about(r, round))
+}
+
+func (v *visit) postRound(r shift.Resident, round shift.MedicineRound, page, label string, fields ...string) ui.Act {
+	fields = append(fields, "day", string(round.Day), "time", round.Time, queryDay, string(v.paperDay()))
+	return ui.PostTo(paths.House(v.placeID())+partRound+"/"+string(r.Person.Case)+page, label, fields...).About(v.about(r, round))
+}
+
+// roundActs are the one tap, and the way to the form.
+func (v *visit) roundActs(r shift.Resident, round shift.MedicineRound, ready []shift.RoundDose) []ui.Act {
+	if slices.ContainsFunc(ready, func(d shift.RoundDose) bool { return d.Slot.VariableAmount }) {
+		return []ui.Act{v.formAct(r, round, "dose.amount.enter").Filled()}
+	}
+	label, outcome := "house.give", care.DoseTaken
+	if v.isCopied(ready[0]) {
+		label, outcome = "house.give.paper", takenOnTime
+	} else if hasAllergy(r.Medicines) {
+		label = "house.give.compared"
+	}
+	fields := []string{"semua", outcome}
+	for _, d := range ready {
 		fields = append(fields, fieldDoses, doseRef(d))
 	}
-	label := v.T("house.give", "n", len(safe))
-	if hasAllergy(r.Medicines) {
-		label = v.T("house.give.compared", "n", len(safe))
+	return []ui.Act{v.postRound(r, round, "", v.T(label, "n", len(ready)), fields...).Filled(), v.formAct(r, round, "house.give.not")}
+}
+
+// takeBackAct undoes the user's latest entry in a round.
+func (v *visit) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act {
+	var written time.Time
+	for _, d := range round.Doses {
+		if d.Written != nil && d.Written.By == v.By.User && d.Written.At.After(written) {
+			written = d.Written.At
+		}
 	}
-	if len(safe) > 0 {
-		acts = append(acts, ui.PostTo(paths.House(v.placeID())+page, label, fields...).Filled().About(about))
+	if written.Before(v.Now().Add(-takeBackWithin)) {
+		return ui.Act{}
 	}
-	return append(acts, ui.GoTo(v.housePath(page, "day", string(round.Day), "time", round.Time), v.T("house.give.not")).About(about))
+	return v.postRound(r, round, "/batal", v.T("house.give.wrong"), "written", written.Format(time.RFC3339Nano))
 }
 
 // A refusal is why a tap was not saved. It stands in the person's row.
@@ -108,6 +169,7 @@ func (v *visit) roundPage() error {
 }
 
 func (v *visit) showRound(status int, only casework.CaseID, refused refusal) error {
+	v.stamper = web.NewStamper(v.Visit)
 	h, err := v.readHouse(shift.Query{Case: only})
 	if err != nil {
 		return err
@@ -119,7 +181,11 @@ func (v *visit) dosesPage() error { return v.showDoses(v.FilterForm("day", "time
 
 // showDoses is the form for a person who did not take everything.
 func (v *visit) showDoses(f *ui.Form) error {
-	h, err := v.readHouse(shift.Query{Case: v.CaseID(), Day: casework.Day(f.Value("day"))})
+	day := casework.Day(f.Value("day"))
+	if day == v.Today().Plus(1) { // a dose just after midnight is among those around now
+		day = ""
+	}
+	h, err := v.readHouse(shift.Query{Case: v.CaseID(), Day: day})
 	if err != nil {
 		return err
 	}
@@ -128,65 +194,96 @@ func (v *visit) showDoses(f *ui.Form) error {
 	}
 	r := h.Residents[0]
 	round, _ := casework.First(r.Medicines.Rounds, func(m shift.MedicineRound) bool { return m.Time == f.Value("time") })
-	if !round.IsOpen() {
+	if !slices.ContainsFunc(round.Doses, isUnanswered) {
 		return v.showRound(http.StatusOK, v.CaseID(), refusal{})
 	}
 	return v.Show(ui.PageProps{Title: v.T("dose.title"), Lead: v.roundTitle(round), Form: f}, dosesForm(v, f, r, round))
 }
 
-func (v *visit) outcomeOptions(d shift.RoundDose) []ui.Option {
-	if d.Allergic {
-		return v.Options("dose.state", care.DoseWithheld, care.DoseRefused)
+func (v *visit) outcomeOptions(d shift.RoundDose) (options []ui.Option) {
+	if d.Slot.Offered {
+		return v.Options("dose.state", care.DoseTaken, care.DoseRefused, care.DoseWithheld)
 	}
-	return v.Options("dose.state", care.DoseTaken, care.DoseRefused, care.DoseWithheld)
+	if !d.Allergic && d.State != care.DoseDue {
+		options = append(options, ui.Option{Value: takenOnTime, Label: v.T("house.give.ontime")})
+	}
+	if !d.Allergic && v.paperDay() == "" {
+		options = append(options, ui.Option{Value: care.DoseTaken, Label: v.T("house.give.anyway")})
+	}
+	return append(options, v.Options("dose.state", care.DoseRefused, care.DoseWithheld, care.DoseUnknown)...)
 }
 
-func givenRound(f *ui.Form) shift.GivenRound {
-	in := shift.GivenRound{Day: casework.Day(f.Value("day")), Time: f.Value("time")}
+// givenRound lets a dose that is not offered go without an answer, if another one has one.
+func givenRound(f *ui.Form) medicines.GivenRound {
+	in := medicines.GivenRound{Day: casework.Day(f.Value("day")), Time: f.Value("time"), IfOffered: true}
 	for _, ref := range f.Values[fieldDoses] {
-		medicine, step, _ := strings.Cut(ref, ".")
-		dose := shift.GivenDose{Medicine: care.ID(medicine)}
+		medicine, rest, _ := strings.Cut(ref, ".")
+		step, holds, _ := strings.Cut(rest, ".")
+		dose := medicines.GivenDose{Medicine: care.ID(medicine), Despite: holds, Amount: f.Trim(amountField(care.ID(medicine)))}
 		dose.Step, _ = strconv.ParseUint(step, 10, 64) // no medicine has the step 0
 		dose.Outcome = cmp.Or(f.Value(outcomeField(dose.Medicine)), f.Value("semua"))
+		if dose.Outcome == takenOnTime {
+			dose.Outcome, dose.AtDueTime = care.DoseTaken, true
+		}
 		if dose.Outcome != care.DoseTaken {
 			dose.Reason = f.Trim("reason")
 		}
 		in.Doses = append(in.Doses, dose)
 	}
+	answered := sliceutil.Filter(in.Doses, func(d medicines.GivenDose) bool { return d.Outcome != "" || d.Despite == "" })
+	if len(answered) > 0 {
+		in.Doses = answered
+	}
 	return in
 }
 
 // atDoseFields moves faults to the form, which has one reason for all doses.
-func atDoseFields(err error, in shift.GivenRound) error {
+func atDoseFields(err error, in medicines.GivenRound) error {
 	var faults []casework.Fault
 	for _, fault := range casework.Faults(err) {
 		if strings.HasSuffix(fault.Field, ".reason") {
 			fault.Field = "reason"
 		}
+		for i, d := range in.Doses {
+			if fault.Field == casework.Indexed("doses", i)+".amount" {
+				fault.Field = amountField(d.Medicine)
+			}
+		}
 		if !slices.ContainsFunc(faults, func(f casework.Fault) bool { return f.Field == fault.Field }) {
 			faults = append(faults, fault)
 		}
 	}
-	fields := sliceutil.Map(in.Doses, func(d shift.GivenDose) string { return outcomeField(d.Medicine) })
+	fields := sliceutil.Map(in.Doses, func(d medicines.GivenDose) string { return outcomeField(d.Medicine) })
 	return atRows(cmp.Or(casework.Faulty(faults...), err), "doses", fields)
 }
 
 func (v *visit) recordRound() error {
 	f := v.Form()
 	in := givenRound(f)
-	err := v.shifts.RecordRound(v.Ctx, v.By, v.CaseID(), in)
+	err := medicines.Over(v.cases).RecordRound(v.Ctx, v.By, v.CaseID(), in)
 	if both, stale := casework.BothVersions(err); stale {
 		slot, _ := both.Current.(care.Slot)
 		first, _ := slot.Settled()
-		text := words.Sentences(first.What, v.T("dose.beaten."+first.Outcome, "who", v.doseAuthor(first)), v.T("house.give.unsaved"))
+		who := doseparts.Chart{V: v.Visit, Colleagues: v.colleagues()}.Entry(first)
+		text := words.Sentences(first.What, v.T("dose.beaten."+first.Outcome, "who", who), v.T("house.give.unsaved"))
 		return v.showRound(http.StatusConflict, v.CaseID(), refusal{v.T("dose.beaten"), text})
 	}
 	if errors.Is(err, casework.Conflict) {
 		return v.showRound(http.StatusConflict, v.CaseID(), refusal{v.T("house.give.unsaved"), words.Sentences(v.ErrorText(err))})
 	}
-	back := v.housePath(partRound) + "#" + rowID(v.CaseID())
+	return v.Finish(f, atDoseFields(err, in), v.showDoses, v.backToRow(), "")
+}
+
+func (v *visit) backToRow() string {
 	if v.Query("baris") != "" { // the script needs only this row
-		back = v.housePath(partRound, "pm", string(v.CaseID()))
+		return v.housePath(partRound, "pm", string(v.CaseID()))
 	}
-	return v.Finish(f, atDoseFields(err, in), v.showDoses, back, "")
+	return v.housePath(partRound) + "#" + rowID(v.CaseID())
+}
+
+func (v *visit) takeBackRound() error {
+	f := v.Form()
+	in := medicines.WrongRound{Day: casework.Day(f.Value("day")), Time: f.Value("time")}
+	in.Written, _ = time.Parse(time.RFC3339Nano, f.Value("written")) // anything else takes nothing back
+	return v.Pressed(medicines.Over(v.cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(), v.T("dose.saved.slip"))
 }

@@ -11,11 +11,11 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"slices"
-	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/internal/shift"
+	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -40,6 +40,10 @@ func roundList(v *visit, h shift.HouseShift, only casework.CaseID, refused refus
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		due, open := len(sliceutil.Filter(h.Residents, hasRound)), len(sliceutil.Filter(h.Residents, hasOpenRound))
+		templ_7745c5c3_Err = ui.LiveWarning(v.housePath(partRound)).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		if only != "" {
 			templ_7745c5c3_Err = ui.Back(v.housePath(partRound)+"#"+rowID(only), v.T("house.round.all")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
@@ -50,6 +54,10 @@ func roundList(v *visit, h shift.HouseShift, only casework.CaseID, refused refus
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		}
+		templ_7745c5c3_Err = ui.Hint(words.Sentences(v.WordsIf(v.paperDay() == "", "house.round.how"), v.WordsIf(seesPart(h), "house.round.part"))).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		templ_7745c5c3_Err = residentList(v, h.Residents, true, func(r shift.Resident) templ.Component { return roundRow(v, r, refused) }).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
@@ -70,7 +78,7 @@ func roundList(v *visit, h shift.HouseShift, only casework.CaseID, refused refus
 }
 
 //go:noinline
-func allergies(v *visit, m *shift.ResidentMedicines) templ.Component {
+func allergies(v *visit, r shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -87,16 +95,9 @@ func allergies(v *visit, m *shift.ResidentMedicines) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if hasAllergy(m) {
-			templ_7745c5c3_Err = ui.Warning(v.allergyWords(m)).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-		} else {
-			templ_7745c5c3_Err = ui.Hint(v.allergyWords(m)).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
+		templ_7745c5c3_Err = v.chartOf(r).Allergies(r.Medicines.Allergies, r.Medicines.Incomplete, len(r.Medicines.Unlisted) > 0).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		return nil
 	})
@@ -132,22 +133,39 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = allergies(v, m).Render(ctx, templ_7745c5c3_Buffer)
+			show := v.chartOf(r)
+			templ_7745c5c3_Err = allergies(v, r).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = show.Questions(m.Status).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			for _, round := range m.Rounds {
-				templ_7745c5c3_Err = oneRound(v, r, round).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = answeredDoses(v, r, round).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
+				}
+				if m.Status.BackAt.IsZero() || v.paperDay() != "" {
+					templ_7745c5c3_Err = openDoses(v, r, round).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
 				}
 			}
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if !hasOpenRound(r) {
-				templ_7745c5c3_Err = ui.Hint(v.TOf("house.round.next", "time", strings.Replace(m.Next, ":", ".", 1))).Render(ctx, templ_7745c5c3_Buffer)
+			if m.Status.BackAt.IsZero() && v.paperDay() == "" {
+				templ_7745c5c3_Err = show.Rest(m.Status).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+			for _, line := range restingLines(m) {
+				templ_7745c5c3_Err = ui.Hint(words.Dotted(line.Orders[0].Name, show.LastAndNext(line))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -156,16 +174,9 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if len(m.AsNeeded) > 0 {
-				templ_7745c5c3_Err = ui.More(personPath(r)+"/obat#pemberian", v.asNeededWords(m)).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			} else if len(m.Rounds) == 0 && m.Next == "" {
-				templ_7745c5c3_Err = ui.Hint(v.T("house.round.none")).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
+			templ_7745c5c3_Err = ui.Hint(v.WordsIf(len(m.Rounds)+len(m.Status.Lines) == 0, "house.round.none")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
 			}
 		}
 		return nil
@@ -173,7 +184,7 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 }
 
 //go:noinline
-func oneRound(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
+func answeredDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -190,30 +201,30 @@ func oneRound(v *visit, r shift.Resident, round shift.MedicineRound) templ.Compo
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<p>")
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = ui.Soft(v.roundTitle(round)+" ").Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		if isAllTaken(round) {
-			templ_7745c5c3_Err = ui.Tag(ui.Good, words.Dotted(v.T("house.given"), v.doseAuthor(*round.Doses[0].Written))).Render(ctx, templ_7745c5c3_Buffer)
+		if doses, show := sliceutil.Filter(round.Doses, isAnswered), v.chartOf(r); len(doses) > 0 {
+			allTaken := !slices.ContainsFunc(round.Doses, func(d shift.RoundDose) bool { return d.State != care.DoseTaken })
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<p>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		} else if slices.ContainsFunc(round.Doses, func(d shift.RoundDose) bool { return d.State == care.DoseLate }) {
-			templ_7745c5c3_Err = ui.Tag(ui.Bad, v.T("today.late")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Soft(v.roundTitle(round)+" ").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		}
-		if slices.ContainsFunc(round.Doses, func(d shift.RoundDose) bool { return d.Written != nil }) {
+			if allTaken {
+				templ_7745c5c3_Err = ui.Tag(ui.Good, words.Dotted(v.T("house.given"), show.Entry(*doses[0].Written))).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, " ")
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 68, Col: 8}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 69, Col: 8}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {
@@ -234,7 +245,7 @@ func oneRound(v *visit, r shift.Resident, round shift.MedicineRound) templ.Compo
 				var templ_7745c5c3_Var7 string
 				templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("house.given.change"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 70, Col: 31}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 71, Col: 31}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 				if templ_7745c5c3_Err != nil {
@@ -246,63 +257,130 @@ func oneRound(v *visit, r shift.Resident, round shift.MedicineRound) templ.Compo
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Name(personPath(r)+"/obat?hari="+string(round.Day)+"#pemberian").Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Name(show.Path+"?hari="+string(round.Day)+"#pemberian").Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "</p>")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			for _, d := range doses {
+				if len(d.Slot.Flags) > 0 {
+					templ_7745c5c3_Err = ui.Caution(words.Dotted(v.doseLine(d), show.Holds(d.Slot.Flags))).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				} else if !allTaken {
+					templ_7745c5c3_Err = ui.Hint(v.doseLine(d)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Button(v.takeBackAct(r, round)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "</p>")
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
+		return nil
+	})
+}
+
+//go:noinline
+func openDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
+	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
+		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
+		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
+			return templ_7745c5c3_CtxErr
+		}
+		templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
+		if !templ_7745c5c3_IsBuffer {
+			defer func() {
+				templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err == nil {
+					templ_7745c5c3_Err = templ_7745c5c3_BufErr
+				}
+			}()
+		}
+		ctx = templ.InitializeContext(ctx)
+		ctx = templ.ClearChildren(ctx)
+		show := v.chartOf(r)
+		ready, late, waiting := v.sortOpen(round)
+		if len(ready) > 0 {
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<p>")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Soft(v.roundTitle(round)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</p>")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			for _, d := range ready {
+				templ_7745c5c3_Err = show.Dose(*d.Slot).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Buttons(v.roundActs(r, round, ready)...).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
+		for _, doses := range [][]shift.RoundDose{late, waiting} {
+			if len(doses) > 0 {
+				templ_7745c5c3_Var9 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
+					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
+					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
+					if !templ_7745c5c3_IsBuffer {
+						defer func() {
+							templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
+							if templ_7745c5c3_Err == nil {
+								templ_7745c5c3_Err = templ_7745c5c3_BufErr
+							}
+						}()
+					}
+					ctx = templ.InitializeContext(ctx)
+					for _, d := range doses {
+						templ_7745c5c3_Err = show.Dose(*d.Slot).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					}
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, " ")
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+					templ_7745c5c3_Err = ui.Buttons(v.formAct(r, round, "dose.decide")).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+					return nil
+				})
+				templ_7745c5c3_Err = ui.StateBox(show.Heading(*doses[0].Slot)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
 		}
 		for _, d := range round.Doses {
-			if d.IsOpen() && d.Allergic {
-				templ_7745c5c3_Err = ui.Warning(v.doseLine(d)).Render(ctx, templ_7745c5c3_Buffer)
+			if d.IsOpen() && d.Written != nil {
+				templ_7745c5c3_Err = show.Single(*d.Slot, d.Step, "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if d.IsOpen() {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<p><b>")
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				var templ_7745c5c3_Var8 string
-				templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(d.Name)
-				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 79, Col: 17}
-				}
-				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "</b>, ")
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				var templ_7745c5c3_Var9 string
-				templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(d.Dose)
-				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/round.templ`, Line: 79, Col: 33}
-				}
-				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</p>")
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			} else if !isAllTaken(round) {
-				templ_7745c5c3_Err = ui.Hint(v.doseLine(d)).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			}
-		}
-		if round.IsOpen() {
-			templ_7745c5c3_Err = ui.Buttons(v.roundActs(r, round)...).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
 			}
 		}
 		return nil
@@ -327,7 +405,8 @@ func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = residentList(v, []shift.Resident{r}, true, func(r shift.Resident) templ.Component { return allergies(v, r.Medicines) }).Render(ctx, templ_7745c5c3_Buffer)
+		show := v.chartOf(r)
+		templ_7745c5c3_Err = residentList(v, []shift.Resident{r}, true, func(r shift.Resident) templ.Component { return allergies(v, r) }).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -355,17 +434,34 @@ func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, d := range sliceutil.Filter(round.Doses, shift.RoundDose.IsOpen) {
-				templ_7745c5c3_Err = ui.Hidden(fieldDoses, doseRef(d)).Render(ctx, templ_7745c5c3_Buffer)
+			for _, d := range sliceutil.Filter(round.Doses, isUnanswered) {
+				templ_7745c5c3_Err = ui.Hidden(fieldDoses, doseRef(d)+"."+doseparts.Despite(d.Slot.Holds)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Picks(f, outcomeField(d.Medicine), v.doseLine(d), v.outcomeOptions(d), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				hint := words.Sentences(show.Last(d.Slot.Last, d.Name), show.Why(*d.Slot))
+				templ_7745c5c3_Err = ui.Picks(f, outcomeField(d.Medicine), d.Name+", "+d.Dose, v.outcomeOptions(d), ui.FieldProps{Hint: hint}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
+				}
+				if d.Slot.VariableAmount {
+					templ_7745c5c3_Err = ui.Field(f, amountField(d.Medicine), words.Dotted(v.T("dose.amount"), d.Name), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, " ")
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+				if !d.Slot.Offered {
+					templ_7745c5c3_Err = ui.More(show.DoseLink(*d.Slot), v.T("house.give.details", "name", d.Name)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -28,10 +28,37 @@ func (v *visit) staffLine(s access.StaffAssignment) ui.LineProps {
 	if !s.Until.IsZero() {
 		line.What = v.T("house.staff.standin", "day", v.Day(v.DayOf(s.Until.Add(-time.Second))))
 	}
+	if s.GivesDoses {
+		line.Note = words.Dotted(line.Note, v.T("house.staff.gives"))
+	}
 	if v.May(casework.SetDuty) {
 		line.Act = ui.PostTo(paths.Staff(s.Place)+"/akhiri", v.T("house.staff.end"), "user", string(s.User))
 	}
 	return line
+}
+
+// dosesAct assigns a carer anew, with or without the doses. Only the head can allow them.
+func (v *visit) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) ui.Act {
+	mayChange := slices.Contains(v.By.Roles, casework.Head) || s.GivesDoses && v.May(casework.SetDuty)
+	if place.Kind != access.AtHouse || s.As != access.Carer || !mayChange {
+		return ui.Act{}
+	}
+	label, gives := v.T("house.staff.allow"), "1"
+	if s.GivesDoses {
+		label, gives = v.T("house.staff.forbid"), ""
+	}
+	return ui.PostTo(paths.Staff(s.Place)+"/obat", label, "user", string(s.User), "gives", gives).About(v.colleague(s.User))
+}
+
+func (v *visit) allowDoses() error {
+	place, err := v.accounts.StaffAt(v.Ctx, v.By, v.placeID())
+	if err != nil {
+		return err
+	}
+	s, _ := casework.First(place.Staff, func(s access.StaffAssignment) bool { return string(s.User) == v.Form().Value("user") })
+	carer := access.Assignee{User: s.User, As: s.As, GivesDoses: v.Form().Value("gives") != ""}
+	_, err = v.accounts.AssignStaff(v.Ctx, v.By, v.placeID(), access.NewAssignments{Staff: []access.Assignee{carer}, Until: s.Until})
+	return v.Pressed(err, paths.Staff(v.placeID()), v.T("house.staff.saved"))
 }
 
 // staffOptions still offers stand-ins, so that their time can be changed.

@@ -36,6 +36,8 @@ func rosterExamples(f *ui.Form) []example {
 			with(ui.Roster("Kamar 4"), with(ui.RosterRow("Paimin", ui.ResidentProps{ID: "pm-1", Bed: "4B", Note: "71 tahun", Href: "#"}),
 				ui.RosterChoice(f, "hadir-1", "Kehadiran Paimin", []ui.Option{{Value: "hadir", Label: "Hadir"}}),
 				ui.RosterNote(f, "catatan-1", "Catatan tentang Paimin"))),
+			ui.LiveWarning("#"),
+			with(ui.Live("dosis", ""), ui.StateBox(ui.Bad, "Terlambat: jadwal kemarin 19.00"), ui.StateBox(ui.Plain, "Belum boleh diberikan")),
 			ui.PaperGrid("Wisma Cempaka", []string{"Penghuni", "Kehadiran", "Catatan"}, [][]string{{"4B\nPaimin", "☐", ""}}),
 		),
 	}

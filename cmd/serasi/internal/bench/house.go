@@ -30,6 +30,7 @@ type houseRun struct {
 	*benchOffice
 	machine                cheapMachine
 	residents, days, loads int
+	doseDays               int
 }
 
 func (a Commands) benchHouse() *cobra.Command {
@@ -41,12 +42,15 @@ func (a Commands) benchHouse() *cobra.Command {
 	}
 	cmd.Flags().IntVar(&r.residents, "residents", 40, a.T("banyaknya penghuni", "people who live in the house"))
 	cmd.Flags().IntVar(&r.days, "days", 1095, a.T("catatan harian tiap penghuni", "daily notes of each resident"))
+	cmd.Flags().IntVar(&r.doseDays, "dose-days", 2,
+		a.T("hari dengan dua belas dosis tiap penghuni", "days with twelve doses for each resident"))
 	cmd.Flags().IntVar(&r.loads, "loads", 60, a.T("berapa kali tiap halaman dibuka", "how often each page is loaded"))
 	cmd.Flags().IntVar(&r.machine.fsyncMS, "fsync-ms", 20,
 		a.T("tambahan waktu tiap fsync; perlu strace", "time added to each fsync; needs strace"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) (_ []finding, err error) {
 		err = cmp.Or(exit.CheckRange("--residents", r.residents, 1, 500), exit.CheckRange("--days", r.days, 0, 10_000),
-			exit.CheckRange("--loads", r.loads, 1, 10_000), exit.CheckRange("--fsync-ms", r.machine.fsyncMS, 0, 1000))
+			exit.CheckRange("--loads", r.loads, 1, 10_000), exit.CheckRange("--fsync-ms", r.machine.fsyncMS, 0, 1000),
+			exit.CheckRange("--dose-days", r.doseDays, 1, 3000))
 		if err != nil {
 			return nil, err
 		}
@@ -82,7 +86,7 @@ func (r *houseRun) run(ctx context.Context) ([]finding, error) {
 	return r.measure(ctx, "/wisma/"+house)
 }
 
-// fillResidents leaves the node stopped. Doses are stored by day, so two days of them cost a page as much as years.
+// fillResidents leaves the node stopped.
 func (r *houseRun) fillResidents(ctx context.Context) (cases []string, _ error) {
 	lead, err := r.As(r.only.Code, demo.Worker).Me(ctx)
 	if err := errors.Join(err, r.StopAll()); err != nil {
@@ -93,13 +97,13 @@ func (r *houseRun) fillResidents(ctx context.Context) (cases []string, _ error) 
 		return nil, err
 	}
 	for range r.residents {
-		id, err := node.Bench{}.FillResident(ctx, cfg, 2, lead.User, lead.Unit)
+		id, err := node.Bench{}.FillResident(ctx, cfg, r.doseDays, lead.User, lead.Unit)
 		if err != nil {
 			return nil, err
 		}
 		cases = append(cases, id)
 	}
-	return cases, node.Bench{}.FillOldNotes(ctx, cfg, cases, r.days)
+	return cases, node.Bench{}.FillOldNotes(ctx, cfg, cases, max(0, r.days-r.doseDays))
 }
 
 func (r *houseRun) openHouse(ctx context.Context, nurse string, cases []string) (string, error) {

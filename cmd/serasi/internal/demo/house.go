@@ -25,7 +25,7 @@ func (d *Cluster) joinHouse(ctx context.Context, role, user string) error {
 // listHouseMedicines gives that house a round which is due whenever the demo is started.
 func (d *Cluster) listHouseMedicines(ctx context.Context) error {
 	lead, now := d.As(d.State.Nodes[0].Code, Worker), []string{d.now().In(format.WIB).Format("15") + ":00"}
-	_, err := lead.SetAllergies(ctx, d.State.Cases["srk-paimin"], 0, client.AllergyInput{})
+	_, err := lead.SetAllergies(ctx, d.State.Cases["srk-paimin"], 0, client.AllergyInput{To: "Penisilin"})
 	for _, m := range [][2]string{{"srk-paimin", "Amlodipin 5 mg"}, {"srk-paimin", "Metformin 500 mg"}, {"srk-sugeng", "Vitamin B kompleks"}} {
 		prescription := client.NewPrescription{Name: m[1], Dose: "1 tablet", Times: now, Prescriber: "dr. Laksmi, RSUD"}
 		_, failed := lead.AddMedicine(ctx, d.State.Cases[m[0]], prescription)

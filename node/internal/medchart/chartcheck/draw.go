@@ -217,7 +217,9 @@ func (d *drawer) travel() {
 		d.backlog = d.moveAt + d.upTo(10*Day)
 		return
 	}
-	d.write(Event{Kind: kind, At: max(d.ago(3*Hour), cmp.Or(last, &Event{At: d.Begin &^ 1}).At)})
+	d.waitForDose(Hour)
+	d.write(Event{Kind: kind, At: max(d.ago(pick(d, 0, 3*Hour)), cmp.Or(last, &Event{At: d.Begin &^ 1}).At)})
+	d.moments = append(d.moments, d.now)
 }
 
 // arrive aims at the hours around a dose, where the two zones disagree.

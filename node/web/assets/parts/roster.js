@@ -1,6 +1,6 @@
 // The list of a house. Its forms also work without this script.
 const texts = document.querySelector('.roster')?.dataset;
-const retryAfter = 3000, giveUpAfter = 15000;
+const retryAfter = 3000, giveUpAfter = 15000, settleTime = 700;
 
 // post rejects if the server cannot be reached or does not answer in time.
 const post = async (address, form) => {
@@ -19,6 +19,12 @@ const warn = (after, words) => {
   after.after(line);
 };
 
+const showProgress = () => {
+  const count = selector => document.querySelectorAll(selector).length, done = document.querySelector('[data-done]');
+  if (done) done.textContent = count('[data-due]:not([data-open])') + ' / ' + count('[data-due]');
+};
+addEventListener('renewed', showProgress);
+
 // A dose is never sent again by itself: the nurse must be at the bed to hear that a colleague was quicker.
 const sendRow = async (form, row) => {
   row.setAttribute('aria-busy', 'true');
@@ -31,8 +37,8 @@ const sendRow = async (form, row) => {
     row.replaceWith(fresh);
     fresh.tabIndex = -1;
     if (hadFocus) fresh.focus({preventScroll: true});
-    const count = selector => document.querySelectorAll(selector).length, done = document.querySelector('[data-done]');
-    if (done) done.textContent = count('[data-due]:not([data-open])') + ' / ' + count('[data-due]');
+    fresh.settlesAt = Date.now() + settleTime;
+    showProgress();
   } catch {
     row.removeAttribute('aria-busy');
     warn(form.parentElement, texts.lost);
@@ -66,6 +72,6 @@ addEventListener('submit', e => {
   if (!row && (form.reached || !form.querySelector('.roster textarea'))) { typed = false; return; }
   e.preventDefault();
   e.stopPropagation();
-  if (form.closest('[aria-busy]')) return;
+  if (form.closest('[aria-busy]') || Date.now() < row?.settlesAt) return; // a double tap must not hit the row's next button
   if (row) sendRow(form, row); else sendNotes(form);
 }, true);

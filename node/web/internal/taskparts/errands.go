@@ -81,7 +81,7 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 	case e.Kind == waits.MonthToSign:
 		return v.T("month.sign", "month", format.MonthName(v.Ctx, report.Month(e.Words)))
 	case e.Kind == waits.ToGiveDose:
-		return words.Dotted(e.Words, v.T("dose.errand", "time", v.HourAndMinute(e.At)))
+		return words.Dotted(e.Words, doseErrand(v, e))
 	case strings.HasPrefix(e.Kind, "section "):
 		return v.T("ask.errand."+e.Kind, "name", e.Words)
 	case e.Stage != 0:
@@ -90,6 +90,16 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 		return v.T("today.what."+e.Kind, "balai", v.SpokenBalai(e.Balai))
 	}
 	return words.Dotted(v.Code("errand", e.Kind), v.SpokenBalai(e.Balai))
+}
+
+func doseErrand(v *web.Visit, e waits.Errand) string {
+	if v.DayOf(e.At) < v.Today() {
+		return v.T("dose.errand.since", "when", v.DayAndTime(e.Since))
+	}
+	if e.Since.Before(e.At) {
+		return v.T("dose.errand.more", "time", v.HourAndMinute(e.At), "when", v.DayAndTime(e.Since))
+	}
+	return v.T("dose.errand", "time", v.HourAndMinute(e.At))
 }
 
 // ErrandDetail is what ErrandWhat leaves out.

@@ -99,3 +99,10 @@ func Between(s, from, to string) string {
 func (w *World) LinkUnder(list string) string {
 	return regexp.MustCompile(list + `/[0-9a-f]{32}`).FindString(w.Get(list).HTML)
 }
+
+// PostOrder sends the form of a medicine, and then saves it as its preview shows it.
+func (w *World) PostOrder(path string, pairs ...string) Answer {
+	_, field, _ := strings.Cut(w.Post(path, pairs...).HTML, `name="dilihat" value="`)
+	previewed, _, _ := strings.Cut(field, `"`)
+	return w.Post(path, append([]string{"dilihat", previewed}, pairs...)...)
+}

@@ -1,0 +1,124 @@
+package medicines
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/medchart"
+)
+
+const (
+	// allDays is earlier than every day.
+	allDays casework.Day = "0"
+	// maxAnswered keeps one transaction short.
+	maxAnswered = 2000
+)
+
+// A BacklogAnswer is one answer for many overdue doses. Those rarer than daily need their own.
+type BacklogAnswer struct {
+	Before  time.Time `json:"before" doc:"It answers the overdue doses that were due before this"`
+	Outcome string    `json:"outcome" enum:"taken,withheld,unknown"`
+	Remark  string    `json:"remark" doc:"How you know"`
+}
+
+// AnsweredDoses counts what a BacklogAnswer did.
+type AnsweredDoses struct {
+	Answered int `json:"answered"`
+	Left     int `json:"left" doc:"One call answers the oldest 2,000; repeat it for these"`
+}
+
+var sharedOutcomes = []string{care.DoseTaken, care.DoseWithheld, care.DoseUnknown}
+
+// AnswerBacklog writes an entry in the caller's name for each such dose. The errors are those of WriteDose.
+func (s Service) AnswerBacklog(ctx context.Context, by casework.Actor, id casework.CaseID, in BacklogAnswer) (n AnsweredDoses, err error) {
+	err = s.write(ctx, by, id, scope{ofDose, allDays}, func(c *change) error {
+		var faults casework.Checker
+		faults.OneOf("outcome", in.Outcome, sharedOutcomes...)
+		faults.Need("remark", in.Remark, casework.MaxValue/2)
+		if len(faults) > 0 {
+			return casework.Faulty(faults...)
+		}
+		now := c.loader.Now
+		open := slices.DeleteFunc(c.Open(now), func(d medchart.Due) bool { return d.IsRare() || !d.IsOverdue(now) || !d.At().Before(in.Before) })
+		n = AnsweredDoses{Answered: min(len(open), maxAnswered), Left: max(0, len(open)-maxAnswered)}
+		var slots []care.Slot
+		for _, d := range open[n.Left:] {
+			slots = append(slots, d.Slot(now))
+		}
+		return c.answerAll(slots, NewDose{Outcome: in.Outcome, Remark: in.Remark})
+	})
+	return stored.UnlessFailed(n, err)
+}
+
+func (c *change) answerAll(slots []care.Slot, in NewDose) error {
+	in.AtDueTime = true
+	var entries []medchart.Entry
+	for _, slot := range slots {
+		if !slot.Rare {
+			entries = append(entries, c.newEntry(slot, in))
+		}
+	}
+	return c.saveEntries(entries)
+}
+
+// The answers to whether the medicines were changed during an absence.
+const (
+	Unchanged    = "no"
+	Changed      = "yes"
+	MaybeChanged = "unknown"
+)
+
+// Elsewhere is the stored giver of a dose during an absence, unless somebody is named.
+const Elsewhere = "di luar balai"
+
+// A ReturnReport says what happened to a person's medicines during an absence.
+type ReturnReport struct {
+	Doses   []NewDose `json:"doses,omitempty" doc:"What was given elsewhere, or not. A due dose without an answer stays open"`
+	Others  string    `json:"others,omitempty" enum:"taken,withheld,unknown" doc:"The outcome of all other daily doses of the absence"`
+	Changed string    `json:"changed" enum:"no,yes,unknown" doc:"Whether a medicine was added, changed or stopped. Unless no, each line waits for a confirmation"`
+}
+
+// awayDoses returns the open doses of the absences that nobody has asked about, the newest first.
+func awayDoses(chart *medchart.Chart, now time.Time) (slots []care.Slot) {
+	away := chart.UncheckedReturn(now)
+	if away == nil {
+		return nil
+	}
+	for _, d := range chart.Open(now) {
+		if d.At().Before(away.From) || len(slots) == maxAnswered {
+			break
+		}
+		if slot := d.Slot(now); slot.State == care.DoseAway {
+			slots = append(slots, slot)
+		}
+	}
+	return slots
+}
+
+// CheckReturn records what was given elsewhere, after which the chart offers doses again. The errors are those of WriteDose.
+func (s Service) CheckReturn(ctx context.Context, by casework.Actor, id casework.CaseID, in ReturnReport) error {
+	return s.write(ctx, by, id, scope{ofDose, allDays}, func(c *change) error {
+		var faults casework.Checker
+		faults.OneOf("changed", in.Changed, Unchanged, Changed, MaybeChanged)
+		faults.OneOfOrEmpty("others", in.Others, sharedOutcomes...)
+		if len(faults) > 0 {
+			return casework.Faulty(faults...)
+		}
+		if err := c.writeDoses(in.Doses); err != nil {
+			return err
+		}
+		now := c.loader.Now
+		if in.Others != "" {
+			if err := c.answerAll(awayDoses(c.Chart, now), NewDose{Outcome: in.Others, Giver: Elsewhere}); err != nil {
+				return err
+			}
+		}
+		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged}
+		return c.loader.Tx.Put(table.ReturnChecks, string(id), s.base.NewID(), check)
+	})
+}

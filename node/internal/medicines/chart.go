@@ -1,0 +1,168 @@
+package medicines
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
+	"serasi/node/internal/medchart"
+)
+
+// maxShownOpen is how many open doses a chart lists. Answering them brings up the older ones.
+const maxShownOpen = 40
+
+// A MedicineChart is the list of medicines, and the doses of one day.
+type MedicineChart struct {
+	Day       casework.Day                 `json:"day"`
+	Rows      []care.ChartRow              `json:"rows,omitempty" doc:"What is taken on that day"`
+	List      []care.Record[care.Medicine] `json:"list,omitempty" doc:"The newest order or the stop of each medicine. It may be only planned: see status"`
+	Brought   []care.ID                    `json:"brought,omitempty" doc:"Lines from another balai: go on with each, or stop it"`
+	Open      []care.OpenDose              `json:"open,omitempty" doc:"The times of openDoses, oldest first"`
+	Allergies *care.Record[care.Allergies] `json:"allergies,omitempty" doc:"With what warnings and forms name. Absent: not known"`
+	Keeps     bool                         `json:"keeps,omitempty" doc:"You may change the list and write doses now"`
+	InPart    bool                         `json:"inPart,omitempty" doc:"You would not see a medicine whose grant you lack; this does not say that there is one"`
+	Allergic  []care.ID                    `json:"allergic,omitempty" doc:"Lines that an allergy names: stop each, or change it with despiteAllergy"`
+
+	Gives        bool            `json:"gives,omitempty" doc:"You may write doses now"`
+	Status       medchart.Status `json:"status,omitzero"`
+	OpenDoses    []care.Slot     `json:"openDoses,omitempty" doc:"The newest 40 doses that wait for an answer, of any day"`
+	OpenCount    int             `json:"openCount,omitempty" doc:"How many there are in all"`
+	Return       []care.Slot     `json:"return,omitempty" doc:"What checkReturn should answer: each medicine's last dose during the absence, and the rare ones"`
+	ReturnOthers int             `json:"returnOthers,omitempty" doc:"How many other doses of the absence are open"`
+	Incomplete   bool            `json:"incomplete,omitempty" doc:"The last entries of the balai before have not arrived"`
+	Basis        string          `json:"basis,omitempty" doc:"Send it with an order or a confirmation, to say that you have seen all this"`
+
+	Listed   *care.Allergies           `json:"listedAllergies,omitempty" doc:"The list alone, for those who keep it"`
+	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Named by a warning or a form: add each with setAllergies, or strike it out"`
+
+	Named []forms.NamedMedicine `json:"-"` // by an assessment, and not on the list; REST reads the assessment
+	Cases []casework.CaseID     `json:"-"` // see File.CaseIDs
+	Whole *medchart.Chart       `json:"-"` // as far as the reader may see it; nil if they see nothing
+}
+
+// Chart returns the medicines of a case that by may know of, with the doses of a day; "" is today.
+// The error is Invalid for the day, NotFound or Forbidden.
+func (s Service) Chart(ctx context.Context, by casework.Actor, id casework.CaseID, day casework.Day) (chart MedicineChart, err error) {
+	var faults casework.Checker
+	faults.Day("day", day)
+	if len(faults) > 0 {
+		return chart, casework.Faulty(faults...)
+	}
+	act := access.Assist
+	if (access.Gate{}).Ever(by, casework.ReadCase) {
+		act = casework.ReadCase
+	}
+	err = s.base.ForReading().ReadVia(ctx, by, act, ofMedicines, func(r *casework.Reader) error {
+		c, err := r.Case(act, id)
+		readsFile := err == nil && act == casework.ReadCase
+		if errors.Is(err, casework.Forbidden) && act == casework.ReadCase { // a worker who is the nurse of this team
+			c, err = r.Case(access.Assist, id)
+		}
+		if err != nil {
+			return err
+		}
+		chart, err = s.chart(r, by, c, readsFile, cmp.Or(day, s.base.Today()))
+		return err
+	})
+	return stored.UnlessFailed(chart, err)
+}
+
+func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, readsFile bool, day casework.Day) (MedicineChart, error) {
+	may, err := s.cases.Assistance().MedicineAccess(r, by, c, readsFile)
+	chart := MedicineChart{Day: day, InPart: may.InPart}
+	switch {
+	case err != nil:
+		return chart, err
+	case !readsFile && c.State == casework.Closed:
+		return chart, casework.Forbidden.Because("case %s is closed", c.Number)
+	case !readsFile && !may.Reads:
+		return chart, errNotKeeper
+	case !may.Reads:
+		return chart, nil
+	}
+	loader := s.loader(r, day)
+	loader.ForOnlooker = !may.Gives
+	file, err := loader.Load(c)
+	if err != nil {
+		return chart, err
+	}
+	_, notInCare := caseload.WriterOf(s.cases, r, by.User, c)
+	chart.Keeps, chart.Gives = may.Keeps && notInCare == nil, may.Gives && notInCare == nil
+	chart.Whole, chart.Cases = file.Without(may.Closed), file.CaseIDs()
+	chart.addLines(loader.Now)
+	chart.addOpenDoses(loader.Now)
+	chart.addAllergies(file, may)
+	if may.Keeps || readsFile {
+		chart.Named, err = s.cases.Assistance().UnlistedMedicines(r, by, c, may, chart.Whole.Lines())
+	}
+	return chart, err
+}
+
+func (m *MedicineChart) addLines(now time.Time) {
+	m.Rows, m.Status = m.Whole.Day(m.Day, now), m.Whole.Status(now)
+	for _, line := range m.Whole.Lines() {
+		m.List = append(m.List, line.Head())
+		if m.Gives && slices.Contains(line.Holds(now), care.HoldAllergy) {
+			m.Allergic = append(m.Allergic, line.ID)
+		}
+		if line.IsBrought(now) {
+			m.Brought = append(m.Brought, line.ID)
+		}
+	}
+}
+
+func (m *MedicineChart) addOpenDoses(now time.Time) {
+	open := m.Whole.Open(now)
+	m.OpenCount = len(open)
+	for _, d := range open[:min(len(open), maxShownOpen)] {
+		m.OpenDoses = append(m.OpenDoses, d.Slot(now))
+		if len(m.Open) == 0 || !m.Open[0].At.Equal(d.At()) {
+			m.Open = slices.Insert(m.Open, 0, care.OpenDose{At: d.At()})
+		}
+		m.Open[0].Medicines++
+	}
+	for _, slot := range awayDoses(m.Whole, now) {
+		if slot.Rare || !slices.ContainsFunc(m.Return, func(s care.Slot) bool { return s.Medicine == slot.Medicine }) {
+			m.Return = append(m.Return, slot)
+		} else {
+			m.ReturnOthers++
+		}
+	}
+}
+
+func (m *MedicineChart) addAllergies(file File, may caseload.MedicineAccess) {
+	all := file.Person.Allergies
+	m.Allergies, m.Incomplete = all.Shown(may.Closed), all.Incomplete
+	if !m.Keeps {
+		return
+	}
+	m.Basis, m.Unlisted = file.basis(), file.UnlistedAllergies(may)
+	if all.List.ID != "" {
+		m.Listed = &all.List.Data
+	}
+}
+
+// UnlistedAllergies returns the mentions that somebody is asked to add.
+func (f File) UnlistedAllergies(may caseload.MedicineAccess) []caseload.AllergyMention {
+	return slices.DeleteFunc(slices.Clone(f.Person.Allergies.Unlisted), func(m caseload.AllergyMention) bool {
+		return !may.Keeps || m.Secrecy != "" && may.ClosedInForms(m.Secrecy)
+	})
+}
+
+// allergyText is what those who keep the list see.
+func (f File) allergyText() string {
+	if shown := f.Person.Allergies.Shown(func(casework.Secrecy) bool { return false }); shown != nil {
+		return shown.Data.To
+	}
+	return ""
+}
+
+func (f File) basis() string { return f.Basis(f.allergyText()) }

@@ -1,0 +1,230 @@
+package medicines
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/medchart"
+)
+
+// A File is the chart of a case, with the allergies and the cases of its person.
+type File struct {
+	*medchart.Chart
+	Person caseload.PersonRecords
+}
+
+// CaseIDs returns the cases whose changes can change the chart.
+func (f File) CaseIDs() (ids []casework.CaseID) {
+	for _, c := range f.Person.Cases {
+		ids = append(ids, c.ID)
+	}
+	return ids
+}
+
+// A Loader reads charts for a caller who has passed the access check. They can show every day from yesterday on.
+type Loader struct {
+	Tx   casework.Tx
+	Here casework.BalaiCode
+	Now  time.Time // in the balai's time zone
+
+	First, Last casework.Day // further days to show; their flags may be incomplete
+	Everything  bool         // use no digest
+
+	// ForOnlooker leaves confidential allergies out of the check. Somebody who gives no doses has no need to infer them.
+	ForOnlooker bool
+}
+
+// Load reads the chart of a case.
+func (l Loader) Load(c casework.Case) (File, error) {
+	person, err := caseload.PersonRecordsOf(l.Tx, c)
+	if err != nil {
+		return File{}, err
+	}
+	l.Tx = person.Rows
+	h := &medchart.History{Case: c.ID, Allergies: person.Checked, OutOfCare: map[casework.CaseID][]medchart.Period{}}
+	if l.ForOnlooker {
+		h.Allergies = slices.DeleteFunc(slices.Clone(h.Allergies), func(a medchart.Allergy) bool {
+			isSecret := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Secrecy != "" }
+			return person.HiddenIn[a.ID] != "" || slices.ContainsFunc(person.Allergies.Unlisted, isSecret)
+		})
+	}
+	h.Upgraded, err = upgraded(l.Tx)
+	if err != nil {
+		return File{}, err
+	}
+	if h.Upgraded.IsZero() || h.Upgraded.After(l.Now) {
+		h.Upgraded = l.Now
+	}
+	for _, one := range person.Cases {
+		if err := l.addMedicines(h, one); err != nil {
+			return File{}, err
+		}
+		if err := l.addAbsences(h, one.ID); err != nil {
+			return File{}, err
+		}
+	}
+	h.ReturnChecks, err = stored.Rows[medchart.ReturnCheck](l.Tx, table.ReturnChecks, c.ID)
+	if err != nil {
+		return File{}, err
+	}
+	if err := l.addTransfers(h, c); err != nil {
+		return File{}, err
+	}
+	return File{medchart.New(*h), person}, nil
+}
+
+func (l Loader) addMedicines(h *medchart.History, c casework.Case) error {
+	steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
+	if err != nil || len(steps) == 0 {
+		return err
+	}
+	h.Steps = append(h.Steps, steps...)
+	if c.Died != "" {
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Died.In(l.Now.Location())})
+	}
+	if c.State != casework.Open && c.State != casework.OnOffer {
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Ended})
+	}
+	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
+	if err != nil {
+		return err
+	}
+	if l.Everything || digest.Before > digestDay(l.Now) { // the clock was set back
+		return l.addEntries(h, c.ID, "", "")
+	}
+	h.Digests = append(h.Digests, digest)
+	if l.First != "" && l.First < digest.Before {
+		if err := l.addEntries(h, c.ID, l.First, min(l.Last.Plus(1), digest.Before)); err != nil {
+			return err
+		}
+	}
+	return l.addEntries(h, c.ID, digest.Before, "")
+}
+
+// addEntries reads the days from one until before another. Either may be "".
+func (l Loader) addEntries(h *medchart.History, id casework.CaseID, from, before casework.Day) error {
+	return l.Tx.Each(table.Rounds, string(id), care.RoundPrefix(from), func(row string, decode func(any) error) (bool, error) {
+		if before != "" && row >= care.RoundPrefix(before) {
+			return false, nil
+		}
+		var r care.Record[care.Round]
+		err := decode(&r)
+		for _, d := range r.Data.Doses {
+			h.Entries = append(h.Entries, medchart.Entry{Day: r.Data.Day, WrittenDose: care.WrittenDose{Dose: d, By: r.By, Balai: r.Balai}})
+		}
+		return true, err
+	})
+}
+
+// addAbsences lets one without hours last from midnight to midnight. No dose is lost by that: the return asks for
+// those of its first day, and those of its last day are late.
+func (l Loader) addAbsences(h *medchart.History, id casework.CaseID) error {
+	stays, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, id)
+	for _, stay := range stays {
+		for _, a := range stay.Data.Away {
+			away := medchart.Absence{Period: medchart.Period{From: cmp.Or(a.LeftAt, a.From.In(l.Now.Location()))}}
+			if until := cmp.Or(a.Until, stay.Data.Until); until != "" {
+				away.Until = cmp.Or(a.BackAt, until.In(l.Now.Location()))
+				away.NeedsCheck = stay.Balai == l.Here && (!a.BackAt.IsZero() || away.Until.After(h.Upgraded))
+			} else if stay.Balai != l.Here {
+				continue
+			}
+			h.Absences = append(h.Absences, away)
+		}
+	}
+	return err
+}
+
+// addTransfers adds arrivals, journeys and the times during which the case was closed.
+func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
+	h.UTCOffset = offsetMinutes(l.Now)
+	if len(h.Steps) == 0 && c.From == "" {
+		return nil
+	}
+	steps, err := stored.Rows[casework.Step](l.Tx, table.Steps, c.ID)
+	if err != nil {
+		return err
+	}
+	slices.SortFunc(steps, func(a, b casework.Step) int {
+		return cmp.Or(cmp.Or(a.Written, a.At).Compare(cmp.Or(b.Written, b.At)), cmp.Compare(a.What, b.What))
+	})
+	var closed time.Time
+	for _, s := range steps {
+		switch s.What {
+		case casework.WasClosed:
+			closed = s.At
+		case casework.WasReopened:
+			if !closed.IsZero() && !s.Cancelled {
+				h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: closed, Until: s.At})
+			}
+			if written := cmp.Or(s.Written, s.At); !s.Cancelled && written.After(h.Upgraded) { // the old list may be out of date
+				h.ReturnChecks = append(h.ReturnChecks, medchart.ReturnCheck{At: written, Changed: true})
+			}
+		case casework.WasReceived:
+			if err := l.addArrival(h, s, steps); err != nil {
+				return err
+			}
+		}
+	}
+	if c.State != casework.OnOffer {
+		return nil
+	}
+	return l.addJourney(h, c.Handoff, time.Time{})
+}
+
+func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []casework.Step) error {
+	came, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.Came && s.Handoff == received.Handoff })
+	arrival := medchart.Arrival{
+		At: received.At, FileCame: cmp.Or(came.Written, came.At, received.At), Balai: received.Balai, UTCOffset: l.offsetOf(h, received.Balai),
+	}
+	if n := len(h.Arrivals); n == 0 {
+		h.UTCOffset = l.offsetOf(h, received.Other)
+	} else if before := h.Arrivals[n-1].At; !arrival.At.After(before) { // its day was typed in
+		arrival.At = before.Add(time.Microsecond)
+	}
+	h.Arrivals = append(h.Arrivals, arrival)
+	return l.addJourney(h, received.Handoff, received.At)
+}
+
+// addJourney adds nothing if nobody has recorded the departure.
+func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, arrived time.Time) error {
+	if id == "" {
+		return nil
+	}
+	handoff, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
+	if !handoff.Departed.IsZero() {
+		journey := medchart.Period{From: handoff.Departed, Until: arrived}
+		h.Absences = append(h.Absences, medchart.Absence{Period: journey, NeedsCheck: handoff.To == l.Here})
+	}
+	return err
+}
+
+// offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.
+func (l Loader) offsetOf(h *medchart.History, balai casework.BalaiCode) int {
+	if balai == l.Here {
+		return offsetMinutes(l.Now)
+	}
+	for _, s := range h.Steps {
+		if s.Balai == balai && s.Data.Format >= care.MedicineFormat {
+			return s.Data.UTCOffset
+		}
+	}
+	for _, e := range h.Entries {
+		if e.Balai == balai && !e.GivenAt.IsZero() {
+			return offsetMinutes(e.GivenAt)
+		}
+	}
+	return offsetMinutes(l.Now)
+}
+
+func offsetMinutes(t time.Time) int {
+	_, seconds := t.Zone()
+	return seconds / 60
+}

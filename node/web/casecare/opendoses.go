@@ -1,0 +1,126 @@
+package casecare
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/internal/medchart"
+	"serasi/node/internal/medicines"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) showBacklog(f *ui.Form) error {
+	m, err := v.readMedicines("")
+	if err != nil {
+		return err
+	}
+	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("backlog.title"), Form: f}, backlogBody(v, f, m))
+}
+
+func (v *visit) openDoseLine(m medicineDay, s care.Slot) ui.LineProps {
+	line := ui.LineProps{What: s.Dose, When: v.DayAndTime(s.At), WhenNote: v.Code("dose.state", s.State)}
+	if m.Gives {
+		line.Act = ui.GoTo(m.show.DoseLink(s), v.T("dose.decide"))
+	}
+	return line
+}
+
+func (v *visit) answerBacklog() error {
+	f := v.Form()
+	in := medicines.BacklogAnswer{Outcome: f.Value("outcome"), Remark: f.Trim("remark")}
+	in.Before, _ = time.Parse(time.RFC3339, f.Value("before")) // anything else answers nothing
+	n, err := v.medicines().AnswerBacklog(v.Ctx, v.By, v.CaseID(), in)
+	return v.Finish(f, err, v.showBacklog, v.backToRound(v.ownHome("obat")), v.N("backlog.saved", n.Answered))
+}
+
+// A returnQuestion asks about a dose that was due during an absence, or about a medicine that had none.
+type returnQuestion struct {
+	care.Slot
+	field string
+}
+
+func returnQuestions(m medicineDay) (questions []returnQuestion) {
+	slots := slices.Clone(m.Return)
+	for _, line := range m.Status.Lines {
+		if !slices.ContainsFunc(slots, func(s care.Slot) bool { return s.Medicine == line.Line }) {
+			slots = append(slots, care.Slot{Medicine: line.Line, Name: line.Orders[0].Name, Dose: line.Orders[0].Dose, Last: line.Last})
+		}
+	}
+	for _, s := range slots {
+		questions = append(questions, returnQuestion{s, "obat-" + string(s.Medicine) + string(s.Day) + strings.Replace(s.Time, ":", "", 1)})
+	}
+	return questions
+}
+
+func (v *visit) returnOutcomes() []ui.Option {
+	return v.Options("return.outcome", care.DoseTaken, care.DoseWithheld, care.DoseUnknown)
+}
+
+func (v *visit) showReturn(f *ui.Form) error {
+	m, err := v.readMedicines("")
+	if err != nil {
+		return err
+	}
+	if v.Request.Method == http.MethodGet {
+		for _, q := range returnQuestions(m) {
+			f.SetDate(q.field+"-hari", string(cmp.Or(q.Day, v.DayOf(m.Status.BackAt))))
+		}
+	}
+	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("return.title"), Form: f}, returnBody(v, f, m))
+}
+
+// readAnswer returns no dose for a medicine that was neither due nor given.
+func (v *visit) readAnswer(f *ui.Form, q returnQuestion, s medchart.Status) ([]medicines.NewDose, error) {
+	in := medicines.NewDose{Medicine: q.Medicine, Day: q.Day, Time: q.Time, Extra: q.Time == "", Giver: medicines.Elsewhere, AtDueTime: true}
+	in.Outcome = f.Value(q.field)
+	at, err := v.readInstant(f, f.Date(q.field+"-hari"), q.field+"-jam")
+	var faults casework.Checker
+	switch {
+	case err != nil:
+		return nil, err
+	case in.Outcome == "":
+		faults.Addf(q.field, "is missing")
+	case at.After(v.Now()):
+		faults.Addf(q.field+"-jam", "must be a time that has passed")
+	case in.Extra && in.Outcome == care.DoseWithheld:
+		return nil, nil
+	case in.Extra && in.Outcome == care.DoseTaken && at.IsZero():
+		faults.Addf(q.field+"-jam", "is missing")
+	case in.Extra && at.IsZero():
+		at = s.BackAt
+	}
+	in.GivenAt = at
+	return []medicines.NewDose{in}, casework.Faulty(faults...)
+}
+
+func (v *visit) checkReturn() error {
+	m, err := v.readMedicines("")
+	if err != nil {
+		return err
+	}
+	errBeaten := casework.Conflict.Because("a colleague has answered meanwhile, so nothing was saved; look at the list again")
+	if m.Gives && m.Status.BackAt.IsZero() {
+		return errBeaten
+	}
+	f := v.Form()
+	in := medicines.ReturnReport{Others: f.Value("others"), Changed: f.Value("changed")}
+	var faults []casework.Fault
+	for _, q := range returnQuestions(m) {
+		doses, err := v.readAnswer(f, q, m.Status)
+		in.Doses, faults = append(in.Doses, doses...), append(faults, casework.Faults(err)...)
+	}
+	if len(faults) > 0 {
+		return v.ShowFaults(f, casework.Faulty(faults...), v.showReturn)
+	}
+	err = v.medicines().CheckReturn(v.Ctx, v.By, v.CaseID(), in)
+	if errors.Is(err, casework.Conflict) {
+		return errBeaten
+	}
+	return v.Finish(f, err, v.showReturn, v.backToRound(v.ownHome("obat")), v.T("care.saved"))
+}

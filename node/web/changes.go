@@ -1,0 +1,145 @@
+package web
+
+import (
+	"crypto/rand"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+const (
+	changesPath = "/perubahan"
+	// refreshHeader marks a request with which a page renews a part of itself.
+	refreshHeader = "Serasi-Refresh"
+
+	// changesWait is short, so that a page soon notices a lost connection.
+	changesWait = 10 * time.Second
+	// stampLife ends what somebody can learn who has lost access: that one more change was made.
+	stampLife    = 30 * time.Minute
+	stampLetters = 12
+	maxStamps    = 20_000
+	// maxAsked is the size of the largest house.
+	maxAsked = 500
+)
+
+// Changes tells open pages which of their parts are out of date. Each part has an unguessable stamp. Asking about
+// it needs no session and reads nothing, so a waiting page neither stays signed in nor fills the audit trail.
+type Changes struct {
+	mu      sync.Mutex // guards those below
+	writes  uint64
+	written map[casework.CaseID]uint64 // the number of each case's last write
+	stamps  map[string]stamped
+	wake    chan struct{} // closed at the next write; nil while nobody waits
+}
+
+type stamped struct {
+	cases  []casework.CaseID
+	writes uint64
+	until  time.Time
+}
+
+// NewChanges returns one whose Wrote must hear of every write.
+func NewChanges() *Changes {
+	return &Changes{written: map[casework.CaseID]uint64{}, stamps: map[string]stamped{}}
+}
+
+// Wrote is a watcher of the store. Whatever is added to a case file also writes the case.
+func (c *Changes) Wrote(t table.Name, owner, _ string) {
+	if t != table.Cases && t != table.ReturnChecks {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.writes++
+	c.written[casework.CaseID(owner)] = c.writes
+	if c.wake != nil {
+		close(c.wake)
+		c.wake = nil
+	}
+}
+
+// A Stamper stamps the parts of one page.
+type Stamper struct {
+	changes *Changes
+	writes  uint64
+	now     time.Time
+}
+
+// NewStamper must be called before the page reads what it shows.
+func NewStamper(v *Visit) Stamper {
+	c := v.site.cfg.Changes
+	if c == nil {
+		return Stamper{}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return Stamper{c, c.writes, v.Now()}
+}
+
+// Stamp returns the stamp of a part that is true until one of some cases changes, and at most until a time.
+func (s Stamper) Stamp(cases []casework.CaseID, until time.Time) string {
+	c := s.changes
+	if c == nil || len(cases) == 0 {
+		return ""
+	}
+	if last := s.now.Add(stampLife); until.IsZero() || until.After(last) {
+		until = last
+	}
+	stamp := rand.Text()[:stampLetters]
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.stamps) >= maxStamps { // the open pages read their parts once more
+		clear(c.stamps)
+	}
+	c.stamps[stamp] = stamped{cases, s.writes, until}
+	return stamp
+}
+
+// holds is false for the zero value. The caller holds mu.
+func (c *Changes) holds(s stamped, now time.Time) bool {
+	return now.Before(s.until) && !slices.ContainsFunc(s.cases, func(id casework.CaseID) bool { return c.written[id] > s.writes })
+}
+
+// outdated returns the places of such stamps in a list, and a channel that is closed at the next write.
+func (c *Changes) outdated(stamps []string, now time.Time) (places []string, wake <-chan struct{}) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for i, stamp := range stamps {
+		if !c.holds(c.stamps[stamp], now) {
+			places = append(places, strconv.Itoa(i))
+		}
+	}
+	if c.wake == nil {
+		c.wake = make(chan struct{})
+	}
+	return places, c.wake
+}
+
+// awaitChanges answers as soon as a stamp is out of date. The metrics do not take an event stream for a slow page.
+func awaitChanges(v *Visit) error {
+	c, stamps := v.site.cfg.Changes, strings.SplitN(v.Query("cap"), ".", maxAsked)
+	if c == nil {
+		return ErrNoPage
+	}
+	giveUp, tick := time.After(changesWait), time.Tick(time.Second)
+	for {
+		places, wake := c.outdated(stamps, v.Now())
+		if len(places) == 0 {
+			select {
+			case <-wake:
+				continue
+			case <-tick:
+				continue
+			case <-giveUp:
+			case <-v.Stopping():
+			case <-v.Ctx.Done():
+			}
+		}
+		return v.SendBytes("text/event-stream", []byte("data: "+strings.Join(places, " ")+"\n\n"))
+	}
+}
