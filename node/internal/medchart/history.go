@@ -131,7 +131,8 @@ func (c *Chart) Without(closed func(casework.Secrecy) bool) *Chart {
 }
 
 func (c *Chart) addLines() {
-	steps := slices.SortedFunc(slices.Values(c.history.Steps), func(a, b Step) int {
+	steps := slices.Clone(c.history.Steps)
+	slices.SortFunc(steps, func(a, b Step) int {
 		return cmp.Or(cmp.Compare(a.Data.Step, b.Data.Step), a.Written.Compare(b.Written),
 			cmp.Compare(a.Data.Name, b.Data.Name), cmp.Compare(a.ID, b.ID))
 	})

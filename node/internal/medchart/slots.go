@@ -10,11 +10,17 @@ import (
 	"serasi/node/casework/care"
 )
 
+// usualDoses is room for those of one line on a few days.
+const usualDoses = 24
+
 // Day returns the medicines of a day with their doses, as they stand at now.
 func (c *Chart) Day(day casework.Day, now time.Time) (rows []care.ChartRow) {
 	d, t := dateOf(day), instantOf(now)
 	for _, l := range c.own {
-		slots := l.slots(d, d, t)
+		var slots []care.Slot
+		for _, id := range l.dosesOn(d, d) {
+			slots = append(slots, l.slot(id, t))
+		}
 		shown := l.stepOn(d, t)
 		if len(slots) == 0 && (shown == nil || len(shown.Data.Times) > 0 || shown.isStop()) {
 			continue
@@ -46,16 +52,40 @@ func (l *Line) stepOn(d date, now instant) (shown *step) {
 }
 
 // Slots returns the doses of some days by time, and then in the order of the list.
-func (c *Chart) Slots(first, last casework.Day, now time.Time) (slots []care.Slot) {
-	for _, l := range c.own {
-		slots = append(slots, l.slots(dateOf(first), dateOf(last), instantOf(now))...)
+func (c *Chart) Slots(first, last casework.Day, now time.Time) []care.Slot {
+	return c.slotsWhere(dateOf(first), dateOf(last), instantOf(now), func(instant) bool { return true })
+}
+
+// SlotsBetween is Slots for the doses between two instants, both included.
+func (c *Chart) SlotsBetween(from, until, now time.Time) []care.Slot {
+	a, b := instantOf(from), instantOf(until)
+	return c.slotsWhere(c.dateAt(a)-1, c.dateAt(b)+1, instantOf(now), func(at instant) bool { return a <= at && at <= b })
+}
+
+func (c *Chart) slotsWhere(first, last date, now instant, wanted func(at instant) bool) []care.Slot {
+	type place struct {
+		line *Line
+		id   doseID
+		at   instant
 	}
-	slices.SortStableFunc(slots, func(a, b care.Slot) int { return a.At.Compare(b.At) })
+	var places []place
+	for _, l := range c.own {
+		for _, id := range l.dosesOn(first, last) {
+			if at := l.instantIn(id, c.lastLeg()); wanted(at) {
+				places = append(places, place{l, id, at})
+			}
+		}
+	}
+	slices.SortStableFunc(places, func(a, b place) int { return cmp.Compare(a.at, b.at) })
+	slots := make([]care.Slot, len(places))
+	for i, p := range places {
+		slots[i] = p.line.slot(p.id, now)
+	}
 	return slots
 }
 
-func (l *Line) slots(first, last date, now instant) []care.Slot {
-	var ids []doseID
+func (l *Line) dosesOn(first, last date) []doseID {
+	ids := make([]doseID, 0, usualDoses)
 	for id := range l.entries {
 		if first <= id.date && id.date <= last {
 			ids = append(ids, id)
@@ -71,11 +101,7 @@ func (l *Line) slots(first, last date, now instant) []care.Slot {
 		}
 	}
 	slices.SortFunc(ids, compareDoses)
-	slots := make([]care.Slot, 0, len(ids))
-	for _, id := range slices.Compact(ids) {
-		slots = append(slots, l.slot(id, now))
-	}
-	return slots
+	return slices.Compact(ids)
 }
 
 // isBefore is true for the doses between the first day of a line and its start, which can be entered from paper.

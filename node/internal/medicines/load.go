@@ -14,6 +14,9 @@ import (
 	"serasi/node/internal/medchart"
 )
 
+// usualEntries is room for the doses of two days.
+const usualEntries = 24
+
 // A File is the chart of a case, with the allergies and the cases of its person.
 type File struct {
 	*medchart.Chart
@@ -85,7 +88,7 @@ func (l Loader) addMedicines(h *medchart.History, c casework.Case) error {
 	if err != nil || len(steps) == 0 {
 		return err
 	}
-	h.Steps = append(h.Steps, steps...)
+	h.Steps, h.Entries = append(h.Steps, steps...), slices.Grow(h.Entries, usualEntries)
 	if c.Died != "" {
 		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Died.In(l.Now.Location())})
 	}

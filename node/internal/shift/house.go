@@ -149,12 +149,13 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	events = append(events, arrivals(*o.stay, to.Since)...)
 	if chart != nil {
-		recent := roundsOf(chart, firstDay, casework.DayOf(now.Add(care.DoseLeeway)), now)
+		midnight := casework.DayOf(now).Plus(1).In(r.base.Zone)
+		recent := roundsOf(chart, chart.SlotsBetween(to.Since, midnight.Add(care.DoseLeeway), now))
 		row.Medicines = given
 		if q.Day == "" {
 			given.addRounds(recent, now)
 		} else {
-			given.Rounds = roundsOf(chart, q.Day, q.Day, now)
+			given.Rounds = roundsOf(chart, chart.Slots(q.Day, q.Day, now))
 		}
 		events = slices.Concat(events, doseEvents(recent, to.Since), olderDoses(given.Status, to.Since), changedMedicines(chart, to.Since, now))
 	}

@@ -79,8 +79,7 @@ func (r request) medicines(o occupant, first, last casework.Day) (*medchart.Char
 	return chart, out, nil
 }
 
-func roundsOf(chart *medchart.Chart, first, last casework.Day, now time.Time) (rounds []MedicineRound) {
-	slots := chart.Slots(first, last, now)
+func roundsOf(chart *medchart.Chart, slots []care.Slot) (rounds []MedicineRound) {
 	for i := range slots {
 		slot := &slots[i]
 		if slot.State == care.DoseBefore || slot.State == care.DoseSlip {
@@ -88,8 +87,8 @@ func roundsOf(chart *medchart.Chart, first, last casework.Day, now time.Time) (r
 		}
 		dose := RoundDose{Medicine: slot.Medicine, Name: slot.Name, Dose: slot.Dose, State: slot.State, Slot: slot}
 		dose.Step, dose.Allergic = chart.Line(slot.Medicine).Version(), slices.Contains(slot.Holds, care.HoldAllergy)
-		if written, settled := slot.Settled(); settled {
-			dose.Written = &written
+		if _, settled := slot.Settled(); settled {
+			dose.Written = &slot.Written[len(slot.Written)-1]
 		}
 		if n := len(rounds); n == 0 || rounds[n-1].Day != slot.Day || rounds[n-1].Time != slot.Time {
 			rounds = append(rounds, MedicineRound{Day: slot.Day, Time: slot.Time, At: slot.At})

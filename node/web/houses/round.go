@@ -82,6 +82,19 @@ func restingLines(m *shift.ResidentMedicines) []medchart.LineStatus {
 	})
 }
 
+// lastDoses names medicines together that have the same last and next dose.
+func lastDoses(show doseparts.Chart, lines []medchart.LineStatus) (texts []string) {
+	names := map[string][]string{}
+	for _, line := range lines {
+		text := show.LastAndNext(line)
+		if names[text] == nil {
+			texts = append(texts, text)
+		}
+		names[text] = append(names[text], line.Orders[0].Name)
+	}
+	return sliceutil.Map(texts, func(text string) string { return words.Dotted(strings.Join(names[text], ", "), text) })
+}
+
 func (v *visit) roundTitle(round shift.MedicineRound) string {
 	title := v.T("house.round.at", "time", v.HourAndMinute(round.At))
 	if round.Day != v.Today() {

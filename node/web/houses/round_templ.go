@@ -164,8 +164,8 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			for _, line := range restingLines(m) {
-				templ_7745c5c3_Err = ui.Hint(words.Dotted(line.Orders[0].Name, show.LastAndNext(line))).Render(ctx, templ_7745c5c3_Buffer)
+			for _, text := range lastDoses(show, restingLines(m)) {
+				templ_7745c5c3_Err = ui.Hint(text).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -282,9 +282,11 @@ func answeredDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Button(v.takeBackAct(r, round)).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
+			if act := v.takeBackAct(r, round); !act.IsZero() {
+				templ_7745c5c3_Err = ui.Buttons(act).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 			}
 		}
 		return nil
