@@ -66,7 +66,7 @@ var pictureRows = []pictureRow{
 	{name: "pengaturan", mark: `main a[href="/direktori/balai"]`, from: "h1", as: "kepala", path: "/pengaturan"},
 	{name: "bengkel", mark: "workshop.new", from: "h1", as: "peksos", path: "/bengkel"},
 	{name: "dampingan", mark: "assist.save", as: "perawat", path: "/dampingan/{srk-sugeng}", like: pageRow{path: "/dampingan/{case}"}},
-	{name: "obat", mark: "#dosis button", from: "section:has(#dosis)", as: "perawat", path: "/dampingan/{srk-bambang}",
+	{name: "obat", mark: "main #dosis button", from: "section:has(#dosis)", as: "perawat", path: "/dampingan/{srk-bambang}",
 		like: pageRow{path: "/dampingan/{case}", do: (*tab).prescribe}},
 	{name: "kunjungan", mark: "offline.save", as: "perawat", path: "/lapangan", like: pageRow{do: (*tab).allowOffline}},
 	{name: "mitra-meja", mark: "agent.new", from: "h1", as: "mitra", path: "/meja", like: pageRow{at: "public"}},
