@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/http/httputil"
 	"slices"
 	"strings"
 	"testing"
@@ -141,7 +142,7 @@ func (l load) assets(t testing.TB) (all float64) {
 		if size > mostAsset {
 			t.Errorf("%s has %d bytes", address, size)
 		}
-		all += float64(size) + 680
+		all += float64(size)
 	}
 	if all == 0 {
 		t.Error("no request for the style was seen, so the page was not weighed")
@@ -192,7 +193,7 @@ func TestBudgets(t *testing.T) {
 	}
 }
 
-// packedSize is what a browser without Brotli gets for a style or a script.
+// packedSize is what a browser without Brotli gets for a style or a script, with the headers.
 func packedSize(t testing.TB, address string) int {
 	t.Helper()
 	ask, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
@@ -209,5 +210,9 @@ func packedSize(t testing.TB, address string) int {
 	if err := errors.Join(err, answer.Body.Close()); err != nil || answer.StatusCode != http.StatusOK {
 		t.Fatalf("%s: %s, %v", address, answer.Status, err)
 	}
-	return len(body)
+	head, err := httputil.DumpResponse(answer, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return len(head) + len(body)
 }

@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.3140bd68b2ea.css"
-	scriptFile = "/aset/app.b9d4f750e55f.js"
+	scriptFile = "/aset/app.e02621331c97.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -24,7 +24,6 @@ var PartFiles = map[string]string{
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",
 	"live.css":          "/aset/app-live.48a28240c08c.css",
-	"live.js":           "/aset/app-live.15556e550489.js",
 	"map.css":           "/aset/app-map.b1fd2a48a0ec.css",
 	"offline.js":        "/aset/app-offline.f9382826f871.js",
 	"onlyif.css":        "/aset/app-onlyif.b86397f66fbb.css",

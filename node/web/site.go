@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -119,6 +120,11 @@ func (s *Site) assets() error {
 		h := w.Header()
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 		h.Set("Vary", "Accept-Encoding")
+		if strings.HasSuffix(name, ".css") || strings.HasSuffix(name, ".js") { // browsers apply these only to documents and workers
+			h.Del("Content-Security-Policy")
+			h.Del("Cross-Origin-Opener-Policy")
+			h.Del("Permissions-Policy")
+		}
 		if joined != nil {
 			sendStyles(w, r, joined)
 			return

@@ -62,7 +62,8 @@ addEventListener('submit', e => {
 addEventListener('pageshow', e => { if (e.persisted) for (const form of document.forms) form.going = null; });
 
 // News: a count, a banner and one spoken line. What is being read stays as it is.
-if (body.dataset.live && window.EventSource) {
+// A medicine round keeps its one connection for the doses.
+if (body.dataset.live && window.EventSource && !document.querySelector('.roster [data-stamp]')) {
   let stream, told;
   const news = (words, label) => {
     const again = document.createElement('a');

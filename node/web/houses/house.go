@@ -118,9 +118,6 @@ func (v *visit) rowProps(r shift.Resident, withPhoto bool) ui.ResidentProps {
 	if m := r.Medicines; m != nil {
 		p.Stamp = v.stamper.Stamp(m.Cases, m.Status.ValidUntil)
 	}
-	if p.Stamp != "" {
-		p.From = v.housePath(partRound, "pm", string(r.Person.Case))
-	}
 	if withPhoto && r.Portrait {
 		p.Photo = paths.Brief(r.Person.Case) + "/foto"
 	}

@@ -28,7 +28,7 @@ const (
 	// takenOnTime is the outcome of a dose that was given at its time, and is recorded only now.
 	takenOnTime = "ontime"
 	// takeBackWithin is how long a round offers to take back its entries. The page of a dose always does.
-	takeBackWithin = 2 * time.Hour
+	takeBackWithin = time.Hour
 )
 
 func doseRef(d shift.RoundDose) string {

@@ -20,7 +20,7 @@ type ResidentProps struct {
 	ID, Bed, Note string
 	Href, Photo   string
 	Due, Open     bool   // the row counts for a RosterProgress, and is not done yet
-	Stamp, From   string // make it Live; From is a page with only this row
+	Stamp         string // makes it Live
 }
 
 // Roster holds the RosterRow items of one room.
@@ -159,10 +159,6 @@ func RosterRow(name string, p ResidentProps) templ.Component {
 				}
 			}
 			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "li", attr("data-stamp", p.Stamp))
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "li", attr("data-from", p.From))
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

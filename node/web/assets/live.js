@@ -32,8 +32,10 @@ const replace = (/** @type {HTMLElement} */ part, /** @type {HTMLElement | null}
   dispatchEvent(new Event('renewed'));
 };
 
-const renew = async (/** @type {HTMLElement[]} */ parts, /** @type {string | undefined} */ address) => {
-  const page = new DOMParser().parseFromString(await get(address || warning.dataset.from), 'text/html');
+const renew = async (/** @type {HTMLElement[]} */ parts) => {
+  const address = new URL(warning.dataset.from, location.href);
+  if (parts.length === 1 && parts[0].id.startsWith('pm-')) address.searchParams.set('pm', parts[0].id.slice(3)); // only that row
+  const page = new DOMParser().parseFromString(await get(address.href), 'text/html');
   for (const part of parts) replace(part, page.getElementById(part.id));
 };
 
@@ -45,7 +47,7 @@ const follow = async () => {
   const answer = await get('/perubahan?cap=' + parts.map(part => part.dataset.stamp).join('.'));
   const outdated = (answer.match(/\d+/g) || []).map(place => parts[place]).filter(part => part.matches('body :not([aria-busy])'));
   if (outdated.length > fewParts) await renew(outdated);
-  else for (const part of outdated) await renew([part], part.dataset.from);
+  else for (const part of outdated) await renew([part]);
   warning.hidden = true;
 };
 
