@@ -21,7 +21,7 @@ const (
 	changesWait = 10 * time.Second
 	// stampLife ends what somebody can learn who has lost access: that one more change was made.
 	stampLife    = 30 * time.Minute
-	stampLetters = 12
+	stampLetters = 10
 	maxStamps    = 20_000
 	// maxAsked is the size of the largest house.
 	maxAsked = 500
