@@ -77,7 +77,7 @@ proof: prove-year prove-races prove-deaths prove-histories prove-doors prove-day
 
 ## gate: the required checks, which every change must pass after lint and test
 GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
-GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff
+GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff/...
 gate: SEEDS = 980024787
 gate: prove-deaths prove-histories prove-guide
 	$(IN_MEMORY) $(SUMMED) 'serasi/node/e2e serasi/deploy' -- $(TESTFLAGS) -run '^($(LONG_DOORS))$$'
@@ -191,7 +191,7 @@ histories:
 
 ## mutants: disable each guard in turn, and list those that no test of their package misses.
 ## MUTANTS='-sample 100' draws a sample; go doc ./cmd/mutants says what a guard is.
-GUARDED ?= ./node/access ./node/casework/standing ./node/handoff ./node/tracing ./node/keeping ./replication/ledger
+GUARDED ?= ./node/access ./node/casework/standing ./node/handoff/... ./node/tracing ./node/keeping ./replication/ledger
 .PHONY: mutants
 mutants:
 	@mkdir -p bin

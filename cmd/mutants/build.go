@@ -13,6 +13,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,6 +25,16 @@ type source struct {
 	fset                  *token.FileSet
 	files                 []*ast.File
 	info                  *types.Info
+}
+
+// tested returns the package whose tests judge the mutants of s. A part of a feature, under node/NAME/internal,
+// is tested through that feature.
+func (s *source) tested() (importPath, dir string) {
+	feature, part, isPart := strings.Cut(s.importPath, "/internal/")
+	if !isPart || path.Base(path.Dir(feature)) != "node" {
+		return s.importPath, s.dir
+	}
+	return feature, strings.TrimSuffix(s.dir, filepath.Join("internal", part))
 }
 
 func (s *source) functions(yield func(*ast.FuncDecl) bool) {
@@ -204,6 +215,7 @@ func build(src *source, mutants []mutant, work string) (binary string, err error
 		return "", err
 	}
 	binary = filepath.Join(work, "mutants.test")
-	_, err = goCommand("test", "-c", "-vet=off", "-ldflags=-s", "-overlay", overlay, "-o", binary, src.importPath)
+	tested, _ := src.tested()
+	_, err = goCommand("test", "-c", "-vet=off", "-ldflags=-s", "-overlay", overlay, "-o", binary, tested)
 	return binary, err
 }

@@ -146,7 +146,8 @@ func tryPackage(src *source, mutants []mutant, chosen map[string]bool, o options
 	if err != nil {
 		return nil, err
 	}
-	s := suite{options: o, binary: binary, dir: src.dir, work: work}
+	_, dir := src.tested()
+	s := suite{options: o, binary: binary, dir: dir, work: work}
 	failing := s.probe()
 	err = inParallel(o.jobs, len(results), func(i int) (err error) {
 		r := &results[i]

@@ -92,7 +92,7 @@ func wantCallersListed(t *testing.T, ways map[string]string, lists string) map[s
 	return listed
 }
 
-// calledForAnActor returns the functions that take an actor, and all that those call in their own package.
+// calledForAnActor returns the functions that take an actor, and all that those call in their own feature.
 func (s *source) calledForAnActor() map[ast.Decl]bool {
 	declared, uses := map[types.Object]ast.Decl{}, map[ast.Decl][]types.Object{}
 	var next []ast.Decl
@@ -109,7 +109,7 @@ func (s *source) calledForAnActor() map[ast.Decl]bool {
 		}
 	}
 	s.eachUse(func(used types.Object, in string, decl ast.Decl) {
-		if fn, ok := used.(*types.Func); ok && fn.Pkg() != nil && strings.HasPrefix(in, fn.Pkg().Name()+".") {
+		if fn, ok := used.(*types.Func); ok && fn.Pkg() != nil && s.featureOf(in) == s.featureOf(fn.Pkg().Name()) {
 			uses[decl] = append(uses[decl], fn.Origin())
 		}
 	})

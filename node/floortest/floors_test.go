@@ -69,7 +69,7 @@ var fences = map[string][]string{
 	"golang.org/x/crypto/acme":            {"node/port"},
 	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
 	"github.com/cloudflare/circl":         {"node/tracing/blind"},
-	"crypto/hpke":                         {"node/handoff"},
+	"crypto/hpke":                         {"node/handoff", "node/handoff/internal/envelope", "node/handoff/internal/sealkeys"},
 	"github.com/google/uuid":              {"node/hsds"},
 	"github.com/standard-webhooks":        {"node/webhook"},
 	"github.com/spf13/cobra":              {"cmd/..."},

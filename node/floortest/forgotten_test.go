@@ -12,7 +12,7 @@ import (
 func TestWhoeverStoresAFileNamesIt(t *testing.T) {
 	stores, names := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room, _, _ := strings.Cut(in, ".")
+		room := typed(t).featureOf(in)
 		switch {
 		case used.Name() == "PutBlob":
 			stores[room] = true
@@ -50,7 +50,7 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 func TestEveryRoomAnswersTheFacts(t *testing.T) {
 	rooms, told := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room, _, _ := strings.Cut(in, ".")
+		room := typed(t).featureOf(in)
 		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/room" && room != "folder" && !strings.HasPrefix(room, "room") {
 			rooms[room] = true
 		}

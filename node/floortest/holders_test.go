@@ -21,7 +21,7 @@ var givesNothing = map[string]string{
 func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 	gives, asked := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room, _, _ := strings.Cut(in, ".")
+		room := typed(t).featureOf(in)
 		fn, isFunc := used.(*types.Func)
 		if isFunc && room != "standing" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/casework/standing.")) {
 			gives[room] = true

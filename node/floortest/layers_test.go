@@ -51,7 +51,7 @@ var protected = map[string][]string{
 	"node/store":  {"node", "node/folder", "node/backup", "node/keeping", "node/housekeeping", "node/monitor", "node/nodetest"},
 	"node/folder": runtimePackages,
 	"node/member": runtimePackages,
-	"replication": {"node", "node/folder", "node/member", "node/handoff", "node/monitor", "node/bench", "node/nodetest"},
+	"replication": {"node", "node/folder", "node/member", "node/handoff/internal/outbox", "node/monitor", "node/bench", "node/nodetest"},
 	"replication/ledger": append([]string{"replication/...", "node/handoff/...", "node/national", "node/custody", "node/officer"},
 		runtimePackages...),
 	"federation/...": append([]string{"federation/..."}, runtimePackages...),

@@ -17,8 +17,7 @@ import (
 // A type on which every handler or command is a method lets each of them reach all the others.
 func TestNoTypeHasTooManyMethods(t *testing.T) {
 	t.Parallel()
-	const limit = 200
-	for _, dir := range []string{"node/web", "cmd"} {
+	for dir, limit := range map[string]int{"node/web": 200, "cmd": 200, "node/handoff": 125} {
 		counts := countMethods(t, os.DirFS(filepath.Join(top, dir)))
 		if len(counts) == 0 {
 			t.Errorf("no methods were found under %s", dir)

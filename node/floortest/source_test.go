@@ -1,6 +1,7 @@
 package floortest_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -24,6 +25,8 @@ type source struct {
 	info  *types.Info
 	files map[string][]*ast.File // by import path
 	named map[string]types.Type  // by "package.Name"
+
+	features map[string]string // by the name of a package that is part of one
 }
 
 func typed(t *testing.T) *source {
@@ -79,6 +82,10 @@ var readSource = sync.OnceValues(func() (*source, error) {
 			return nil, err
 		}
 		checked.own[p.ImportPath] = pkg
+		feature, _, isPart := strings.Cut(strings.TrimPrefix(p.ImportPath, "serasi/node/"), "/internal/")
+		if isPart && feature != "web" && !strings.Contains(feature, "/") {
+			s.features[pkg.Name()] = feature
+		}
 		for _, name := range pkg.Scope().Names() {
 			s.named[pkg.Name()+"."+name] = pkg.Scope().Lookup(name).Type()
 		}
@@ -153,4 +160,10 @@ func linesOf(t *testing.T, pattern string) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// featureOf returns the feature that a declaration belongs to. The packages under node/NAME/internal are parts of NAME.
+func (s *source) featureOf(in string) string {
+	name, _, _ := strings.Cut(in, ".")
+	return cmp.Or(s.features[name], name)
 }

@@ -2,16 +2,33 @@ package handoff
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/envelope"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/steps"
 	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
+
+// arrivalTime is when the receiving balai says that the person arrived, or the ledger's time
+// if that day is impossible.
+func (svc *Service) arrivalTime(rec record.Record, talk []referral.Remark, at time.Time) time.Time {
+	day := casework.DayOf(at.In(svc.cfg.Zone))
+	for _, r := range talk {
+		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day &&
+			r.Day >= casework.DayOf(rec.Created.In(svc.cfg.Zone)) {
+			return r.Day.In(svc.cfg.Zone).Add(12 * time.Hour)
+		}
+	}
+	return at
+}
 
 // unread replaces a message that could not be decrypted.
 const unread = "[cannot be opened: it was sealed to a key that is not here any more]"
@@ -41,7 +58,7 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 		}
 		return nil
 	}
-	rec, found, err := loadRecord(tx, casework.HandoffID(s.h.ID.String()))
+	rec, found, err := record.Load(tx, casework.HandoffID(s.h.ID.String()))
 	if err != nil {
 		return err
 	}
@@ -55,87 +72,87 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	}
 	svc.copyLedgerState(&rec, s)
 	if found && svc.parted() && svc.past.again[effectPrint(s.Event)] {
-		return putRecord(tx, rec) // it was carried out before this node returned
+		return record.Put(tx, rec) // it was carried out before this node returned
 	}
 	if err := svc.storeMessage(tx, rec, s, own, mine); err != nil {
 		return err
 	}
 	if err := svc.applyToCase(tx, &rec, s); err != nil {
-		if !isRefusal(err) {
+		if !record.IsRefusal(err) {
 			return err
 		}
-		svc.misaligned.Store(true)
+		svc.replica.Misaligned.Store(true)
 		if !rec.Forgot {
-			rec.Trouble = inWords(err)
+			rec.Trouble = record.InWords(err)
 			svc.cfg.Log.Error("an event could not be carried out here", "event", s.N, "act", s.Act, "handoff", rec.ID, "err", err)
 		}
 	}
-	if err := svc.followDocuments(tx, &rec, s.Act); err != nil {
+	if err := svc.documents.FollowDocuments(tx, &rec, s.Act); err != nil {
 		return err
 	}
-	return errors.Join(putRecord(tx, rec), svc.repeatRetractions(tx, rec, s))
+	return errors.Join(record.Put(tx, rec), svc.repeatRetractions(tx, rec, s))
 }
 
 // closeAnsweredRows closes the outbox rows that an event of this balai answers, and
 // returns what was written on them.
-func (svc *Service) closeAnsweredRows(tx casework.Tx, s pulledEvent) (w message, mine bool, err error) {
+func (svc *Service) closeAnsweredRows(tx casework.Tx, s pulledEvent) (w record.Message, mine bool, err error) {
 	if s.Actor != ledger.NodeID(svc.cfg.Balai) {
 		return w, false, nil
 	}
-	rows, err := pendingOf(tx, func(r outRow) bool { return answers(s, r) || overtakes(s, r) })
+	rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return answers(s, r) || overtakes(s, r) })
 	if err != nil {
 		return w, false, err
 	}
 	for _, r := range rows {
 		if overtakes(s, r) {
-			if err := svc.closeOutRow(tx, r, Rejected, "withdrawn before the ledger had it", 0); err != nil {
+			if err := svc.outbox.Close(tx, r, outbox.Rejected, "withdrawn before the ledger had it", 0); err != nil {
 				return w, false, err
 			}
 			continue
 		}
 		mine = true
-		if w, err = loadMessage(tx, r); err != nil {
+		if w, err = outbox.LoadMessage(tx, r); err != nil {
 			return w, false, err
 		}
-		if err := svc.closeOutRow(tx, r, Committed, "", s.N); err != nil {
+		if err := svc.outbox.Close(tx, r, outbox.Committed, "", s.N); err != nil {
 			return w, false, err
 		}
 	}
-	return w, mine && w.said(), nil
+	return w, mine && w.Said(), nil
 }
 
 // answers reports whether s is what r asked for: its command, or, for a row out
 // of a backup, the same act of the same handoff, which this node signed after
 // the backup was made and has forgotten.
-func answers(s pulledEvent, r outRow) bool {
+func answers(s pulledEvent, r outbox.Row) bool {
 	if r.Command == s.cmd.ID {
 		return true
 	}
-	return r.State == Undecided && r.act() == s.Act && sameHandoff(s, r)
+	return r.State == outbox.Undecided && r.LedgerAct() == s.Act && sameHandoff(s, r)
 }
 
 // overtakes reports whether s is the withdrawal of an offer that waits in r: the
 // ledger will never take that offer.
-func overtakes(s pulledEvent, r outRow) bool {
+func overtakes(s pulledEvent, r outbox.Row) bool {
 	return s.Act == ledger.Withdraw && r.Offer != nil && sameHandoff(s, r)
 }
 
-func sameHandoff(s pulledEvent, r outRow) bool { return string(r.Handoff) == s.h.ID.String() }
+func sameHandoff(s pulledEvent, r outbox.Row) bool { return string(r.Handoff) == s.h.ID.String() }
 
 // newRecord makes the row of a handoff that is new here: an offer to us, or one
 // of our own that this node forgot because it was restored.
-func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err error) {
+func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record.Record, err error) {
 	h := s.h
-	rec = record{Stored: referral.Stored{Handoff: referral.Handoff{
+	rec = record.Record{Stored: referral.Stored{Handoff: referral.Handoff{
 		ID:          casework.HandoffID(h.ID.String()),
-		Kind:        kindWord(h.Kind),
+		Kind:        record.KindWord(h.Kind),
 		Box:         referral.In,
 		From:        casework.BalaiCode(h.From),
 		To:          casework.BalaiCode(h.To),
 		Residential: h.Residential,
-		Packet:      packetNone,
+		Packet:      record.PacketNone,
 		Created:     h.Offered.Time(),
-	}}, Content: h.Content, SealKey: h.SealKey, Salt: newSalt()}
+	}}, Content: h.Content, SealKey: h.SealKey, Salt: record.NewSalt()}
 	if rec.Merger, err = svc.isMerger(h); err != nil {
 		return rec, err
 	}
@@ -153,12 +170,12 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 	if rec.Handle == "" {
 		return rec, nil
 	}
-	if rec.Case, err = svc.confirmCase(tx, rec.Handle, s.caseSeen); err != nil || rec.Case == "" {
+	if rec.Case, err = svc.records.ConfirmCase(tx, rec.Handle, s.caseSeen); err != nil || rec.Case == "" {
 		return rec, err
 	}
 	rec.Held = string(rec.Case)
 	if rec.Merger {
-		err = caseload.BeginSuccession(tx, rec.Case, rec.ID, svc.now())
+		err = caseload.BeginSuccession(tx, rec.Case, rec.ID, svc.records.Now())
 	} else if h.Stage == ledger.Received {
 		err = svc.cfg.Cases.Unclose(tx, rec.Case)
 	}
@@ -170,72 +187,72 @@ func (svc *Service) newRecord(tx casework.Tx, s pulledEvent) (rec record, err er
 		return rec, err
 	}
 	if _, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, mark, rec.ID, rec.To); err != nil {
-		if !isRefusal(err) {
+		if !record.IsRefusal(err) {
 			return rec, err
 		}
-		svc.misaligned.Store(true) // it may have left more than once since
+		svc.replica.Misaligned.Store(true) // it may have left more than once since
 	}
 	return rec, nil
 }
 
 // copyLedgerState copies into rec what the event and the ledger say.
-func (svc *Service) copyLedgerState(rec *record, s pulledEvent) {
+func (svc *Service) copyLedgerState(rec *record.Record, s pulledEvent) {
 	rec.Event = s.N
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
-		rec.Aside = wallTime(0) // the other side is there after all
+		rec.Aside = record.WallTime(0) // the other side is there after all
 		rec.Stage, rec.Head, rec.Last = s.Outcome.Stage.String(), s.Outcome.Head, s.Act.String()
 		if s.Act == ledger.Depart {
 			rec.Departed = s.Time.Time()
 		}
 		if s.step.Reason != 0 {
-			rec.Reason = reasonWord(s.Act, s.step.Reason)
+			rec.Reason = steps.ReasonWord(s.Act, s.step.Reason)
 		}
 	}
 	h := s.h
-	rec.copyTimes(h)
+	rec.CopyTimes(h)
 	rec.Conditional, rec.Redirect, rec.Epoch = h.Conditional, casework.BalaiCode(h.Redirect), max(rec.Epoch, s.Outcome.Epoch)
 }
 
 // storeMessage stores the summary or message that came with the event.
-func (svc *Service) storeMessage(tx casework.Tx, rec record, s pulledEvent, own message, mine bool) error {
+func (svc *Service) storeMessage(tx casework.Tx, rec record.Record, s pulledEvent, own record.Message, mine bool) error {
 	if s.summary == nil && s.message == nil && !mine && !s.closed {
 		return nil
 	}
-	p, err := loadCorrespondence(tx, rec)
+	p, err := record.LoadCorrespondence(tx, rec)
 	if err != nil {
 		return err
 	}
-	if err := storeFamilyNews(tx, rec, &p, s); err != nil {
+	if err := families.StoreFamilyNews(tx, rec, &p, s.Act, s.summary, s.message); err != nil {
 		return err
 	}
 	by := casework.BalaiCode(s.Actor)
 	switch {
-	case mine && !own.isRemark(), s.message != nil && s.message.said() && !s.message.isRemark():
+	case mine && !own.IsRemark(), s.message != nil && s.message.Said() && !s.message.IsRemark():
 	case mine:
-		p.Talk = append(p.Talk, own.remark(by, s.Time))
+		p.Talk = append(p.Talk, own.Remark(by, s.Time))
 	case s.message != nil:
 		s.message.Act = s.Act.String() // what was done is what was signed
 		if s.Act == ledger.Receive && !s.step.Record.IsZero() && s.step.Record != s.digest {
 			s.message.Text = "[this is not the handover record that was signed] " + s.message.Text
 		}
-		p.Talk = append(p.Talk, s.message.remark(by, s.Time))
+		p.Talk = append(p.Talk, s.message.Remark(by, s.Time))
 	case s.summary != nil:
 		sum := clipSummary(s.summary.FromWords())
 		p.Summary = &sum
 	case s.closed:
 		p.Talk = append(p.Talk, referral.Remark{Act: s.Act.String(), By: by, At: s.Time.Time(), Text: unread})
 	}
-	return putCorrespondence(tx, rec, p)
+	return record.PutCorrespondence(tx, rec, p)
 }
 
 // clipSummary cuts what another balai wrote to what a person here could have
 // written.
 func clipSummary(s referral.Summary) referral.Summary {
 	for _, f := range []*string{&s.Reason, &s.Wanted, &s.Given, &s.Health, &s.Journey, &s.Contact} {
-		*f = clip(*f, referral.MaxLetter)
+		*f = envelope.Clip(*f, referral.MaxLetter)
 	}
 	for _, f := range []*string{&s.Initials, &s.AgeBand, &s.Sex, &s.Cluster, &s.Region, &s.Number, (*string)(&s.Bidang)} {
-		*f = clip(*f, maxField)
+		*f = envelope.Clip(*f, record.MaxField)
 	}
 	s.PPKS, s.Ragam = s.PPKS[:min(len(s.PPKS), casework.MaxCodes)], s.Ragam[:min(len(s.Ragam), casework.MaxCodes)]
 	s.Household = clipHousehold(s.Household)
@@ -247,7 +264,7 @@ func clipSummary(s referral.Summary) referral.Summary {
 }
 
 // applyToCase updates the local case to match the handoff.
-func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) applyToCase(tx casework.Tx, rec *record.Record, s pulledEvent) error {
 	if rec.Box == referral.In {
 		return svc.applyAtDestination(tx, rec, s)
 	}
@@ -258,13 +275,13 @@ func (svc *Service) applyToCase(tx casework.Tx, rec *record, s pulledEvent) erro
 		rec.Accepted = true
 	}
 	if rec.Case == "" { // if it is here after all, alignIfNeeded corrects it
-		svc.misaligned.Store(true)
+		svc.replica.Misaligned.Store(true)
 		return nil
 	}
 	return svc.applyAtSource(tx, rec, s)
 }
 
-func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) applyAtSource(tx casework.Tx, rec *record.Record, s pulledEvent) error {
 	if err := svc.cfg.Cases.SawEpoch(tx, rec.Case, s.Outcome.Epoch); err != nil {
 		return err
 	}
@@ -272,10 +289,10 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) er
 	switch {
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !stage.Ended():
 	case stage == ledger.Received:
-		if rec.Packet == packetLost {
+		if rec.Packet == record.PacketLost {
 			rec.Trouble = ""
 		}
-		p, err := loadCorrespondence(tx, *rec)
+		p, err := record.LoadCorrespondence(tx, *rec)
 		if err != nil {
 			return err
 		}
@@ -291,36 +308,22 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record, s pulledEvent) er
 			At:      svc.arrivalTime(*rec, p.Talk, s.Time.Time()),
 			Contact: contactIn(p.Talk, rec.To),
 		})
-		if err != nil && !isRefusal(err) || !rec.Forgot && before.Revision == rec.Frozen {
+		if err != nil && !record.IsRefusal(err) || !rec.Forgot && before.Revision == rec.Frozen {
 			return err
 		}
-		return errors.Join(err, svc.forwardChanges(tx, *rec))
+		return errors.Join(err, svc.changes.ForwardChanges(tx, *rec))
 	default:
-		if rec.Packet == packetLost {
+		if rec.Packet == record.PacketLost {
 			rec.Trouble = ""
 		}
 		if rec.Accepted { // the other side may have written addenda
-			rec.Follow = followWanted
-			svc.scheduleFetch(tx, rec.ID)
+			rec.Follow = record.FollowWanted
+			svc.fetches.Schedule(tx, rec.ID)
 		}
 		_, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 		return err
 	}
 	return nil
-}
-
-// forwardChanges forwards what people wrote since a case went on offer. The destination may
-// have fetched the addenda before this node was set back to an earlier day.
-func (svc *Service) forwardChanges(tx casework.Tx, rec record) error {
-	c, err := casework.CaseOf(tx, rec.Case)
-	if err != nil || c.State != casework.HandedOver {
-		return err
-	}
-	var forgotten time.Time
-	if rec.Forgot {
-		forgotten = rec.Created
-	}
-	return errors.Join(putRecord(tx, rec), svc.forwardAddenda(tx, c, forgotten))
 }
 
 // contactIn is whom to call at a balai, as its handover record says.
@@ -333,62 +336,52 @@ func contactIn(talk []referral.Remark, at casework.BalaiCode) (contact string) {
 	return contact
 }
 
-func (svc *Service) applyAtDestination(tx casework.Tx, rec *record, s pulledEvent) error {
+func (svc *Service) applyAtDestination(tx casework.Tx, rec *record.Record, s pulledEvent) error {
 	transfer := rec.Kind == referral.Transfer
 	switch stage := s.Outcome.Stage; {
 	case s.Act == ledger.Offer:
 		if s.h.Delivered == 0 && !s.h.Stage.Ended() {
-			return svc.queueReceipt(tx, *rec, ledger.Deliver)
+			return svc.outbox.QueueReceipt(tx, *rec, ledger.Deliver)
 		}
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !transfer:
 	case s.Act == ledger.Accept:
-		rec.Accepted, rec.Packet = true, packetFetching
-		svc.scheduleFetch(tx, rec.ID)
+		rec.Accepted, rec.Packet = true, record.PacketFetching
+		svc.fetches.Schedule(tx, rec.ID)
 	case stage == ledger.Received:
-		rec.Follow = followWanted
-		svc.scheduleFetch(tx, rec.ID)
+		rec.Follow = record.FollowWanted
+		svc.fetches.Schedule(tx, rec.ID)
 		if rec.Case == "" { // restored: the file comes again, and the case is ours with it
 			return nil
 		}
-		p, err := loadCorrespondence(tx, *rec)
+		p, err := record.LoadCorrespondence(tx, *rec)
 		if err == nil {
 			_, err = svc.cfg.Cases.TakeOver(tx, rec.Case, rec.ID, s.Outcome.Epoch, svc.arrivalTime(*rec, p.Talk, s.Time.Time()))
 		}
 		if err != nil {
 			return err
 		}
-		return svc.adoptLinks(tx, *rec)
+		return svc.families.AdoptLinks(tx, *rec)
 	case stage.Ended():
 		switch rec.Packet {
-		case packetLost:
-			rec.Packet, rec.Trouble = packetNone, ""
-		case packetFetching:
-			rec.Packet = packetNone
+		case record.PacketLost:
+			rec.Packet, rec.Trouble = record.PacketNone, ""
+		case record.PacketFetching:
+			rec.Packet = record.PacketNone
 		}
 		rec.Follow = "" // only a history that was lost had it received
 		if rec.Case == "" {
 			return nil
 		}
-		return svc.releaseCopy(tx, *rec)
+		return svc.changes.ReleaseCopy(tx, *rec)
 	}
 	return nil
-}
-
-// queueReceipt tells the other balai that its last message arrived, or that somebody read it.
-func (svc *Service) queueReceipt(tx casework.Tx, rec record, act ledger.Act) error {
-	waiting, err := pendingOf(tx, func(r outRow) bool { return r.Handoff == rec.ID && r.Receipt && r.act() == act })
-	if err != nil || len(waiting) > 0 {
-		return err
-	}
-	row := outRow{Queued: referral.Queued{Handoff: rec.ID, Act: act.String(), To: rec.other()}, Receipt: true}
-	return svc.enqueue(tx, &row)
 }
 
 // applyReassignment carries out what officers decided about a case whose balai was
 // silent beyond its lease. If it was ours it is not any more: what is here is
 // kept, read-only.
 func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
-	id, err := svc.confirmCase(tx, s.Subject.ID().String(), s.caseSeen)
+	id, err := svc.records.ConfirmCase(tx, s.Subject.ID().String(), s.caseSeen)
 	if err != nil || id == "" {
 		return err
 	}
@@ -408,10 +401,10 @@ func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
 		return svc.cfg.Cases.SawEpoch(tx, id, s.Outcome.Epoch)
 	default:
 		if err = svc.endOpen(tx, &c, s); err == nil {
-			err = svc.surrenderCase(tx, id, by, to, s)
+			err = svc.aligner.SurrenderCase(tx, caseload.Stub{Case: id, Handoff: by, To: to, Epoch: s.Outcome.Epoch, At: s.Time.Time()})
 		}
 	}
-	if isRefusal(err) {
+	if record.IsRefusal(err) {
 		svc.cfg.Log.Error("what officers decided about a case could not be carried out here", "case", id, "event", s.N, "err", err)
 		return nil
 	}
@@ -423,47 +416,33 @@ func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) err
 	if c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
 	}
-	rec, found, err := loadRecord(tx, c.Handoff)
+	rec, found, err := record.Load(tx, c.Handoff)
 	if err != nil || !found {
 		return err
 	}
 	rec.Stage, rec.Head, rec.Event, rec.Ended = ledger.Lapsed.String(), s.Outcome.Head, s.N, s.Time.Time()
-	rec.Deadline = wallTime(0)
+	rec.Deadline = record.WallTime(0)
 	if c.State == casework.OnOffer {
 		_, err = svc.cfg.Cases.Thaw(tx, c.ID, rec.ID)
 	} else {
 		_, err = svc.cfg.Cases.Release(tx, c.ID, rec.ID)
 	}
-	if err != nil && !isRefusal(err) {
+	if err != nil && !record.IsRefusal(err) {
 		return err
 	}
-	return putRecord(tx, rec)
+	return record.Put(tx, rec)
 }
 
-func (svc *Service) surrenderCase(tx casework.Tx, id casework.CaseID, by casework.HandoffID, to casework.BalaiCode, s pulledEvent) error {
-	if err := svc.cfg.Cases.Unclose(tx, id); err != nil {
-		return err
+// clipHousehold keeps only the codes that this program knows.
+func clipHousehold(members []referral.AccompanyingMember) []referral.AccompanyingMember {
+	members = slices.Clone(members[:min(len(members), referral.MaxHousehold)])
+	for i, m := range members {
+		if m.Sex != "L" && m.Sex != "P" {
+			members[i].Sex = ""
+		}
+		if !slices.Contains([]string{"0-5", "6-17", "18-59", "60+"}, m.AgeBand) {
+			members[i].AgeBand = ""
+		}
 	}
-	before, err := casework.CaseOf(tx, id)
-	if err != nil || before.State == casework.HandedOver {
-		return err
-	}
-	mark, err := svc.cfg.Cases.MarkOf(tx, id)
-	if err != nil {
-		return err
-	}
-	if _, err := svc.cfg.Cases.Freeze(tx, "", id, mark, by, to); err != nil {
-		return fmt.Errorf("freeze: %w", err)
-	}
-	c, err := svc.cfg.Cases.HandOver(tx, caseload.Stub{
-		Case:    id,
-		Handoff: by,
-		To:      to,
-		Epoch:   s.Outcome.Epoch,
-		At:      s.Time.Time(),
-	})
-	if err != nil {
-		return err
-	}
-	return svc.forwardAddenda(tx, c, s.Time.Time())
+	return members
 }

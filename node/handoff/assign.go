@@ -6,7 +6,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/replication/ledger"
+	"serasi/node/handoff/internal/permission"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/views"
 )
 
 // Assign says who at this balai sees to handoffs; an empty user, nobody in
@@ -14,7 +16,7 @@ import (
 // several all are assigned or none.
 func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casework.HandoffID, to casework.UserID) error {
 	var f []casework.Fault
-	if n := len(ids); n == 0 || n > longPage {
+	if n := len(ids); n == 0 || n > views.LongPage {
 		f = append(f, casework.Fault{Field: "ids", Words: "must name 1 to 100 handoffs"})
 	}
 	if to != "" && !casework.IsID(string(to)) {
@@ -28,18 +30,18 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 			return errors.Join(casework.Faulty(faults...), err)
 		}
 		for _, id := range ids {
-			if err := svc.endLine(r); err != nil {
+			if err := svc.permissions.EndLine(r); err != nil {
 				return err
 			}
-			rec, err := namedRecord(r, id)
+			rec, err := permission.NamedRecord(r, id)
 			if err != nil {
 				return err
 			}
-			if err := svc.openToPrepare(r, by, rec); err != nil {
+			if err := svc.permissions.OpenToPrepare(r, by, rec); err != nil {
 				return err
 			}
 			rec.Staff = to
-			if err := putRecord(r, rec); err != nil {
+			if err := record.Put(r, rec); err != nil {
 				return err
 			}
 		}
@@ -53,27 +55,14 @@ func (svc *Service) Assign(ctx context.Context, by casework.Actor, ids []casewor
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
 func (svc *Service) LayAside(ctx context.Context, by casework.Actor, id casework.HandoffID) (referral.Handoff, error) {
-	return svc.writeAndShow(ctx, by, casework.PrepareOffer, "lay aside", id, func(r *casework.Reader, rec record) error {
-		if err := svc.open(r, by, casework.PrepareOffer, rec); err != nil {
+	return svc.writeAndShow(ctx, by, casework.PrepareOffer, "lay aside", id, func(r *casework.Reader, rec record.Record) error {
+		if err := svc.permissions.Open(r, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
-		if !svc.orphaned(rec) && !rec.needsFollowUp() {
+		if !svc.views.Orphaned(rec) && !rec.NeedsFollowUp() {
 			return casework.Conflict.Because("only an offer that came to nothing, or a service referral to a balai that has left, can be laid aside")
 		}
-		rec.Aside = svc.now()
-		return putRecord(r, rec)
+		rec.Aside = svc.records.Now()
+		return record.Put(r, rec)
 	})
-}
-
-// needsFollowUp reports whether r is an offer that came to nothing, after which nobody has said
-// what becomes of the person.
-func (r record) needsFollowUp() bool { return r.CameToNothing() && r.Aside.IsZero() }
-
-// orphaned reports whether r waits for a balai that has left for good.
-func (svc *Service) orphaned(r record) bool {
-	if r.Kind != referral.Referral || r.Box != referral.Out || r.ended() || !r.Aside.IsZero() {
-		return false
-	}
-	m, known, err := svc.member(r.To)
-	return err == nil && known && (m.Standing.Out() || m.Standing == ledger.Merged)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"time"
 
 	"serasi/node/access"
@@ -15,27 +14,31 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
+	"serasi/node/handoff/internal/drafts"
+	"serasi/node/handoff/internal/fetch"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/replica"
 	"serasi/node/internal/schedule"
 	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
-// Ledger is the replicated log. replication.Log is one.
-type Ledger interface {
-	// Propose returns the ledger's answer: an event or a refusal. An error is
-	// no answer: nobody knows, and the same bytes must be sent again.
-	Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error)
-	// Since returns at most limit durable events after number n, oldest first.
-	Since(n uint64, limit int) ([]ledger.Event, error)
-	// Subscribe returns a bell that rings after new events. A ring carries no
-	// data, and a lost one costs only time.
-	Subscribe() (bell <-chan struct{}, cancel func())
-	// View runs f on the durable state. f must be quick.
-	View(f func(ledger.View) error) error
-	// Fresh waits until this node has applied all that was committed when it
-	// was called, and returns the number of the last event then.
-	Fresh(ctx context.Context) (asOf uint64, err error)
-}
+// What the service needs of other packages. The packages under internal describe the methods.
+type (
+	// Ledger is the replicated log. replication.Log is one.
+	Ledger = replica.Log
+	// Files keeps large content outside the rows.
+	Files = packet.Files
+	// A Partial is a packet being fetched.
+	Partial = packet.Partial
+	// Peers are the other nodes.
+	Peers = fetch.Peers
+	// Letters writes the official letters. letter.Service is one.
+	Letters = outbox.Letters
+	// Partners refers cases to organisations that run no node. partner.Register is one.
+	Partners = drafts.Partners
+)
 
 // Packing takes cases apart and puts them together, inside our transactions.
 type Packing interface {
@@ -58,7 +61,9 @@ type Packing interface {
 // it is idempotent by handoff.
 type Moves interface {
 	// Freeze puts a case on offer. It is Conflict if the case changed since mark.
-	Freeze(tx casework.Tx, by casework.UserID, id casework.CaseID, mark caseload.Mark, h casework.HandoffID, to casework.BalaiCode) (casework.Case, error)
+	Freeze(
+		tx casework.Tx, by casework.UserID, id casework.CaseID, mark caseload.Mark, h casework.HandoffID, to casework.BalaiCode,
+	) (casework.Case, error)
 	// Thaw makes it editable again after an offer that moved nothing.
 	Thaw(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error)
 	// Revive lets a transfer that had ended here freeze the case again.
@@ -109,68 +114,6 @@ type Cases interface {
 	TakeSigns(tx casework.Tx, id casework.CaseID, signs []danger.Sign) error
 	// AskLeadToCall has a balai told by telephone what its node did not hear.
 	AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casework.BalaiCode) error
-}
-
-// Files keeps large content outside the rows.
-type Files interface {
-	// PutBlob stores all of r durably, encrypted with the key of owner, under a
-	// new random name. An error of r is returned as it is, and nothing stays.
-	PutBlob(ctx context.Context, owner string, r io.Reader) (name string, size int64, sha256hex string, err error)
-	// OpenBlob returns the content of a blob; NotFound if there is none.
-	OpenBlob(owner, name string) (io.ReadCloser, error)
-	// DropBlob removes a blob that no row refers to; that there is none is no error.
-	DropBlob(name string) error
-	// PutPacket keeps what r holds under a name, in place of what was there,
-	// and returns its size and SHA-256 in hex once it is durable. Packets are
-	// sealed already and are stored as they are.
-	PutPacket(ctx context.Context, name string, r io.Reader) (size int64, digest string, err error)
-	// Packet opens a packet that is whole; NotFound if there is none.
-	Packet(name string) (io.ReadSeekCloser, error)
-	// DropPacket removes a packet and what was fetched of it; that there is
-	// none is no error.
-	DropPacket(name string) error
-	// Partial opens what is here of a packet being fetched, perhaps nothing.
-	// The error is Conflict while another holds it.
-	Partial(name string) (Partial, error)
-}
-
-// A Partial is a packet being fetched. It outlives a restart. One goroutine
-// uses it and ends with Commit or Close.
-type Partial interface {
-	Size() int64 // bytes that are here
-	// Append adds data that begins at offset, which must be Size.
-	Append(offset int64, data []byte) error
-	// Commit makes the packet whole and durable if its SHA-256 is digest, in
-	// hex. Else what was fetched is gone and the error is Conflict.
-	Commit(digest string) error
-	// Close leaves what is here for the next time.
-	Close() error
-}
-
-// Peers are the other nodes. rpc.Client is one, apart from the types.
-type Peers interface {
-	// FetchPacket asks a node for a sealed packet from offset on and writes it to w. Before the
-	// first byte accept is told the size and SHA-256 of the whole packet; its error ends the call.
-	// The name is that of the handoff, with a suffix for other parts (see OpenPacket). NotFound,
-	// Forbidden and ErrLost are answers of that node; all else means: try again.
-	FetchPacket(ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(size int64, digest [32]byte) error) (written int64, err error)
-}
-
-// Letters writes the official letters, inside our transactions. letter.Service is one.
-type Letters interface {
-	// Along writes the letter that an act calls for, signed by that act. A refusal does not block
-	// the act.
-	Along(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error
-	// Void revokes the letter of an act that does not count.
-	Void(tx casework.Tx, id casework.HandoffID, act, why string) error
-	// Redact takes an erased person out of the letters of a handoff.
-	Redact(tx casework.Tx, id casework.HandoffID, redact func(texts ...*string) bool) error
-}
-
-// Partners refers cases to organisations that run no node. partner.Register is one.
-type Partners interface {
-	// Send refers a case to a partner by letter, inside our transactions.
-	Send(tx casework.Tx, by casework.Actor, id casework.CaseID, in referral.NewOutside) (referral.Outside, error)
 }
 
 // Config is what a Service needs. What has no default in its comment is required.

@@ -3,44 +3,46 @@
 // them, and case files travel from node to node as sealed packets.
 //
 // People call Offer, Act, Read, List, Get and Outbox of a [Service]; other nodes call
-// OpenPacket; Run drives the loops that send, pull and fetch.
+// OpenPacket; Run drives the loops that send, pull and fetch. The Service itself makes offers,
+// applies the ledger's events and recovers from a restore. Each other subject is a package under
+// internal, which parts.go connects. They share the rows of package record.
 //
 // Two things are called a receipt. To people it is the proof of the handover: the act
-// "receive" with its record. In queueReceipt and outRow.Receipt it is a tick that the
-// node sends by itself, "deliver" or "read", and that moves no case.
+// "receive" with its record. In outbox.Row.Receipt it is a tick that the node sends by
+// itself, "deliver" or "read", and that moves no case.
 //
 // # From a click on Kirim rujukan (send referral) to the handover
 //
 //  1. Source, offer.go. The page (refer in node/web/referrals) calls [Service.Offer]. If
-//     the user may not sign, it calls Prepare, and the head's SignPrepared offers.
+//     the user may not sign, package drafts keeps the offer until the head's SignPrepared.
 //     draft packs the file. queueOffer freezes the case and writes the handoff and an
 //     outbox row. The request ends here, without having used the network.
-//  2. Source, send.go. sender.loop wakes and calls try: sealAndSign seals a summary to
+//  2. Source, package outbox. Run wakes and calls try: sealAndSign seals a summary to
 //     the destination's key and signs the command, and Ledger.Propose sends it. An
 //     error leads to postpone, a refusal to handleRefusal.
 //  3. Both ends, pull.go and apply.go. Pull reads the new event and calls applyEvent.
 //     At the source closeAnsweredRows closes the outbox row. At the destination
-//     newRecord puts the offer into the inbox, and queueReceipt reports it delivered.
-//  4. Destination, act.go. The head accepts: [Service.Act] calls queueAct. Like every
+//     newRecord puts the offer into the inbox, and a receipt reports it delivered.
+//  4. Destination, act.go and package steps. The head accepts with [Service.Act]. Like every
 //     act, this one then goes through steps 2 and 3; replication/ledger/moves.go says
-//     which acts are legal. applyAtDestination calls scheduleFetch.
-//  5. Destination, fetch.go. fetchPacket calls download. The source answers in
-//     [Service.OpenPacket] (serve.go): mayFetch asks the ledger, and sealPart encrypts.
+//     which acts are legal. applyAtDestination schedules the download in package fetch.
+//  5. Destination, package inbound. fetchPacket downloads the file. The source answers in
+//     [Service.OpenPacket] (serve.go): package recipients asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
-//     The documents follow singly (documentfetch.go, documentserve.go), and the source asks
-//     until all are confirmed (confirmation.go). An earlier release gets them in the packet.
-//  6. Destination, act.go. The person arrives and somebody calls Act with "receive";
-//     writeLetter writes the handover record (BAST). The outbox holds the command until
+//     Package documents then fetches the documents singly, and the source asks
+//     until all are confirmed. An earlier release gets them in the packet.
+//  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
+//     also writes the handover record (BAST). The outbox holds the command until
 //     the record is here. Responsibility moves at the moment when the ledger commits it.
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
-//     fetchAddenda then brings what the source wrote in the meantime.
+//     Package changes then brings what the source wrote in the meantime.
 //
 // If a transfer ends in any other way, applyAtSource thaws the case. A service referral
 // uses the same outbox and pull, but freezes no case and sends no file.
 //
-// Each step that lets something out asks standing.MayLeave at its own moment. A person's
-// "stop" ends what is under way (stop.go), and a new secret reaches the balai before (hide.go).
+// Each step that lets something out asks package disclosure at its own moment. Package protective
+// ends what a person has stopped, and tells the balai before of a new secret.
 //
 // # Three rules
 //

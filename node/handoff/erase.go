@@ -13,81 +13,52 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/changes"
+	"serasi/node/handoff/internal/drafts"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/record"
 	"serasi/node/room"
 )
 
 // Keepers look after what people wrote in handoffs, which lies under the case or under the handoff,
 // and after the packets.
 func (svc *Service) Keepers() []room.Keeper {
-	search := room.Each(table.Handoffs, func(_ casework.Tx, rec record, r *room.Row) error {
+	search := room.Each(table.Handoffs, func(_ casework.Tx, rec record.Record, r *room.Row) error {
 		r.Cases, r.Links, r.Key = []casework.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
 		return nil
 	})
 	return []room.Keeper{
 		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
-		{Table: table.Handoffs, Files: packetFiles, Needs: svc.stillNeeds},
+		{Table: table.Handoffs, Files: packetFiles, Needs: svc.documents.StillNeeds},
 	}
 }
 
 // forget removes the sealed copies of cases that are to be erased, whoever they were sealed to.
 func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row) error {
-	var due []record
+	var due []record.Record
 	for _, row := range rows {
-		var r record
-		err := svc.withRecord(ctx, casework.HandoffID(row.ID), func(tx casework.Tx, now record) error {
+		var r record.Record
+		err := svc.records.Update(ctx, casework.HandoffID(row.ID), func(tx casework.Tx, now record.Record) error {
 			r = now
-			return markErased(tx, now)
+			return record.MarkErased(tx, now)
 		})
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.cfg.Files.DropPacket(addendaFile(r.ID)), svc.dropPacket(ctx, r)); err != nil {
+		err = errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.cfg.Files.DropPacket(changes.AddendaFile(r.ID)), svc.dropPacket(ctx, r))
+		if err != nil {
 			return err
 		}
-		if err := svc.stopAsking(ctx, r.Handle); err != nil {
+		if err := svc.fetches.StopAsking(ctx, r.Handle); err != nil {
 			return err
 		}
 		due = append(due, r)
 	}
-	if err := svc.removeFromPrepared(ctx, erased.Cases); err != nil {
+	if err := svc.drafts.RemoveFromPrepared(ctx, erased.Cases); err != nil {
 		return err
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		return errors.Join(svc.redactCompanions(tx, erased.Cases, due), eraseLinks(tx, erased.Cases, due))
-	})
-}
-
-// removeFromPrepared takes cases out of prepared collective offers that are stored under
-// another person's case. An offer that is still open goes back to its author, because its
-// letter described all of them.
-func (svc *Service) removeFromPrepared(ctx context.Context, cases []casework.CaseID) error {
-	gone := func(id casework.CaseID) bool { return slices.Contains(cases, id) }
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		due := map[string]referral.Prepared{}
-		err := tx.All(table.Prepared, func(owner, _ string, decode func(any) error) (bool, error) {
-			if gone(casework.CaseID(owner)) {
-				return true, nil // gone with its key
-			}
-			var p referral.Prepared
-			err := decode(&p)
-			if o := p.What.Offer; o != nil && slices.ContainsFunc(o.Cases, gone) {
-				due[owner+p.ID] = p
-			}
-			return true, err
-		})
-		for _, p := range due {
-			o := p.What.Offer
-			p.What = referral.NewPrepared{Offer: &referral.NewOffer{
-				Kind:  o.Kind,
-				To:    o.To,
-				Cases: slices.DeleteFunc(o.Cases, gone),
-			}}
-			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.now(); p.Open() {
-				p.State = referral.PreparedReturned
-			}
-			err = errors.Join(err, putPrepared(tx, string(p.Case), p))
-		}
-		return err
+		return errors.Join(svc.redactCompanions(tx, erased.Cases, due), families.EraseLinks(tx, erased.Cases, due))
 	})
 }
 
@@ -158,15 +129,15 @@ func (names nameSet) redact(texts ...*string) (found bool) {
 }
 
 // companions returns all handoffs of the people who were offered together with the erased.
-func companions(tx casework.Tx, erased []record) (list []record, err error) {
-	if !slices.ContainsFunc(erased, func(e record) bool { return e.Group != "" }) {
+func companions(tx casework.Tx, erased []record.Record) (list []record.Record, err error) {
+	if !slices.ContainsFunc(erased, func(e record.Record) bool { return e.Group != "" }) {
 		return nil, nil
 	}
-	together := func(r record) bool {
-		return r.Group != "" && slices.ContainsFunc(erased, func(e record) bool { return e.Group == r.Group && e.From == r.From })
+	together := func(r record.Record) bool {
+		return r.Group != "" && slices.ContainsFunc(erased, func(e record.Record) bool { return e.Group == r.Group && e.From == r.From })
 	}
 	cases := map[casework.CaseID]bool{}
-	err = eachRecord(tx, func(r record) (bool, error) {
+	err = record.Each(tx, func(r record.Record) (bool, error) {
 		if together(r) && r.Case != "" {
 			cases[r.Case] = true
 		}
@@ -175,14 +146,14 @@ func companions(tx casework.Tx, erased []record) (list []record, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return recordsWhere(tx, func(r record) bool {
-		return (together(r) || cases[r.Case]) && !slices.ContainsFunc(erased, func(e record) bool { return e.ID == r.ID })
+	return record.Where(tx, func(r record.Record) bool {
+		return (together(r) || cases[r.Case]) && !slices.ContainsFunc(erased, func(e record.Record) bool { return e.ID == r.ID })
 	})
 }
 
 // redactCompanions takes the people of cases out of the handoffs and letters of those who
 // were offered with them. A name that a companion has too, such as that of the family, stays.
-func (svc *Service) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased []record) error {
+func (svc *Service) redactCompanions(tx casework.Tx, cases []casework.CaseID, erased []record.Record) error {
 	others, err := companions(tx, erased)
 	if err != nil {
 		return err
@@ -225,11 +196,11 @@ func (names nameSet) redactRemark(text *string, form map[string]string) bool {
 	return found
 }
 
-func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
+func (names nameSet) redactHandoff(tx casework.Tx, r record.Record) error {
 	if r.Held == "" { // it was forgotten after its term
 		return nil
 	}
-	p, err := loadCorrespondence(tx, r)
+	p, err := record.LoadCorrespondence(tx, r)
 	if err != nil {
 		return err
 	}
@@ -249,11 +220,11 @@ func (names nameSet) redactHandoff(tx casework.Tx, r record) error {
 	if !found {
 		return nil
 	}
-	return putCorrespondence(tx, r, p)
+	return record.PutCorrespondence(tx, r, p)
 }
 
 // redactPrepared covers the offers and answers that somebody prepared for the person of r.
-func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
+func (names nameSet) redactPrepared(tx casework.Tx, r record.Record) error {
 	for _, owner := range []string{string(r.Case), r.Held} {
 		if owner == "" {
 			continue
@@ -273,7 +244,7 @@ func (names nameSet) redactPrepared(tx casework.Tx, r record) error {
 				continue
 			}
 			p.Version++
-			if err := putPrepared(tx, owner, p); err != nil {
+			if err := drafts.PutPrepared(tx, owner, p); err != nil {
 				return err
 			}
 		}

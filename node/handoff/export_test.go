@@ -8,6 +8,10 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/handoff/internal/envelope"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
@@ -17,7 +21,7 @@ import (
 // A TestKey is one sealing key and an envelope's place.
 type TestKey struct {
 	key hpke.PrivateKey
-	at  envelopeAddress
+	at  envelope.Address
 }
 
 // NewTestKey makes a key for envelopes of one handoff and part.
@@ -26,7 +30,7 @@ func NewTestKey(handoff byte, part string) TestKey {
 	if err != nil {
 		panic(err)
 	}
-	return TestKey{key, envelopeAddress{Federation: ledger.Hash{1}, Handoff: ledger.ID{handoff}, From: "MGL", To: "SRK", Part: part}}
+	return TestKey{key, envelope.Address{Federation: ledger.Hash{1}, Handoff: ledger.ID{handoff}, From: "MGL", To: "SRK", Part: part}}
 }
 
 // For is the same key with another place.
@@ -38,7 +42,7 @@ func (k TestKey) For(handoff byte, part string) TestKey {
 // Seal makes an envelope.
 func (k TestKey) Seal(text []byte) []byte {
 	var out bytes.Buffer
-	if err := sealTo(&out, bytes.NewReader(text), k.key.PublicKey().Bytes(), k.at); err != nil {
+	if err := envelope.Seal(&out, bytes.NewReader(text), k.key.PublicKey().Bytes(), k.at); err != nil {
 		panic(err)
 	}
 	return out.Bytes()
@@ -52,7 +56,7 @@ func (k TestKey) Open(sealed []byte) ([]byte, error) {
 		}
 		return k.key
 	}
-	r, err := openSealed(bytes.NewReader(sealed), ring, k.at)
+	r, err := envelope.Open(bytes.NewReader(sealed), ring, k.at)
 	if err != nil {
 		return nil, err
 	}
@@ -60,18 +64,18 @@ func (k TestKey) Open(sealed []byte) ([]byte, error) {
 }
 
 // ErrSealed is what an envelope that does not open answers.
-var ErrSealed = errSealed
+var ErrSealed = envelope.ErrSealed
 
 // Pad and Unpad are what travels with a command before it is sealed.
 var (
-	Pad   = pad
-	Unpad = unpad
+	Pad   = envelope.Pad
+	Unpad = envelope.Unpad
 )
 
 // WritePacket writes a packet with the contents given by document.
 func WritePacket(b caseload.Bundle, contents map[casework.DocumentID][]byte) ([]byte, error) {
 	var out bytes.Buffer
-	err := writePacket(&out, packetLine, b, b.Documents, func(d casework.Document) (io.ReadCloser, error) {
+	err := packet.Write(&out, packet.CaseLine, b, b.Documents, func(d casework.Document) (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(contents[d.ID])), nil
 	})
 	return out.Bytes(), err
@@ -80,15 +84,15 @@ func WritePacket(b caseload.Bundle, contents map[casework.DocumentID][]byte) ([]
 // WriteRecord writes a packet whose documents follow singly.
 func WriteRecord(b caseload.Bundle) ([]byte, error) {
 	var out bytes.Buffer
-	err := writeRecord(&out, packetLine, b)
+	err := packet.WriteRecord(&out, packet.CaseLine, b)
 	return out.Bytes(), err
 }
 
 // ReadPacket reads a packet and the contents in it.
-func ReadPacket(packet []byte) (b caseload.Bundle, contents map[casework.DocumentID][]byte, err error) {
+func ReadPacket(text []byte) (b caseload.Bundle, contents map[casework.DocumentID][]byte, err error) {
 	contents = map[casework.DocumentID][]byte{}
 	docs := func() ([]casework.Document, error) { return b.Documents, casework.Faulty(b.Check()...) }
-	err = readPacket(bytes.NewReader(packet), packetLine, &b, docs, func(d casework.Document, r io.Reader) error {
+	err = packet.Read(bytes.NewReader(text), packet.CaseLine, &b, docs, func(d casework.Document, r io.Reader) error {
 		content, err := io.ReadAll(r)
 		contents[d.ID] = content
 		return err
@@ -97,32 +101,32 @@ func ReadPacket(packet []byte) (b caseload.Bundle, contents map[casework.Documen
 }
 
 // WordsFor is what a person reads of a refusal of the ledger.
-func WordsFor(why ledger.Reason) string { return wordsFor(why) }
+func WordsFor(why ledger.Reason) string { return outbox.WordsFor(why) }
 
 // Unsign puts the step of a handoff that waits back to before the sender came to it.
 func Unsign(tx casework.Tx, id casework.HandoffID) error {
-	r, _, err := pendingAct(tx, id)
-	r.forget()
-	return errors.Join(err, putOut(tx, r))
+	r, _, err := outbox.PendingAct(tx, id)
+	r.Forget()
+	return errors.Join(err, outbox.Put(tx, r))
 }
 
 // Record is the stored row of a handoff.
-type Record = record
+type Record = record.Record
 
 // EditRecord puts a handoff into a state that otherwise takes a long history to reach.
 func EditRecord(tx casework.Tx, id casework.HandoffID, edit func(*Record)) error {
-	rec, err := needRecord(tx, id)
+	rec, err := record.Need(tx, id)
 	edit(&rec)
-	return errors.Join(err, putRecord(tx, rec))
+	return errors.Join(err, record.Put(tx, rec))
 }
 
 // ErrPacket is what a malformed packet answers.
-var ErrPacket = errPacket
+var ErrPacket = packet.ErrMalformed
 
 // SkimPacket reads a packet that is said to hold these documents, and keeps nothing.
-func SkimPacket(packet io.Reader, docs ...casework.Document) error {
+func SkimPacket(text io.Reader, docs ...casework.Document) error {
 	list := func() ([]casework.Document, error) { return docs, nil }
-	return readPacket(packet, packetLine, new(struct{}), list, func(_ casework.Document, r io.Reader) error {
+	return packet.Read(text, packet.CaseLine, new(struct{}), list, func(_ casework.Document, r io.Reader) error {
 		_, err := io.Copy(io.Discard, r)
 		return err
 	})
@@ -130,6 +134,6 @@ func SkimPacket(packet io.Reader, docs ...casework.Document) error {
 
 // OpenMessage opens what travels with a command.
 func (k TestKey) OpenMessage(sealed []byte) error {
-	_, err := openText(sealed, func(ledger.KeyID) hpke.PrivateKey { return k.key }, k.at, new(message))
+	_, err := envelope.OpenText(sealed, func(ledger.KeyID) hpke.PrivateKey { return k.key }, k.at, new(record.Message))
 	return err
 }

@@ -7,6 +7,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/record"
 )
 
 func FuzzFamilyOfAnOffer(f *testing.F) {
@@ -14,7 +16,7 @@ func FuzzFamilyOfAnOffer(f *testing.F) {
 	f.Add(`{"links":[{"handle":"` + other + `","relations":[{"kind":"child"},{"kind":"boss"},{"kind":"ward","other":"x"}]}]}`)
 	f.Add(`{"links":[{"handle":"` + own + `","relations":[{"kind":"child"}]},{"handle":"x"}],"household":[{"sex":"<b>"}]}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		var offer sealedOffer
+		var offer record.SealedOffer
 		if json.Unmarshal([]byte(text), &offer) != nil {
 			return
 		}
@@ -23,9 +25,9 @@ func FuzzFamilyOfAnOffer(f *testing.F) {
 				t.Errorf("member %d is kept: %+v", i, m)
 			}
 		}
-		for i, l := range wellFormedLinks(offer.Links, own) {
+		for i, l := range families.WellFormedLinks(offer.Links, own) {
 			for _, r := range l.Relations {
-				if i >= maxLinks || l.Handle == own || !casework.IsID(l.Handle) || r.Other != "" || !r.IsWellFormed() {
+				if i >= families.MaxLinks || l.Handle == own || !casework.IsID(l.Handle) || r.Other != "" || !r.IsWellFormed() {
 					t.Errorf("link %d is kept: %+v", i, l)
 				}
 			}
@@ -35,7 +37,7 @@ func FuzzFamilyOfAnOffer(f *testing.F) {
 
 func TestAnOlderNodeReadsTheSizeOfAFamilyAsText(t *testing.T) {
 	sum := referral.Summary{Journey: "kursi roda", Household: make([]referral.AccompanyingMember, 3)}
-	text, err := json.Marshal(sealedOffer{Summary: sum.InWords()})
+	text, err := json.Marshal(record.SealedOffer{Summary: sum.InWords()})
 	var old struct{ Journey string }
 	if err != nil || json.Unmarshal(text, &old) != nil || old.Journey != "Satu keluarga: 4 orang.\nkursi roda" {
 		t.Errorf("an older node reads %q: %v", old.Journey, err)

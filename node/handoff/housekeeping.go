@@ -10,8 +10,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
@@ -24,7 +25,7 @@ type anchored struct {
 // anchorIfDue queues the head of the audit trail for the ledger, where this node
 // cannot change it any more.
 func (svc *Service) anchorIfDue(ctx context.Context) error {
-	self, ok, err := svc.member(svc.cfg.Balai)
+	self, ok, err := svc.replica.Member(svc.cfg.Balai)
 	if err != nil || !ok || self.Standing != ledger.Active {
 		return err
 	}
@@ -33,10 +34,10 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, anchorRow, &last); err != nil {
 			return fmt.Errorf("read the last anchor: %w", err)
 		}
-		if casework.Elapsed(svc.now(), last.At) < svc.cfg.AnchorEvery {
+		if casework.Elapsed(svc.records.Now(), last.At) < svc.cfg.AnchorEvery {
 			return nil
 		}
-		waiting, err := pendingOf(tx, func(r outRow) bool { return r.Anchor != nil })
+		waiting, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.Anchor != nil })
 		if err != nil || len(waiting) > 0 {
 			return err
 		}
@@ -48,11 +49,11 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 		if n, err := hex.Decode(body.Head[:], []byte(hash)); err != nil || n != len(body.Head) {
 			return fmt.Errorf("the head of the audit trail is no SHA-256")
 		}
-		row := outRow{Queued: referral.Queued{Act: ledger.Anchor.String()}, Anchor: body}
-		if err := svc.enqueue(tx, &row); err != nil {
+		row := outbox.Row{Queued: referral.Queued{Act: ledger.Anchor.String()}, Anchor: body}
+		if err := svc.outbox.Enqueue(tx, &row); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: svc.now()})
+		return tx.Put(table.Settings, casework.NodeOwner, anchorRow, anchored{Count: count, At: svc.records.Now()})
 	})
 }
 
@@ -60,11 +61,11 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 // once, or after keepRevivable. After KeepSealed it drops the packet of a received one, and the
 // correspondence about people who never came here.
 func (svc *Service) dropExpired(ctx context.Context) error {
-	now, err := svc.ledgerNow()
+	now, err := svc.replica.Now()
 	if err != nil {
 		return err
 	}
-	due, err := svc.recordsNow(func(r record) bool { return svc.droppable(r, now) })
+	due, err := svc.records.Where(func(r record.Record) bool { return svc.droppable(r, now) })
 	if err != nil {
 		return err
 	}
@@ -72,35 +73,19 @@ func (svc *Service) dropExpired(ctx context.Context) error {
 	for _, r := range due {
 		errs = append(errs, svc.dropPacket(ctx, r))
 	}
-	return errors.Join(append(errs, svc.forgetLate(ctx, now))...)
-}
-
-// forgetLate drops the rows of late addenda that were forwarded long ago.
-func (svc *Service) forgetLate(ctx context.Context, now time.Time) error {
-	old, err := stored.In(svc.cfg.Store.View, func(tx casework.Tx) ([]string, error) {
-		return stored.IDsWhere(tx, table.LateAddenda, func(row lateAddenda) bool { return row.To != "" && casework.Since(now, row.At) > svc.cfg.KeepSealed })
-	})
-	if err != nil || len(old) == 0 {
-		return err
-	}
-	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
-		for _, handle := range old {
-			err = errors.Join(err, tx.Delete(table.LateAddenda, casework.NodeOwner, handle))
-		}
-		return err
-	})
+	return errors.Join(append(errs, svc.changes.ForgetLate(ctx, now))...)
 }
 
 // forgetStrangers destroys what was told about people who never came here. The
 // keys go first, so that a crash between leaves something to do again.
-func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
+func (svc *Service) forgetStrangers(ctx context.Context, due []record.Record) error {
 	if len(due) == 0 {
 		return nil
 	}
 	owners := make([]string, len(due))
 	for i, r := range due {
 		owners[i] = r.Held
-		if err := svc.withRecord(ctx, r.ID, noteConfidentiality); err != nil {
+		if err := svc.records.Update(ctx, r.ID, noteConfidentiality); err != nil {
 			return err
 		}
 	}
@@ -114,90 +99,78 @@ func (svc *Service) forgetStrangers(ctx context.Context, due []record) error {
 	return errors.Join(errs...)
 }
 
-// ledgerNow is the time of the last event, or of this node's clock if that is earlier.
-// Retention is measured by it, so that neither a wrong clock nor a leap of the ledger can
-// shorten it.
-func (svc *Service) ledgerNow() (now time.Time, err error) {
-	err = svc.cfg.Ledger.View(func(v ledger.View) error {
-		_, _, last := v.Head()
-		now = min(last, ledger.At(svc.now())).Time()
-		return nil
-	})
-	return now, err
-}
-
 // keepRevivable is how long the source keeps the packet of a transfer that ended without an act of
 // the destination. A federation that is recovered from an earlier event may still complete it.
 const keepRevivable = 7 * 24 * time.Hour
 
 // droppable reports whether the sealed parts of r have expired.
-func (svc *Service) droppable(r record, now time.Time) bool {
-	if !r.ended() || r.Packed == nil && len(r.Ready) == 0 {
+func (svc *Service) droppable(r record.Record, now time.Time) bool {
+	if !r.HasEnded() || r.Packed == nil && len(r.Ready) == 0 {
 		return false
 	}
 	if r.Outdated {
 		return true
 	}
 	revivable := []ledger.Stage{ledger.Withdrawn, ledger.Expired, ledger.Lapsed}
-	if r.Box == referral.Out && slices.Contains(revivable, r.asLedger().Stage) {
+	if r.Box == referral.Out && slices.Contains(revivable, r.AsLedger().Stage) {
 		return casework.Since(now, r.Ended) > min(keepRevivable, svc.cfg.KeepSealed)
 	}
 	return r.Box == referral.Out && r.Stage != ledger.Received.String() || casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
-func (svc *Service) dropPacket(ctx context.Context, r record) error {
+func (svc *Service) dropPacket(ctx context.Context, r record.Record) error {
 	for _, f := range r.Ready {
 		if err := svc.cfg.Files.DropPacket(f.Name); err != nil {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
 	if r.Packed != nil {
-		if err := svc.dropPacked(*r.Packed); err != nil {
+		if err := svc.packets.DropPacked(*r.Packed); err != nil {
 			return fmt.Errorf("drop a packet: %w", err)
 		}
 	}
-	return svc.withRecord(ctx, r.ID, func(tx casework.Tx, now record) error {
+	return svc.records.Update(ctx, r.ID, func(tx casework.Tx, now record.Record) error {
 		now.Outdated = false
 		if now.Packed, now.Ready = nil, nil; now.Box == referral.Out {
-			now.Packet = packetGone
+			now.Packet = record.PacketGone
 		}
-		return putRecord(tx, now)
+		return record.Put(tx, now)
 	})
 }
 
 // forgettable reports whether r is about somebody who never came here, and long
 // over.
-func (svc *Service) forgettable(r record, now time.Time) bool {
-	return r.Box == referral.In && r.Case == "" && r.Held != "" && r.ended() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
+func (svc *Service) forgettable(r record.Record, now time.Time) bool {
+	return r.Box == referral.In && r.Case == "" && r.Held != "" && r.HasEnded() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed
 }
 
 // noteConfidentiality comes before the summary is destroyed, so that nobody sees the offer afterwards who could not before.
-func noteConfidentiality(tx casework.Tx, r record) error {
+func noteConfidentiality(tx casework.Tx, r record.Record) error {
 	if r.Forgotten != "" {
 		return nil
 	}
 	r.Forgotten = referral.WasConfidential
-	if p, err := loadCorrespondence(tx, r); err == nil && p.Summary != nil && len(p.Summary.Groups()) == 0 {
+	if p, err := record.LoadCorrespondence(tx, r); err == nil && p.Summary != nil && len(p.Summary.Groups()) == 0 {
 		r.Forgotten = referral.WasOrdinary
 	}
-	return putRecord(tx, r)
+	return record.Put(tx, r)
 }
 
 func (svc *Service) forgetCorrespondence(ctx context.Context, id casework.HandoffID) error {
-	return svc.withRecord(ctx, id, func(tx casework.Tx, now record) error {
+	return svc.records.Update(ctx, id, func(tx casework.Tx, now record.Record) error {
 		if err := tx.Delete(table.Correspondence, now.Held, string(id)); err != nil {
 			return fmt.Errorf("drop the correspondence: %w", err)
 		}
 		now.Held = ""
-		now.clearNoteTimes()
-		return putRecord(tx, now)
+		now.ClearNoteTimes()
+		return record.Put(tx, now)
 	})
 }
 
 func packetFiles(tx casework.Tx, keep func(name string)) error {
-	return eachRecord(tx, func(r record) (bool, error) {
+	return record.Each(tx, func(r record.Record) (bool, error) {
 		if r.Packed != nil {
-			for _, name := range r.Packed.blobs() {
+			for _, name := range r.Packed.Blobs() {
 				keep(name)
 			}
 		}
@@ -207,10 +180,10 @@ func packetFiles(tx casework.Tx, keep func(name string)) error {
 
 // forgetOld goes by the ledger's time, so it waits for a node that has none yet.
 func (svc *Service) forgetOld(ctx context.Context) error {
-	now, err := svc.ledgerNow()
+	now, err := svc.replica.Now()
 	if err != nil {
 		return nil //nolint:nilerr // nothing is due without that time
 	}
-	due, err := svc.recordsNow(func(r record) bool { return svc.forgettable(r, now) })
+	due, err := svc.records.Where(func(r record.Record) bool { return svc.forgettable(r, now) })
 	return errors.Join(err, svc.forgetStrangers(ctx, due))
 }

@@ -9,7 +9,8 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
@@ -31,18 +32,18 @@ func (svc *Service) isMerger(h ledger.Handoff) (bool, error) {
 	if h.Kind != ledger.Transfer || h.Group != mergerGroup(from) {
 		return false, nil
 	}
-	ofSource, sourceErr := svc.successorOf(from)
-	ofDestination, destinationErr := svc.successorOf(casework.BalaiCode(h.To))
+	ofSource, sourceErr := svc.replica.SuccessorOf(from)
+	ofDestination, destinationErr := svc.replica.SuccessorOf(casework.BalaiCode(h.To))
 	return ofSource != from && ofSource == ofDestination, errors.Join(sourceErr, destinationErr)
 }
 
 // OfferToSuccessor puts an open or closed case on offer to the balai into which this one has merged.
 func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) error {
-	o, err := svc.checkTerms(referral.NewOffer{
+	o, err := svc.obstacles.CheckTerms(referral.NewOffer{
 		Kind: referral.Transfer, Cases: []casework.CaseID{id}, To: svc.cfg.Balai, AnswerIn: mergerAnswerIn,
 		Reason: "Penggabungan balai", Wanted: "Mengambil alih berkas", Basis: casework.ByLegalDuty, BasisWhy: "Penggabungan balai",
 	})
-	if err := errors.Join(err, svc.writable()); err != nil {
+	if err := errors.Join(err, svc.replica.Writable()); err != nil {
 		return err
 	}
 	var dr draft
@@ -59,12 +60,12 @@ func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) er
 	}
 	dr.rec.Merger = true
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		if err := caseload.BeginSuccession(tx, id, dr.rec.ID, svc.now()); err != nil {
+		if err := caseload.BeginSuccession(tx, id, dr.rec.ID, svc.records.Now()); err != nil {
 			return err
 		}
-		line := theNode.Did(casework.Offer, "merger")
+		line := record.TheNode.Did(casework.Offer, "merger")
 		line.Case, line.Handoff = id, dr.rec.ID
-		return errors.Join(svc.queueOffer(tx, theNode, o, &dr), svc.cfg.Record(tx, line))
+		return errors.Join(svc.queueOffer(tx, record.TheNode, o, &dr), svc.cfg.Record(tx, line))
 	})
 	if err != nil {
 		svc.dropDrafts([]draft{dr})
@@ -73,11 +74,11 @@ func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) er
 }
 
 func (svc *Service) exportForSuccessor(tx casework.Tx, dr *draft, id casework.CaseID, to casework.BalaiCode) (b caseload.Bundle, _ error) {
-	release, err := svc.toCustodian(tx, id, to)
+	release, err := svc.disclosure.ToCustodian(tx, id, to)
 	if err != nil {
 		return b, err
 	}
-	if err := svc.checkCustody(release.Case()); err != nil {
+	if err := svc.obstacles.CheckCustody(release.Case()); err != nil {
 		return b, err
 	}
 	if b, err = svc.cfg.Cases.Export(tx, release); err != nil {
@@ -91,49 +92,20 @@ func (svc *Service) exportForSuccessor(tx casework.Tx, dr *draft, id casework.Ca
 	return b, err
 }
 
-// MergerTransfers returns the transfers of a merger with another balai that are under way, and how many have arrived.
-func (svc *Service) MergerTransfers(other casework.BalaiCode) (open []casework.HandoffID, arrived int, err error) {
-	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		list, err := svc.listed.Select(tx, table.Handoffs, record.listEntry, func(e *listEntry) bool { return e.merger && e.other == other })
-		for _, e := range list {
-			if !e.ended {
-				open = append(open, e.id)
-			} else if e.stage == ledger.Received.String() {
-				arrived++
-			}
-		}
-		return err
-	})
-	return open, arrived, err
-}
-
 // AdvanceMergerTransfer takes the successor's next step, if one is due: it accepts, and receives once the file is here.
 func (svc *Service) AdvanceMergerTransfer(ctx context.Context, id casework.HandoffID) error {
-	rec, err := svc.recordNow(id)
-	if err != nil || rec.nextMergerAct() == 0 {
+	rec, err := svc.records.Get(id)
+	if err != nil || rec.NextMergerAct() == 0 {
 		return err
 	}
-	if err := svc.writable(); err != nil {
+	if err := svc.replica.Writable(); err != nil {
 		return err
 	}
-	return svc.withRecord(ctx, id, func(tx casework.Tx, rec record) error {
-		_, busy, err := pendingAct(tx, id)
-		if err != nil || busy || rec.nextMergerAct() == 0 {
+	return svc.records.Update(ctx, id, func(tx casework.Tx, rec record.Record) error {
+		_, busy, err := outbox.PendingAct(tx, id)
+		if err != nil || busy || rec.NextMergerAct() == 0 {
 			return err
 		}
-		return svc.queueAct(tx, theNode, rec, rec.nextMergerAct(), referral.Said{})
+		return svc.steps.QueueAct(tx, record.TheNode, rec, rec.NextMergerAct(), referral.Said{})
 	})
-}
-
-func (r record) nextMergerAct() ledger.Act {
-	switch stage := r.asLedger().Stage; {
-	case !r.Merger || r.Box != referral.In:
-	case stage == ledger.Offered:
-		return ledger.Accept
-	case (stage == ledger.Accepted || stage == ledger.Departed) && r.Packet == packetHere:
-		return ledger.Receive
-	case stage == ledger.Cancelling:
-		return ledger.ConfirmCancel
-	}
-	return 0
 }

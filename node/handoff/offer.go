@@ -3,8 +3,6 @@ package handoff
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"time"
@@ -15,28 +13,33 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/handoff/internal/envelope"
+	"serasi/node/handoff/internal/obstacles"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/permission"
+	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
-// Names of the parts that are sealed. They are bound to the text and never
-// change.
-const (
-	partSummary = "summary"
-	partPacket  = "packet"
-	partAddenda = "addenda"
-	partLate    = "late"
-	partCopy    = "copy"
+// withMark puts what protects the person into the file of a case, and returns the signs of danger.
+func (svc *Service) withMark(r casework.Tx, b caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
+	b, signs, err := b.WithProtection(r)
+	if err != nil || len(signs) == 0 {
+		return b, nil, err
+	}
+	return b, &referral.DangerNews{Signs: signs}, err
+}
 
-	partDocument     = "document"
-	partConfirmation = "confirmation" // it holds only counts, and is not sealed
-)
-
-// Limits of what the other side wrote, in characters.
-const (
-	maxField   = casework.MaxValue
-	maxKeyName = 40
-	maxForm    = 30
-)
+// addHousehold says in the offer of a transfer who else moves with the case.
+func (svc *Service) addHousehold(tx casework.Tx, dr *draft) error {
+	c, err := casework.CaseOf(tx, dr.rec.Case)
+	if err != nil || dr.rec.Kind != referral.Transfer {
+		return err
+	}
+	dr.sum.Household, err = caseload.Household(tx, c, svc.records.Now().In(svc.cfg.Zone))
+	return cmp.Or(err, envelope.CheckPayloadSize(dr.sum.InWords()))
+}
 
 // Offer puts the cases on offer, each under a handoff of its own, and returns the handoffs as
 // they wait in the outbox. It works offline.
@@ -59,7 +62,7 @@ func (svc *Service) Offer(ctx context.Context, by casework.Actor, o referral.New
 func (svc *Service) offer(
 	ctx context.Context, by casework.Actor, o referral.NewOffer, also func(*casework.Reader, []referral.Handoff) error,
 ) ([]referral.Handoff, error) {
-	o, err := svc.checkOffer(ctx, by, o)
+	o, err := svc.obstacles.CheckOffer(ctx, by, o)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +75,7 @@ func (svc *Service) offer(
 		dr, err := svc.draft(ctx, by, o, id)
 		if err != nil {
 			svc.dropDrafts(drafts)
-			return nil, refusalOfCase(o, id, err)
+			return nil, obstacles.RefusalOfCase(o, id, err)
 		}
 		dr.rec.Group = group
 		drafts = append(drafts, dr)
@@ -84,12 +87,12 @@ func (svc *Service) offer(
 	}
 	err = svc.cfg.WriteVia(ctx, by, casework.Offer, string(o.Kind), func(r *casework.Reader) error {
 		r.Line.Case = o.Cases[0]
-		if err := openCases(r, casework.Offer, o.Cases...); err != nil {
+		if err := permission.OpenCases(r, casework.Offer, o.Cases...); err != nil {
 			return err
 		}
 		for i := range drafts {
 			if err := cmp.Or(svc.queueOffer(r, by, o, &drafts[i]), linkToPrevious(r, drafts[i].rec)); err != nil {
-				return refusalOfCase(o, drafts[i].rec.Case, err)
+				return obstacles.RefusalOfCase(o, drafts[i].rec.Case, err)
 			}
 		}
 		list := queuedHandoffs(drafts)
@@ -101,7 +104,7 @@ func (svc *Service) offer(
 			if err := svc.nameOffer(r, drafts[i].rec); err != nil {
 				return err
 			}
-			if err := svc.writeLetter(r, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
+			if err := svc.steps.WriteLetter(r, by, h, ledger.Offer.String(), referral.Said{}); err != nil {
 				return err
 			}
 		}
@@ -119,8 +122,8 @@ func (svc *Service) offer(
 }
 
 // nameOffer gives an offer its line in the trail.
-func (svc *Service) nameOffer(r *casework.Reader, rec record) error {
-	err := svc.endLine(r)
+func (svc *Service) nameOffer(r *casework.Reader, rec record.Record) error {
+	err := svc.permissions.EndLine(r)
 	r.Line.Case, r.Line.Handoff, r.Line.What = rec.Case, rec.ID, string(rec.Kind)
 	if rec.Basis != casework.ByConsent {
 		r.Line.What += ", basis " + string(rec.Basis)
@@ -139,43 +142,9 @@ func queuedHandoffs(drafts []draft) []referral.Handoff {
 	return out
 }
 
-// successorOf is the balai that goes on for the one with a code: its successor if it
-// was merged, and otherwise itself. A letter may still name the old one.
-func (svc *Service) successorOf(code casework.BalaiCode) (casework.BalaiCode, error) {
-	for {
-		m, _, err := svc.member(code)
-		if err != nil || m.Successor == "" {
-			return code, err
-		}
-		code = casework.BalaiCode(m.Successor)
-	}
-}
-
-// checkDestination refuses a balai that is not a member. For one that is offline or suspended
-// the offer just waits.
-func (svc *Service) checkDestination(to casework.BalaiCode) error {
-	m, ok, err := svc.member(to)
-	if err != nil {
-		return err
-	}
-	if !ok || m.Standing == ledger.Invited || m.Standing == ledger.Requested {
-		return casework.Faulty(casework.Fault{
-			Field: "to",
-			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",
-		})
-	}
-	if svc.cfg.NoCases != nil && svc.cfg.NoCases(to) {
-		return casework.Faulty(casework.Fault{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
-	}
-	if m.Standing.Out() || m.Standing == ledger.Merged {
-		return casework.Faulty(casework.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
-	}
-	return nil
-}
-
 // draft is one handoff before it is in the outbox.
 type draft struct {
-	rec   record
+	rec   record.Record
 	sum   referral.Summary
 	mark  caseload.Mark
 	drops []string  // not stored: not all who read a handoff may read its case
@@ -193,10 +162,10 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 			return err
 		}
 		r.Line.Person = "" // the lines of handoffs name the case alone
-		if err := svc.checkCaseState(c, o.Kind); err != nil {
+		if err := svc.obstacles.CheckCaseState(c, o.Kind); err != nil {
 			return err
 		}
-		release, err := standing.MayLeave(r, id, standing.Balai(o.To, o.Ground(id).Basis), svc.now())
+		release, err := standing.MayLeave(r, id, standing.Balai(o.To, o.Ground(id).Basis), svc.records.Now())
 		if err == nil {
 			b, err = svc.cfg.Cases.Export(r, release)
 		}
@@ -214,7 +183,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 
 // finishDraft writes the summary of an exported case, and packs it.
 func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOffer, b caseload.Bundle) (_ draft, err error) {
-	id, now := b.Case.ID, svc.now()
+	id, now := b.Case.ID, svc.records.Now()
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
 	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
@@ -222,23 +191,23 @@ func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOff
 	if dr.danger != nil {
 		dr.sum.Dangers = danger.KindsOf(dr.danger.Signs)
 	}
-	if err := checkPayloadSize(dr.sum.InWords()); err != nil {
+	if err := envelope.CheckPayloadSize(dr.sum.InWords()); err != nil {
 		return dr, err
 	}
-	dr.rec = record{Stored: referral.Stored{Handoff: referral.Handoff{
+	dr.rec = record.Record{Stored: referral.Stored{Handoff: referral.Handoff{
 		ID:          casework.HandoffID(svc.cfg.NewTimedID().String()),
 		Kind:        o.Kind,
 		Box:         referral.Out,
 		From:        svc.cfg.Balai,
 		To:          o.To,
 		Case:        id,
-		Stage:       stageQueued,
+		Stage:       record.StageQueued,
 		Ticks:       referral.Ticks{Queued: now},
 		Residential: o.Residential,
-		Packet:      packetNone,
+		Packet:      record.PacketNone,
 		Created:     now,
 		Follows:     o.Follows,
-	}, Held: string(id)}, Salt: newSalt(), Basis: o.Ground(id).Basis}
+	}, Held: string(id)}, Salt: record.NewSalt(), Basis: o.Ground(id).Basis}
 	if o.Kind == referral.Referral {
 		return dr, nil
 	}
@@ -250,12 +219,6 @@ func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOff
 	return dr, err
 }
 
-func newSalt() string {
-	var b [16]byte
-	_, _ = rand.Read(b[:]) // never fails
-	return hex.EncodeToString(b[:])
-}
-
 // dropDrafts removes packets that no row refers to. One that stays behind because this fails
 // too is swept later.
 func (svc *Service) dropDrafts(drafts []draft) {
@@ -263,7 +226,7 @@ func (svc *Service) dropDrafts(drafts []draft) {
 		if dr.rec.Packed == nil {
 			continue
 		}
-		if err := svc.dropPacked(*dr.rec.Packed); err != nil {
+		if err := svc.packets.DropPacked(*dr.rec.Packed); err != nil {
 			svc.cfg.Log.Warn("a packet that was not offered stays behind", "err", err)
 		}
 	}
@@ -272,7 +235,7 @@ func (svc *Service) dropDrafts(drafts []draft) {
 // queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row.
 func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
-	if _, err := svc.mayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
+	if _, err := svc.disclosure.MayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
 		return err
 	}
 	if err := svc.addHousehold(r, dr); err != nil {
@@ -285,7 +248,7 @@ func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewO
 	within := cmp.Or(o.AnswerIn, usual)
 	dr.due = rec.Created.Add(within)
 	terms := &ledger.OfferBody{
-		Kind:        kindOf(o.Kind),
+		Kind:        record.KindOf(o.Kind),
 		To:          ledger.NodeID(o.To),
 		AnswerIn:    uint32(within.Seconds()),
 		ArriveIn:    uint32(o.ArriveIn.Seconds()),
@@ -310,17 +273,17 @@ func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewO
 		return err
 	}
 	alone := o.Alone(rec.Case) // what is said of one person is not kept with another
-	row := outRow{
+	row := outbox.Row{
 		Queued: referral.Queued{Handoff: rec.ID, Act: ledger.Offer.String(), To: o.To},
 		Handle: rec.Handle,
 		Offer:  terms,
 		By:     by.User,
 	}
-	row.Staff = staffPseudonym(rec.Salt, by.User)
-	return errors.Join(putRecord(r, *rec), putCorrespondence(r, *rec, correspondence{
+	row.Staff = outbox.StaffPseudonym(rec.Salt, by.User)
+	return errors.Join(record.Put(r, *rec), record.PutCorrespondence(r, *rec, record.Correspondence{
 		Told:  referral.Told{Summary: &dr.sum, Danger: dr.danger},
 		Terms: &alone,
-	}), svc.enqueue(r, &row))
+	}), svc.outbox.Enqueue(r, &row))
 }
 
 // freeze freezes the case as packed and notes the custody the offer rests on:
@@ -336,10 +299,27 @@ func (svc *Service) freeze(tx casework.Tx, by casework.Actor, dr *draft, terms *
 	if err != nil {
 		return fmt.Errorf("handle of case %s: %w", rec.Case, err)
 	}
-	terms.Case, terms.SizeBucket = handle, bucketOf(dr.sum.Bytes)
+	terms.Case, terms.SizeBucket = handle, packet.BucketOf(dr.sum.Bytes)
 	return svc.cfg.Ledger.View(func(v ledger.View) error {
 		c, _ := v.Custody(handle)
 		terms.CaseHead = c.Head
 		return nil
 	})
+}
+
+// packDraft packs the file of a transfer in the format that its destination reads.
+func (svc *Service) packDraft(ctx context.Context, dr *draft, b caseload.Bundle) error {
+	format := svc.recipients.FormatFor(dr.rec.To)
+	p, err := svc.packets.Pack(ctx, dr.rec.Case, svc.packets.Writer(format, packet.CaseLine, packet.Travelling(b), b.Documents))
+	if err != nil {
+		return err
+	}
+	p.Format = format
+	dr.rec.Packed, dr.rec.Content, dr.rec.Packet, dr.rec.Docs = &p, p.Digest, record.PacketSealed, packet.IdsOf(b.Documents)
+	if format == packet.FormatRecord {
+		dr.sum.Bytes += p.Size // it has counted the documents
+	} else {
+		dr.sum.Bytes = p.Size
+	}
+	return nil
 }

@@ -7,28 +7,33 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/obstacles"
+	"serasi/node/handoff/internal/permission"
+	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
 // Onward returns the offer that sends on somebody who was received here: back
 // to where they came from, or to a third balai. Nothing is sent by it: it is the
 // beginning of an Offer or of something prepared.
-func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward) (o referral.NewOffer, err error) {
+func (svc *Service) Onward(
+	ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewOnward,
+) (o referral.NewOffer, err error) {
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
 	err = svc.cfg.Peek(ctx, by, casework.PrepareOffer, "onward", func(r *casework.Reader) error {
-		rec, err := namedRecord(r, id)
+		rec, err := permission.NamedRecord(r, id)
 		if err != nil {
 			return err
 		}
-		if err := svc.open(r, by, casework.PrepareOffer, rec); err != nil {
+		if err := svc.permissions.Open(r, by, casework.PrepareOffer, rec); err != nil {
 			return err
 		}
 		if rec.Box != referral.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
 			return casework.Conflict.Because("only somebody who was received here can be sent back or on")
 		}
-		if err := notSentOn(r, rec); err != nil {
+		if err := record.NotSentOn(r, rec); err != nil {
 			return err
 		}
 		o = referral.NewOffer{
@@ -42,7 +47,7 @@ func (svc *Service) Onward(ctx context.Context, by casework.Actor, id casework.H
 			Basis:       in.Basis,
 			BasisWhy:    in.BasisWhy,
 		}
-		came, err := loadCorrespondence(r, rec)
+		came, err := record.LoadCorrespondence(r, rec)
 		if came.Summary != nil && slices.Contains(referral.AllBidang, came.Summary.Bidang) { // a newer node may know more fields
 			o.Bidang = came.Summary.Bidang
 		}
@@ -67,30 +72,18 @@ func (svc *Service) SendOn(ctx context.Context, by casework.Actor, id casework.H
 	return made[0], nil
 }
 
-// notSentOn refuses a second journey while the first is under way.
-func notSentOn(tx casework.Tx, rec record) error {
-	if rec.Next == "" {
-		return nil
-	}
-	next, found, err := loadRecord(tx, rec.Next)
-	if err == nil && found && (!next.ended() || next.Stage == ledger.Received.String()) {
-		err = casework.Conflict.Because("this person was sent on already")
-	}
-	return err
-}
-
 // linkToPrevious ties a new handoff to the one it goes on from.
-func linkToPrevious(r *casework.Reader, rec record) error {
+func linkToPrevious(r *casework.Reader, rec record.Record) error {
 	if rec.Follows == "" {
 		return nil
 	}
-	old, err := needRecord(r, rec.Follows)
+	old, err := record.Need(r, rec.Follows)
 	if err != nil {
 		return err
 	}
-	if err := checkFollows(r, rec.Follows, rec.Case); err != nil {
+	if err := obstacles.CheckFollows(r, rec.Follows, rec.Case); err != nil {
 		return err
 	}
 	old.Next = rec.ID
-	return putRecord(r, old)
+	return record.Put(r, old)
 }

@@ -8,12 +8,40 @@ import (
 	"slices"
 
 	"serasi/node/casework"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/envelope"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
 	"serasi/replication/ledger"
 )
 
-const pullBatch = 256 // events whose effects share a transaction
+// findCases sets caseSeen in the events that name a case by its handle alone: a reassignment, and
+// a transfer from here that this node has forgotten.
+func (svc *Service) findCases(tx casework.Tx, events []pulledEvent) (err error) {
+	seen := map[ledger.ID]casework.CaseID{}
+	for i, s := range events {
+		var handle ledger.ID
+		switch {
+		case s.Act == ledger.Approve:
+		case s.Subject.Kind == ledger.OfCase:
+			handle = s.Subject.ID()
+		case !s.h.Case.IsZero() && s.h.Side(ledger.NodeID(svc.cfg.Balai)) != ledger.Destination:
+			if _, known, err := record.Load(tx, casework.HandoffID(s.h.ID.String())); err != nil {
+				return err
+			} else if !known {
+				handle = s.h.Case
+			}
+		}
+		if _, done := seen[handle]; !done && !handle.IsZero() {
+			if seen[handle], err = svc.records.CaseOf(tx, handle.String()); err != nil {
+				return err
+			}
+		}
+		events[i].caseSeen = seen[handle]
+	}
+	return nil
+}
 
 // ErrDiverged means that the ledger of this node does not contain what effects
 // were written from before: its disk was exchanged, or its history was. No
@@ -24,22 +52,13 @@ var ErrDiverged = errors.New("handoff: the ledger here is not the one that was f
 // followed before, because it is being rebuilt. Nothing is lost: wait.
 var ErrBehind = errors.New("handoff: the ledger here is behind what was followed")
 
-func loadCursor(tx casework.Tx) (cursor, error) {
-	return stored.Row[cursor](tx, table.Settings, casework.NodeOwner, cursorRow)
-}
-
-func (svc *Service) cursorNow() (at cursor, err error) {
-	_, err = svc.readRow(table.Settings, cursorRow, &at)
-	return at, err
-}
-
 // Pull writes the effects of all events since the cursor. Effects and cursor go
 // into one transaction, so a crash loses nothing and doubles nothing. Run calls
 // it; only one call may run at a time. The error is ErrDiverged, ErrBehind, or
 // one of the store or the ledger.
 func (svc *Service) Pull(ctx context.Context) error {
 	for {
-		at, err := svc.cursorNow()
+		at, err := svc.replica.CursorNow()
 		if err != nil {
 			return err
 		}
@@ -50,7 +69,7 @@ func (svc *Service) Pull(ctx context.Context) error {
 			}
 			continue
 		}
-		events, err := svc.cfg.Ledger.Since(at.N, pullBatch)
+		events, err := svc.cfg.Ledger.Since(at.N, replica.PullBatch)
 		if err != nil {
 			return fmt.Errorf("read events after %d: %w", at.N, err)
 		}
@@ -74,7 +93,7 @@ func mayLiftRefusal(e ledger.Event) bool {
 }
 
 // sameHistory compares the ledger with the cursor.
-func (svc *Service) sameHistory(at cursor) error {
+func (svc *Service) sameHistory(at replica.Cursor) error {
 	var hash ledger.Hash
 	var known bool
 	var head uint64
@@ -93,10 +112,10 @@ func (svc *Service) sameHistory(at cursor) error {
 	case !known || head < at.N:
 		return fmt.Errorf("%w: event %d of %d", ErrBehind, head, at.N)
 	case hash != at.Hash:
-		svc.diverged.Store(true)
+		svc.replica.Diverged.Store(true)
 		return fmt.Errorf("%w: event %d", ErrDiverged, at.N)
 	}
-	svc.diverged.Store(false)
+	svc.replica.Diverged.Store(false)
 	return nil
 }
 
@@ -108,15 +127,15 @@ type pulledEvent struct {
 	h       ledger.Handoff // as the ledger has it now, perhaps later than the event
 	step    ledger.StepBody
 	payload []byte
-	summary *sealedOffer
-	message *message
+	summary *record.SealedOffer
+	message *record.Message
 	digest  ledger.Hash // of the text of message
 	closed  bool        // the payload did not open
 
 	caseSeen casework.CaseID // see findCases
 }
 
-func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Event) error {
+func (svc *Service) pullBatch(ctx context.Context, at replica.Cursor, events []ledger.Event) error {
 	ours, err := svc.relevantEvents(events)
 	if err != nil {
 		return err
@@ -124,7 +143,7 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 	if err := svc.cfg.Store.View(func(tx casework.Tx) error { return svc.findCases(tx, ours) }); err != nil {
 		return err
 	}
-	keys := svc.keys()
+	keys := svc.sealKeys.Keys()
 	for i := range ours {
 		svc.openPayload(keys, &ours[i])
 	}
@@ -136,7 +155,7 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 		}
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		now, err := loadCursor(tx)
+		now, err := replica.LoadCursor(tx)
 		if err != nil {
 			return err
 		}
@@ -148,7 +167,9 @@ func (svc *Service) pullBatch(ctx context.Context, at cursor, events []ledger.Ev
 				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
 			}
 		}
-		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, cursor{N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.now())})
+		return tx.Put(table.Settings, casework.NodeOwner, replica.CursorRow, replica.Cursor{
+			N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.records.Now()),
+		})
 	})
 	for _, end := range ends {
 		end(err)
@@ -200,7 +221,7 @@ func (svc *Service) relevantEvents(events []ledger.Event) (ours []pulledEvent, e
 // why the ledger has checked the signature first, and the digest is checked
 // here. What does not open, because its key died with an old disk, leaves a gap
 // that people see.
-func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
+func (svc *Service) openPayload(keys envelope.Keyring, s *pulledEvent) {
 	if len(s.payload) == 0 {
 		return
 	}
@@ -208,15 +229,15 @@ func (svc *Service) openPayload(keys keyring, s *pulledEvent) {
 		s.closed = true
 		return
 	}
-	at := svc.addressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Balai, s.Act.String())
+	at := svc.replica.AddressOf(s.h.ID, casework.BalaiCode(s.Actor), svc.cfg.Balai, s.Act.String())
 	var err error
 	if s.Act == ledger.Offer {
-		at.Part, s.summary = partSummary, new(sealedOffer)
-		_, err = openText(s.payload, keys, at, s.summary)
+		at.Part, s.summary = packet.PartSummary, new(record.SealedOffer)
+		_, err = envelope.OpenText(s.payload, keys, at, s.summary)
 	} else {
 		var text []byte
-		s.message = new(message)
-		text, err = openText(s.payload, keys, at, s.message)
+		s.message = new(record.Message)
+		text, err = envelope.OpenText(s.payload, keys, at, s.message)
 		s.digest = sha256.Sum256(text)
 	}
 	if err != nil {

@@ -9,6 +9,10 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/permission"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
 	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
@@ -22,14 +26,15 @@ type Reconciled struct {
 	Archived  []casework.CaseID    `json:"archived,omitempty"`  // were handed over after the backup
 	Missing   []string             `json:"missing,omitempty"`   // handles of cases that are ours and not here
 	Undecided []casework.HandoffID `json:"undecided,omitempty"` // wait for a person: see Decide
-	Astray    []casework.HandoffID `json:"astray,omitempty"`    // went on in a group that the federation was recovered without, and not in the ledger
+	// Went on in a group that the federation was recovered without, and not in the ledger.
+	Astray []casework.HandoffID `json:"astray,omitempty"`
 }
 
 // MarkCopied marks a node whose data folder is a copy. Only the ledger can tell whether the copy
 // is outdated. A node that never pulled an event has no case that could have left.
 func MarkCopied(tx casework.Tx) error {
 	var already restoration
-	at, err := loadCursor(tx)
+	at, err := replica.LoadCursor(tx)
 	found, also := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &already)
 	if err = errors.Join(err, also); err != nil {
 		return err
@@ -50,11 +55,11 @@ func (svc *Service) holdRestored() error {
 	var since restoration
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		found, err := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &since)
-		svc.restored.Store(found)
+		svc.replica.Restored.Store(found)
 		return errors.Join(err, svc.loadPast(tx))
 	})
 	svc.restoration = since
-	if err != nil || !svc.restored.Load() || since.Returned {
+	if err != nil || !svc.replica.Restored.Load() || since.Returned {
 		return err
 	}
 	return svc.cfg.Store.Update(context.Background(), func(tx casework.Tx) error {
@@ -64,15 +69,15 @@ func (svc *Service) holdRestored() error {
 		if !since.Old.IsZero() { // started again: what waits now was said since
 			return nil
 		}
-		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Pending })
+		rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.State == outbox.Pending })
 		for i := 0; err == nil && i < len(rows); i++ {
 			r := rows[i]
-			if !r.stored() && r.Handoff == "" { // about this node itself: it is made anew
-				err = svc.closeOutRow(tx, r, Rejected, "this node was restored from a backup", 0)
+			if !r.IsStored() && r.Handoff == "" { // about this node itself: it is made anew
+				err = svc.outbox.Close(tx, r, outbox.Rejected, "this node was restored from a backup", 0)
 				continue
 			}
-			r.State = Undecided
-			err = putOut(tx, r)
+			r.State = outbox.Undecided
+			err = outbox.Put(tx, r)
 		}
 		return err
 	})
@@ -85,7 +90,7 @@ func noteLastCase(tx casework.Tx, r restoration) (restoration, error) {
 		return r, nil
 	}
 	opened, number := time.Unix(0, 1), "0" // not zero, so that a backup without cases is noted too
-	err := eachCase(tx, func(c casework.Case) {
+	err := record.EachCase(tx, func(c casework.Case) {
 		if c.Opened.After(opened) {
 			opened = c.Opened
 		}
@@ -105,8 +110,8 @@ func noteLastCase(tx casework.Tx, r restoration) (restoration, error) {
 // written here. The pull has done most of it: handoffs made after the backup
 // were followed event by event, and rows that the ledger has were closed by the
 // ids of their commands.
-func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
-	if !svc.restored.Load() {
+func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error {
+	if !svc.replica.Restored.Load() {
 		return errors.Join(svc.forgetPast(ctx), svc.alignIfNeeded(ctx))
 	}
 	asOf, err := svc.cfg.Ledger.Fresh(ctx)
@@ -130,35 +135,36 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, restoredRow, &since); err != nil {
 			return err
 		}
-		report = Reconciled{At: svc.now(), AsOf: at.N}
+		report = Reconciled{At: svc.records.Now(), AsOf: at.N}
 		for _, s := range astray {
 			if err := svc.resolveStray(tx, s); err != nil {
 				return err
 			}
 			report.Astray = append(report.Astray, s.id)
 		}
-		if err := svc.dropTakenBack(tx); err != nil {
+		if err := svc.outbox.DropTakenBack(tx); err != nil {
 			return err
 		}
-		if err := svc.alignAfterRestore(tx, theirs); err != nil {
+		if err := svc.aligner.AlignAfterRestore(tx, theirs); err != nil {
 			return err
 		}
 		if err := svc.compareCases(tx, theirs, &report); err != nil {
 			return err
 		}
-		rows, err := pendingOf(tx, func(r outRow) bool { return r.State == Undecided })
+		rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.State == outbox.Undecided })
 		if err != nil {
 			return err
 		}
 		for _, r := range rows {
 			if svc.parted() && svc.past.Gone && r.Handoff != "" { // it was for a member of the federation before
-				if err := svc.reject(tx, r, inWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))); err != nil {
+				why := record.InWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))
+				if err := svc.outbox.Reject(tx, r, why); err != nil {
 					return err
 				}
 				continue
 			}
 			if r.Handoff == "" || r.Receipt { // nobody needs to decide these
-				if err := svc.closeOutRow(tx, r, Rejected, "this node was restored from a backup", 0); err != nil {
+				if err := svc.outbox.Close(tx, r, outbox.Rejected, "this node was restored from a backup", 0); err != nil {
 					return err
 				}
 				continue
@@ -178,28 +184,14 @@ func (svc *Service) finishRestore(ctx context.Context, at cursor) error {
 	if err != nil {
 		return fmt.Errorf("reconcile after a restore: %w", err)
 	}
-	svc.restored.Store(false)
+	svc.replica.Restored.Store(false)
 	svc.past = nil
-	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied, "cases", report.Cases, "archived", len(report.Archived),
+	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied,
+		"cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
-	svc.outbox.kick()
+	svc.outbox.Kick()
 	loop.Ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
 	return nil
-}
-
-// Level reports whether the cases and the ledger here are no older than they have been: they are
-// after a restore, and while the ledger is read anew.
-func (svc *Service) Level() bool {
-	if svc.restored.Load() || svc.diverged.Load() {
-		return false
-	}
-	at, err := svc.cursorNow()
-	var head uint64
-	also := svc.cfg.Ledger.View(func(v ledger.View) error {
-		head, _, _ = v.Head()
-		return nil
-	})
-	return err == nil && also == nil && head >= at.N
 }
 
 // allCustodies copies the custody of all cases that the ledger knows.
@@ -224,7 +216,7 @@ func (svc *Service) allCustodies() (map[string]ledger.Custody, error) {
 func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custody, report *Reconciled) error {
 	here := map[string]bool{}
 	self := ledger.NodeID(svc.cfg.Balai)
-	err := eachCase(tx, func(c casework.Case) {
+	err := record.EachCase(tx, func(c casework.Case) {
 		report.Cases++
 		custody, known := theirs[c.Handle]
 		here[c.Handle] = c.State != casework.HandedOver
@@ -235,9 +227,9 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 	if err != nil {
 		return err
 	}
-	carriers := map[string]record{} // the last handoff of each case that is missing
-	err = eachRecord(tx, func(r record) (bool, error) {
-		if r.wantsPacket() {
+	carriers := map[string]record.Record{} // the last handoff of each case that is missing
+	err = record.Each(tx, func(r record.Record) (bool, error) {
+		if r.WantsPacket() {
 			here[r.Handle] = true
 		}
 		if last, seen := carriers[r.Handle]; r.Handle != "" && (!seen || r.Event > last.Event) {
@@ -245,7 +237,7 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 		}
 		return true, nil
 	})
-	var lost []record
+	var lost []record.Record
 	for handle, c := range theirs {
 		if err != nil || c.Owner != self || here[handle] || carriers[handle].Erased { // no copy must bring the erased back
 			continue
@@ -256,14 +248,14 @@ func (svc *Service) compareCases(tx casework.Tx, theirs map[string]ledger.Custod
 		}
 	}
 	if err == nil {
-		_, err = svc.requestCopies(tx, lost...)
+		_, err = svc.fetches.RequestCopies(tx, lost...)
 	}
 	return err
 }
 
 // LastReconciled returns what came of the last restore; false if there was none.
 func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
-	ok, err = svc.readRow(table.Settings, doneRow, &r)
+	ok, err = svc.records.ReadRow(table.Settings, doneRow, &r)
 	return r, ok, err
 }
 
@@ -273,15 +265,15 @@ func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
 func (svc *Service) Decide(ctx context.Context, by casework.Actor, outID string, send bool) error {
 	missing := casework.NotFound.Because("no such command waits for a decision")
 	return svc.cfg.WriteVia(ctx, by, casework.Offer, "undecided command", func(r *casework.Reader) error {
-		row, waiting, err := loadOut(r, outID)
-		if err != nil || !waiting || row.State != Undecided {
+		row, waiting, err := outbox.Load(r, outID)
+		if err != nil || !waiting || row.State != outbox.Undecided {
 			return cmp.Or(err, missing)
 		}
-		act := cmp.Or(gates[row.act()], casework.Offer)
+		act := cmp.Or(permission.Gates[row.LedgerAct()], casework.Offer)
 		r.Line.Act = string(act)
-		rec, err := namedRecord(r, row.Handoff)
+		rec, err := permission.NamedRecord(r, row.Handoff)
 		if err == nil {
-			err = svc.open(r, by, act, rec)
+			err = svc.permissions.Open(r, by, act, rec)
 		}
 		switch {
 		case errors.Is(err, casework.NotFound):
@@ -289,10 +281,10 @@ func (svc *Service) Decide(ctx context.Context, by casework.Actor, outID string,
 		case err != nil:
 			return err
 		case !send:
-			return svc.reject(r, row, "dropped after this node was restored from a backup")
+			return svc.outbox.Reject(r, row, "dropped after this node was restored from a backup")
 		}
-		row.State = Pending
-		r.After(svc.outbox.kick)
-		return putOut(r, row)
+		row.State = outbox.Pending
+		r.After(svc.outbox.Kick)
+		return outbox.Put(r, row)
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
 	"serasi/node/room"
 	"serasi/replication/ledger"
 )
@@ -22,10 +24,10 @@ import (
 const withdrawnForRetraction = "Ada salah input di berkas yang sudah disegel. Rujukan perlu dikirim ulang."
 
 func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
-	if err := svc.RequestAwaitedDocuments(tx, fact.Case.ID); err != nil { // an undo may have brought one back
+	if err := svc.documents.RequestAwaitedDocuments(tx, fact.Case.ID); err != nil { // an undo may have brought one back
 		return err
 	}
-	if err := svc.followRetraction(tx, fact); err != nil || fact.Origin.Written.IsZero() {
+	if err := svc.drafts.FollowRetraction(tx, fact); err != nil || fact.Origin.Written.IsZero() {
 		return err
 	}
 	if !fact.InForce() {
@@ -33,10 +35,10 @@ func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 	}
 	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, fact.Case.ID)
 	for _, link := range links {
-		rec, _, failed := loadRecord(tx, link.Handoff)
+		rec, _, failed := record.Load(tx, link.Handoff)
 		if rec.Packed != nil || len(rec.Ready) > 0 {
 			rec.Outdated = true
-			failed = putRecord(tx, rec)
+			failed = record.Put(tx, rec)
 		}
 		err = cmp.Or(err, failed)
 	}
@@ -47,16 +49,16 @@ func (svc *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 }
 
 func (svc *Service) withdrawSealed(tx casework.Tx, id casework.HandoffID) error {
-	rec, found, err := loadRecord(tx, id)
-	if !found || !rec.leaving() || !rec.canBeWithdrawn() {
+	rec, found, err := record.Load(tx, id)
+	if !found || !rec.IsLeaving() || !rec.CanBeWithdrawn() {
 		return err
 	}
-	waiting, _, err := pendingAct(tx, id)
-	if err != nil || waiting.act() == ledger.Withdraw {
+	waiting, _, err := outbox.PendingAct(tx, id)
+	if err != nil || waiting.LedgerAct() == ledger.Withdraw {
 		return err
 	}
-	err = svc.queueAct(tx, theNode, rec, ledger.Withdraw, referral.Said{Reason: "lainnya", Text: withdrawnForRetraction})
-	return cmp.Or(err, svc.audit(tx, casework.Offer, ledger.Withdraw.String(), rec))
+	err = svc.steps.QueueAct(tx, record.TheNode, rec, ledger.Withdraw, referral.Said{Reason: "lainnya", Text: withdrawnForRetraction})
+	return cmp.Or(err, svc.records.Audit(tx, casework.Offer, ledger.Withdraw.String(), rec))
 }
 
 // sendRestoredEntry has an entry follow a case that may have left without it.
@@ -64,12 +66,12 @@ func (svc *Service) sendRestoredEntry(tx casework.Tx, fact room.Retracted) error
 	if fact.Case.State != casework.HandedOver || !fact.Notify || fact.Origin.Written.IsZero() {
 		return nil
 	}
-	return svc.forwardAddenda(tx, fact.Case, fact.Origin.Written)
+	return svc.changes.ForwardAddenda(tx, fact.Case, fact.Origin.Written)
 }
 
 // repeatRetractions raises again what was retracted or restored since the file of rec was sealed. The destination
 // counts as a holder only from its acceptance on, and gets restored entries only after the handover.
-func (svc *Service) repeatRetractions(tx casework.Tx, rec record, s pulledEvent) error {
+func (svc *Service) repeatRetractions(tx casework.Tx, rec record.Record, s pulledEvent) error {
 	if rec.Box != referral.Out || rec.Case == "" || !slices.Contains([]ledger.Act{ledger.Accept, ledger.Receive}, s.Act) {
 		return nil
 	}

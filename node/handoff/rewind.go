@@ -10,6 +10,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
 	"serasi/replication/ledger"
 )
 
@@ -54,7 +56,7 @@ const saidOwner = "said before"
 // restored from its backup. As far as is known, the two histories part after event base at the
 // earliest. If the ledger is behind the cursor, the earlier record stays.
 func RecordHistory(tx casework.Tx, followed ledger.View, base uint64) error {
-	at, err := loadCursor(tx)
+	at, err := replica.LoadCursor(tx)
 	if err != nil {
 		return err
 	}
@@ -75,7 +77,7 @@ func RecordHistory(tx casework.Tx, followed ledger.View, base uint64) error {
 // with others ends.
 func BeginNewFederation(tx casework.Tx) error {
 	return errors.Join(
-		tx.Delete(table.Settings, casework.NodeOwner, cursorRow),
+		tx.Delete(table.Settings, casework.NodeOwner, replica.CursorRow),
 		tx.Put(table.Settings, casework.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true}),
 	)
 }
@@ -107,7 +109,9 @@ func Rewind(tx casework.Tx, lost []ledger.Proposal) error {
 // ReplayLost passes the commands that the federation lost to say, in order, and deletes each
 // once it is answered. A refusal is an answer: somebody has acted otherwise since. It stops at
 // the first error, and resumes there when called again.
-func ReplayLost(ctx context.Context, store casework.Store, say func(ledger.Proposal) (ledger.Result, error)) (taken, refused int, err error) {
+func ReplayLost(
+	ctx context.Context, store casework.Store, say func(ledger.Proposal) (ledger.Result, error),
+) (taken, refused int, err error) {
 	for {
 		var next struct {
 			id   string
@@ -169,12 +173,12 @@ func (p *pastHistory) holds(v ledger.View, n uint64) (h ledger.Hash, same bool) 
 // rewindCursor moves the cursor to the last event that the ledger here has in common with what
 // was followed, if it is past the point where they part. Only a node that has returned or was
 // restored may do so: for any other, another history is a fault.
-func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, err error) {
+func (svc *Service) rewindCursor(ctx context.Context, at replica.Cursor) (turned bool, err error) {
 	p := svc.past
-	if p == nil || !svc.restored.Load() {
+	if p == nil || !svc.replica.Restored.Load() {
 		return false, nil
 	}
-	var common cursor
+	var common replica.Cursor
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		head, _, _ := v.Head()
 		top := min(head, at.N, p.last())
@@ -184,7 +188,7 @@ func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, e
 				return nil // alike as far as it goes: the ledger is still on its way here
 			}
 			if same {
-				common = cursor{N: n, Hash: h}
+				common = replica.Cursor{N: n, Hash: h}
 				return nil
 			}
 		}
@@ -194,10 +198,10 @@ func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, e
 		return false, err
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		ahead, err := recordsWhere(tx, func(r record) bool { return r.Event > common.N })
+		ahead, err := record.Where(tx, func(r record.Record) bool { return r.Event > common.N })
 		for i := 0; err == nil && i < len(ahead); i++ {
 			ahead[i].Event = common.N
-			err = putRecord(tx, ahead[i])
+			err = record.Put(tx, ahead[i])
 		}
 		if err != nil {
 			return err
@@ -207,13 +211,13 @@ func (svc *Service) rewindCursor(ctx context.Context, at cursor) (turned bool, e
 		if err := tx.Put(table.Settings, casework.NodeOwner, pastRow, parted); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, casework.NodeOwner, cursorRow, common)
+		return tx.Put(table.Settings, casework.NodeOwner, replica.CursorRow, common)
 	})
 	if err != nil {
 		return false, fmt.Errorf("go back to event %d: %w", common.N, err)
 	}
 	p.Parted = true
-	svc.diverged.Store(false)
+	svc.replica.Diverged.Store(false)
 	svc.cfg.Log.Warn("the federation went on without this node from an earlier event", "event", common.N, "followed", at.N)
 	return true, nil
 }
@@ -246,13 +250,13 @@ func (svc *Service) strays() (all []stray, err error) {
 	if !svc.parted() {
 		return nil, nil
 	}
-	ours, err := svc.recordsNow(func(r record) bool { return r.Event > 0 && !(svc.past.Gone && r.ended()) })
+	ours, err := svc.records.Where(func(r record.Record) bool { return r.Event > 0 && !(svc.past.Gone && r.HasEnded()) })
 	if err != nil {
 		return nil, err
 	}
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		for _, r := range ours {
-			if h, known := v.Handoff(r.id()); !known || h.Head != r.Head {
+			if h, known := v.Handoff(r.LedgerID()); !known || h.Head != r.Head {
 				all = append(all, stray{r.ID, h, known})
 			}
 		}
@@ -264,21 +268,21 @@ func (svc *Service) strays() (all []stray, err error) {
 // resolveStray unblocks a handoff whose last steps the ledger has lost. An offer that the
 // ledger does not know frees its case; any other handoff shows people what happened.
 func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
-	rec, err := needRecord(tx, s.id)
+	rec, err := record.Need(tx, s.id)
 	if err != nil {
 		return err
 	}
 	switch {
 	case s.known:
-		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, wallTime(s.h.Deadline)
-		rec.Trouble = inWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by phone"))
+		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, record.WallTime(s.h.Deadline)
+		rec.Trouble = record.InWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by phone"))
 	case rec.Stage == ledger.Received.String():
-		rec.Trouble = inWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by phone"))
-	case rec.ended():
+		rec.Trouble = record.InWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by phone"))
+	case rec.HasEnded():
 		return nil
 	default:
-		rec.Stage, rec.Ended = stageRejected, svc.now()
-		rec.Reason = inWords(casework.Conflict.Because("the federation does not know this offer, since it was recovered: offer again"))
+		rec.Stage, rec.Ended = record.StageRejected, svc.records.Now()
+		rec.Reason = record.InWords(casework.Conflict.Because("the federation does not know this offer, since it was recovered: offer again"))
 		if rec.Kind == referral.Transfer && rec.Case != "" {
 			if rec.Box == referral.Out {
 				_, err = svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
@@ -286,9 +290,9 @@ func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
 				_, err = svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
 			}
 		}
-		if err != nil && !isRefusal(err) {
+		if err != nil && !record.IsRefusal(err) {
 			return err
 		}
 	}
-	return putRecord(tx, rec)
+	return record.Put(tx, rec)
 }

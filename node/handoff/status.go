@@ -10,6 +10,9 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
 	"serasi/replication/ledger"
 )
 
@@ -69,55 +72,43 @@ type Status struct {
 	Fetching  int                              `json:"fetching"`        // packets on their way
 	Awaited   []casework.HandoffID             `json:"awaited"`         // handoffs that these belong to
 	Late      int                              `json:"late"`            // cases that what was written here is still to follow
-	Waiting   map[casework.BalaiCode]time.Time `json:"waiting"`         // when the oldest command that waits was made, by whom it is for; "" for the federation
+	Waiting   map[casework.BalaiCode]time.Time `json:"waiting"`         // Oldest, by whom it is for; "" for the federation
 	KeyAge    time.Duration                    `json:"keyAge"`          // of the sealing key in force
 }
 
 // Status returns the current state of the service.
 func (svc *Service) Status() (s Status, err error) {
-	s.Diverged, s.Restoring = svc.diverged.Load(), svc.restored.Load()
+	s.Diverged, s.Restoring = svc.replica.Diverged.Load(), svc.replica.Restored.Load()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		s.Head, _, _ = v.Head()
 		if m, ok := v.Member(ledger.NodeID(svc.cfg.Balai)); ok && m.SealSince != 0 { // a newcomer first reads its own invitation
-			s.KeyAge = casework.Since(svc.now(), m.SealSince.Time())
+			s.KeyAge = casework.Since(svc.records.Now(), m.SealSince.Time())
 		}
 		return nil
 	})
 	if err != nil {
 		return s, err
 	}
-	svc.fetchMu.Lock()
-	for id := range svc.wanted {
-		switch kind, _ := errandOf(id); kind {
-		case "":
-			s.Awaited = append(s.Awaited, id)
-			s.Fetching++
-		case askErrand:
-			if !asksFor(id, partConfirmation) {
-				s.Fetching++
-			}
-		}
-	}
-	svc.fetchMu.Unlock()
+	s.Awaited, s.Fetching = svc.fetches.UnderWay()
 	err = svc.cfg.Store.View(func(tx casework.Tx) error {
-		at, err := loadCursor(tx)
+		at, err := replica.LoadCursor(tx)
 		if err != nil {
 			return err
 		}
-		untold, err := stored.IDsWhere(tx, table.LateAddenda, func(row lateAddenda) bool { return row.To == "" })
+		untold, err := stored.IDsWhere(tx, table.LateAddenda, func(row record.LateAddenda) bool { return row.To == "" })
 		if err != nil {
 			return err
 		}
-		stalled, err := svc.stalledDocuments(tx)
+		stalled, err := svc.documents.StalledDocuments(tx)
 		if err != nil {
 			return err
 		}
 		s.Awaited = append(s.Awaited, stalled...)
 		s.Late = len(untold)
 		s.Cursor, s.Waiting = at.N, map[casework.BalaiCode]time.Time{}
-		rows, err := pendingOf(tx, func(outRow) bool { return true })
+		rows, err := outbox.PendingOf(tx, func(outbox.Row) bool { return true })
 		for _, r := range rows {
-			if r.State == Undecided {
+			if r.State == outbox.Undecided {
 				s.Undecided++
 				continue
 			}

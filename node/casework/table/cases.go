@@ -74,7 +74,7 @@ var (
 
 	// These two lie under the key of the handoff as long as its case is not here.
 	Prepared       = ofCase("prepared", "referral.Prepared", notApproved, aboutCase, revokesNothing)
-	Correspondence = ofCase("parcels", "handoff.correspondence, handoff.message", "each end of a handoff keeps its own", aboutCase,
+	Correspondence = ofCase("parcels", "record.Correspondence, record.Message", "each end of a handoff keeps its own", aboutCase,
 		ownedBy(Varies), keptFor(90), searched, revokesNothing)
 )
 

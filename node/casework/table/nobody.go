@@ -81,11 +81,11 @@ var (
 
 // Between balai.
 var (
-	Handoffs      = ofNobody("handoffs", "handoff.record", withFiles)
-	Outbox        = ofNobody("outbox", "handoff.outRow, ledger.Proposal", ownedBy(Varies))
-	PreparedIndex = ofNobody("prepared index", "handoff.preparedPlace")          // that of a row in Prepared
-	LateAddenda   = ofNobody("late words", "handoff.lateAddenda")                // handle of a case that is elsewhere
-	FilesAsked    = ofNobody("files asked", "handoff.partRequest")               // part of a file that another balai is asked for
+	Handoffs      = ofNobody("handoffs", "record.Record", withFiles)
+	Outbox        = ofNobody("outbox", "outbox.Row, ledger.Proposal", ownedBy(Varies))
+	PreparedIndex = ofNobody("prepared index", "drafts.preparedPlace")           // that of a row in Prepared
+	LateAddenda   = ofNobody("late words", "record.LateAddenda")                 // handle of a case that is elsewhere
+	FilesAsked    = ofNobody("files asked", "fetch.Request")                     // part of a file that another balai is asked for
 	Directory     = ofNobody("directory", "directory.Entry")                     // code of a balai
 	InquiryIndex  = ofNobody("inquiry index", "directory.openInquiry", searched) // of the question
 

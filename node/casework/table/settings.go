@@ -91,9 +91,9 @@ var _ = settings(
 
 // Handoffs. Each row "key" is a sealing key, under an owner of its own.
 var _ = settings(
-	Setting{ID: "handoff cursor", Row: "handoff.cursor"},
-	Setting{ID: "sealing keys", Row: "handoff.keyList"},
-	Setting{ID: "key", Row: "handoff.sealingKey"},
+	Setting{ID: "handoff cursor", Row: "replica.Cursor"},
+	Setting{ID: "sealing keys", Row: "sealkeys.keyList"},
+	Setting{ID: "key", Row: "sealkeys.sealingKey"},
 	Setting{ID: "outbox counter", Row: "uint64"},
 	Setting{ID: "prepared counter", Row: "int"},
 	Setting{ID: "anchored", Row: "handoff.anchored"},

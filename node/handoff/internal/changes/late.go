@@ -1,0 +1,293 @@
+package changes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/fetch"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
+	"serasi/replication/ledger"
+)
+
+// ForwardChanges forwards what people wrote since a case went on offer. The destination may
+// have fetched the addenda before this node was set back to an earlier day.
+func (svc *Service) ForwardChanges(tx casework.Tx, rec record.Record) error {
+	c, err := casework.CaseOf(tx, rec.Case)
+	if err != nil || c.State != casework.HandedOver {
+		return err
+	}
+	var forgotten time.Time
+	if rec.Forgot {
+		forgotten = rec.Created
+	}
+	return errors.Join(record.Put(tx, rec), svc.ForwardAddenda(tx, c, forgotten))
+}
+
+// ForwardEntry sends an entry that was just added to a handed-over case on to the balai that has the case now.
+// The caller has checked access.
+func (svc *Service) ForwardEntry(tx casework.Tx, c casework.Case) error {
+	_, found, err := record.TransferOf(tx, c)
+	if err != nil {
+		return err
+	}
+	if !found { // nobody would fetch the entry
+		return c.Editable()
+	}
+	return svc.ForwardAddenda(tx, c, time.Time{})
+}
+
+// ForgetLate drops the rows of late addenda that were forwarded long ago.
+func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
+	old, err := stored.In(svc.cfg.Store.View, func(tx casework.Tx) ([]string, error) {
+		return stored.IDsWhere(tx, table.LateAddenda, func(row record.LateAddenda) bool {
+			return row.To != "" && casework.Since(now, row.At) > svc.cfg.KeepSealed
+		})
+	})
+	if err != nil || len(old) == 0 {
+		return err
+	}
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		for _, handle := range old {
+			err = errors.Join(err, tx.Delete(table.LateAddenda, casework.NodeOwner, handle))
+		}
+		return err
+	})
+}
+
+// forgottenMargin is how long before a forgotten transfer a document may have been written
+// that did not go with it.
+const forgottenMargin = 30 * 24 * time.Hour
+
+const kindLate courier.Kind = "late notice"
+
+// lateNotice is what a balai is told that has a case: there is something for it.
+type lateNotice struct {
+	Late casework.HandoffID `json:"late"`
+}
+
+// ForwardAddenda sends new addenda of a case that has left to its current owner. If this node
+// had forgotten the transfer, at is the time of that transfer.
+func (svc *Service) ForwardAddenda(tx casework.Tx, c casework.Case, at time.Time) error {
+	known, found, err := record.TransferOf(tx, c)
+	if err != nil || !found {
+		return err
+	}
+	var row record.LateAddenda
+	if _, err := tx.Get(table.LateAddenda, casework.NodeOwner, c.Handle, &row); err != nil {
+		return err
+	}
+	row.Case, row.Handoff, row.To, row.At = c.ID, known.ID, "", svc.cfg.Records.Now()
+	took, there, err := record.Load(tx, c.Handoff)
+	switch {
+	case err != nil:
+		return err
+	case !at.IsZero():
+		at = at.Add(-forgottenMargin)
+	case !there || took.Docs == nil && took.Box == referral.Out: // an older program packed it
+		at = took.Created
+	}
+	if !at.IsZero() && (row.Since.IsZero() || at.Before(row.Since)) {
+		row.Since = at
+	}
+	delete(known.Ready, packet.PartLate) // it was sealed without this
+	return errors.Join(record.Put(tx, known), svc.sendLate(tx, c.Handle, row))
+}
+
+// ReleaseCopy ends the arrival of a case that stays with its source, and forwards what was written into the copy. The
+// source fetches the addenda only once, and may have done so before this node came back from a backup.
+func (svc *Service) ReleaseCopy(tx casework.Tx, rec record.Record) error {
+	before, err := casework.CaseOf(tx, rec.Case)
+	if err != nil {
+		return err
+	}
+	c, err := svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
+	if err != nil || c.State != casework.HandedOver || before.Revision == rec.Frozen {
+		return err
+	}
+	return errors.Join(record.Put(tx, rec), svc.ForwardAddenda(tx, c, time.Time{}))
+}
+
+// Went returns the balai that has got the addenda written here since a case went on offer, or
+// "" while they are on their way.
+func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
+	known, err := svc.cfg.Replica.Custodies(c.Handle)
+	owner := casework.BalaiCode(known[c.Handle].Owner)
+	if err != nil || c.State != casework.HandedOver || owner == svc.cfg.Balai {
+		return ""
+	}
+	var row record.LateAddenda
+	waits, err := tx.Get(table.LateAddenda, casework.NodeOwner, c.Handle, &row)
+	took, found, also := record.Load(tx, c.Handoff)
+	_, fetched := took.Ready[packet.PartAddenda]
+	if err != nil || also != nil || waits && row.To == "" || !waits && found && !fetched && took.Packet != record.PacketGone {
+		return ""
+	}
+	return owner
+}
+
+func (svc *Service) join() {
+	svc.addenda = svc.cfg.Courier.Join("addenda", openAddenda{svc})
+	courier.Handle(svc.addenda, kindLate, courier.Handler[lateNotice]{Screen: svc.screenLate, Receive: svc.receiveLate, Done: svc.lateDone})
+}
+
+// sendLate stores row, and tells the balai that has the case that there is something to fetch.
+func (svc *Service) sendLate(tx casework.Tx, handle string, row record.LateAddenda) error {
+	owner, err := svc.cfg.Replica.OwnerOf(handle)
+	if err != nil {
+		return err
+	}
+	if owner == svc.cfg.Balai && svc.cfg.Replica.Writable() == nil { // the case came back, and what was written is with it
+		return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
+	}
+	err = svc.addenda.Send(tx, standing.NothingOfAPerson(), courier.Message{
+		To: owner, Kind: kindLate, About: handle, Body: lateNotice{Late: row.Handoff}, Replaces: true, Vital: true,
+	})
+	if err != nil && !errors.Is(err, casework.Invalid) { // the owner is no member now: see ReaddressLate
+		return err
+	}
+	return tx.Put(table.LateAddenda, casework.NodeOwner, handle, row)
+}
+
+// lateDone notes who knows of the addenda. A notice that a later one has replaced does not come here.
+func (svc *Service) lateDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	var row record.LateAddenda
+	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, m.About, &row); !found {
+		return err
+	}
+	knows := outcome == courier.Delivered || outcome == courier.Unsupported && followedPacket(tx, row, m.To)
+	owner, err := svc.cfg.Replica.OwnerOf(m.About)
+	if err != nil || !knows || m.To != owner {
+		return err
+	}
+	row.To = m.To
+	return tx.Put(table.LateAddenda, casework.NodeOwner, m.About, row)
+}
+
+// ReaddressLate queues the notices that the present owner of a case neither has nor is about to get.
+// The case may have moved on while the notice waited, and earlier releases queued none.
+func (svc *Service) ReaddressLate(ctx context.Context) error {
+	var handles []string
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		return stored.Each(tx, table.LateAddenda, casework.NodeOwner, "", func(handle string, row record.LateAddenda) error {
+			if row.To != "" {
+				return nil
+			}
+			owner, err := svc.cfg.Replica.OwnerOf(handle)
+			if err != nil {
+				return err
+			}
+			queued, err := svc.addenda.Queued(tx, owner, kindLate, handle)
+			if !queued {
+				handles = append(handles, handle)
+			}
+			return err
+		})
+	})
+	for _, handle := range handles {
+		repeat := func(tx casework.Tx) error { return openAddenda{svc}.Repeat(tx, courier.Thing{ID: handle}) }
+		err = errors.Join(err, svc.cfg.Store.Update(ctx, repeat))
+	}
+	return err
+}
+
+// openAddenda are the late addenda that are still kept here. They are open with the balai that was
+// told of them, which may not have passed them on, and with the one that has the case now.
+type openAddenda struct{ *Service }
+
+func (svc openAddenda) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	err = tx.Each(table.LateAddenda, casework.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
+		var row record.LateAddenda
+		known, err := svc.cfg.Replica.Custodies(handle)
+		if err = errors.Join(err, decode(&row)); err != nil {
+			return false, err
+		}
+		_, erased := casework.CaseOf(tx, row.Case)
+		if errors.Is(erased, casework.NotFound) {
+			return true, nil
+		}
+		owner := casework.BalaiCode(known[handle].Owner)
+		open = append(open, courier.Thing{With: owner, ID: handle, Awaited: row.To == ""})
+		if row.To != "" && row.To != owner {
+			open = append(open, courier.Thing{With: row.To, ID: handle})
+		}
+		return true, nil
+	})
+	return open, err
+}
+
+func (svc openAddenda) Repeat(tx casework.Tx, t courier.Thing) error {
+	var row record.LateAddenda
+	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, t.ID, &row); !found {
+		return err
+	}
+	row.To = ""
+	return svc.sendLate(tx, t.ID, row)
+}
+
+// End gives nothing up: the words belong to the case, and go to the balai that the officers give it to.
+func (svc openAddenda) End(tx casework.Tx, t courier.Thing) error { return svc.Repeat(tx, t) }
+
+// followedPacket reports whether a balai has fetched with the addenda of its transfer
+// what was written here.
+func followedPacket(tx casework.Tx, row record.LateAddenda, to casework.BalaiCode) bool {
+	c, err := casework.CaseOf(tx, row.Case)
+	if err != nil {
+		return false
+	}
+	took, _, err := record.Load(tx, c.Handoff)
+	_, fetched := took.Ready[packet.PartAddenda]
+	return err == nil && fetched && took.Other() == to && row.Since.IsZero()
+}
+
+// handleOfLate returns the handle of the case that a notice is about, if its sender had that file.
+func (svc *Service) handleOfLate(from casework.BalaiCode, n lateNotice) (string, error) {
+	id, err := ledger.ParseID(string(n.Late))
+	if err != nil {
+		return "", casework.Invalid.Because("this is not the id of a handoff")
+	}
+	h, known, err := svc.cfg.Replica.Handoff(id)
+	switch {
+	case err != nil:
+		return "", fmt.Errorf("read the ledger: %w", err)
+	case replica.HeldFile(h, ledger.NodeID(from)):
+		return h.Case.String(), nil
+	case !known || !h.Stage.Ended(): // the notice may overtake the ledger
+		return "", replica.ErrNotSeenYet
+	}
+	return "", casework.NotFound.Because("there is no such handoff of this balai")
+}
+
+// screenLate puts a notice off while the file of its case is still to come.
+func (svc *Service) screenLate(from casework.BalaiCode, n lateNotice) (wanted bool, err error) {
+	handle, err := svc.handleOfLate(from, n)
+	if err != nil {
+		return false, err
+	}
+	here, err := svc.cfg.Records.CaseNow(handle) // TakeLate looks again before it adds anything
+	if err != nil || here != "" {
+		return true, err
+	}
+	erased, err := svc.cfg.Records.Where(func(r record.Record) bool { return r.Erased && r.Handle == handle })
+	if err != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
+		return false, err
+	}
+	return false, casework.Unavailable.Because("the file of this case is not here yet")
+}
+
+func (svc *Service) receiveLate(tx casework.Tx, from casework.BalaiCode, n lateNotice) error {
+	handle, err := svc.handleOfLate(from, n)
+	if err != nil {
+		return err
+	}
+	return svc.cfg.Fetches.Request(tx, fetch.Request{From: from, Handoff: n.Late, Handle: handle, Part: packet.PartLate})
+}

@@ -1,0 +1,85 @@
+package disclosure
+
+import (
+	"errors"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/handoff/internal/record"
+	"serasi/replication/ledger"
+)
+
+// How a person stands changes in other rooms: a restriction, a consent, a category, an assessment,
+// two records that are joined. None of them has to remember the handoffs, because this room looks
+// at what was written. Until it has, nothing leaves either: each way out asks at its own moment.
+
+// MayLeave asks whether what an offer of this balai holds may go to its destination now.
+func (svc *Policy) MayLeave(tx casework.Tx, rec record.Record) (standing.Release, error) {
+	if rec.Merger { // the successor inherits the duty to keep the case, and its restrictions
+		return svc.ToCustodian(tx, rec.Case, rec.To)
+	}
+	return standing.MayLeave(tx, rec.Case, standing.Balai(rec.To, rec.Basis), svc.cfg.Records.Now())
+}
+
+// MayGoOn is MayLeave for the summary and the words of an offer. A restored node may have no case for it.
+func (svc *Policy) MayGoOn(tx casework.Tx, rec record.Record) (standing.Release, error) {
+	if rec.Case == "" {
+		return standing.WithoutCase(), nil
+	}
+	return svc.MayLeave(tx, rec)
+}
+
+// ToCustodian releases a case for the balai that MayFetch has found to answer for it.
+func (svc *Policy) ToCustodian(tx casework.Tx, id casework.CaseID, to casework.BalaiCode) (standing.Release, error) {
+	return standing.MayLeave(tx, id, standing.Custodian(to), svc.cfg.Records.Now())
+}
+
+// MayTake refuses a step that may not leave, because the person has said "stop".
+func (svc *Policy) MayTake(tx casework.Tx, rec record.Record, a ledger.Act, worded bool) error {
+	if a != ledger.Depart {
+		_, err := svc.ReleaseStep(tx, rec, a, worded)
+		return err
+	}
+	_, err := svc.MayGoOn(tx, rec)
+	if standing.ObstacleIn(err) == standing.NoConsent { // it has only run out
+		return nil
+	}
+	return err
+}
+
+// ReleaseStep asks whether a step may leave now. Each that is not named here asks.
+func (svc *Policy) ReleaseStep(tx casework.Tx, rec record.Record, a ledger.Act, worded bool) (standing.Release, error) {
+	switch a {
+	case ledger.Offer, ledger.Answer:
+		return svc.MayGoOn(tx, rec)
+	case ledger.Withdraw, ledger.Cancel, ledger.ConfirmCancel, ledger.Decline, ledger.Redirect, ledger.Depart, ledger.Receive:
+		return endsOrProtects(), nil
+	case ledger.Hold, ledger.Report, ledger.Close: // a service has no other end, and needs no words for it
+		if !worded {
+			return endsOrProtects(), nil
+		}
+		release, err := svc.mayReply(tx, rec)
+		if errors.Is(err, casework.Forbidden) {
+			err = casework.Faulty(casework.Fault{
+				Field: "text", Words: "must stay empty, because the person asked to restrict the use of their data",
+			})
+		}
+		return release, err
+	}
+	return svc.mayReply(tx, rec)
+}
+
+// endsOrProtects releases a step that a stop must not hold back. A departure was asked for when it
+// was taken: its list of medicines follows somebody who is on the road.
+func endsOrProtects() standing.Release { return standing.WithoutCase() }
+
+// mayReply asks for what needs no consent. Without a case, this balai knows only what the source has told it.
+func (svc *Policy) mayReply(tx casework.Tx, rec record.Record) (standing.Release, error) {
+	switch {
+	case rec.Case != "" && !rec.Erased:
+		return standing.MayLeave(tx, rec.Case, standing.Balai(rec.Other(), ""), svc.cfg.Records.Now())
+	case rec.Stop == standing.Restricted:
+		return standing.Release{}, casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head")
+	}
+	return standing.WithoutCase(), nil
+}

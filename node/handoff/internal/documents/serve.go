@@ -1,0 +1,146 @@
+package documents
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/fetch"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
+	"serasi/replication/ledger"
+)
+
+// documentPart binds an envelope to one document.
+func documentPart(id casework.DocumentID) string { return packet.PartDocument + " " + string(id) }
+
+// ReadyDocument seals one document for the caller. Only the document that a balai is fetching is kept sealed,
+// so a thick file needs no more disk than a thin one. The error is packet.ErrNotYet if the caller should go on with others.
+func (svc *Service) ReadyDocument(ctx context.Context, caller casework.BalaiCode, name packet.Name) (packet.SealedFile, error) {
+	to, err := svc.cfg.Recipients.MayFetch(caller, name.Handoff, packet.PartDocument)
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	if err := svc.cfg.Replica.Writable(); err != nil { // until then it does not know what it has lost, or what was withdrawn
+		return packet.SealedFile{}, err
+	}
+	var rec record.Record
+	var a fetch.Request
+	var d casework.Document
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		if rec, err = record.Need(tx, casework.HandoffID(name.Handoff.String())); err != nil {
+			return err
+		}
+		if a, err = confirmationOf(tx, rec, caller); err != nil {
+			return err
+		}
+		d, err = svc.releaseDocument(tx, rec, a, name.Document)
+		return err
+	})
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	if a.Current == d.ID && a.Sealed != nil && a.Sealed.Key == ledger.KeyIDOf(to.Seal).String() && svc.cfg.Packets.IsIntact(*a.Sealed) {
+		return *a.Sealed, nil
+	}
+	return svc.sealDocument(ctx, rec, a, d, to)
+}
+
+// releaseDocument returns a document that the balai of a may have now. The custodian may have any. Another balai gets
+// only those that were listed for it, and before the handover only while the person's consent holds.
+func (svc *Service) releaseDocument(
+	tx casework.Tx, rec record.Record, a fetch.Request, id casework.DocumentID,
+) (d casework.Document, err error) {
+	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
+	if err != nil {
+		return d, err
+	}
+	_, notOffered := svc.cfg.Recipients.MayFetch(a.From, rec.LedgerID(), packet.PartPacket)
+	offered := notOffered == nil && slices.Contains(rec.Docs, id)
+	switch {
+	case owner == a.From, slices.Contains(a.Listed, id), offered && rec.Stage == ledger.Received.String():
+	case offered:
+		if _, err := svc.cfg.Recipients.ReleasePart(tx, rec, packet.PartPacket, a.From); err != nil {
+			return d, err
+		}
+	case notOffered == nil && !rec.HasEnded(): // a restored node has forgotten what it offered
+		return d, packet.ErrNotYet
+	default:
+		return d, packet.ErrLost
+	}
+	here, err := svc.cfg.Records.ConfirmCase(tx, rec.Handle, rec.Case)
+	if err != nil {
+		return d, err
+	}
+	if here == "" || rec.Erased {
+		return d, packet.ErrLost
+	}
+	return documentToSend(tx, here, id, a.From)
+}
+
+func documentToSend(tx casework.Tx, c casework.CaseID, id casework.DocumentID, to casework.BalaiCode) (casework.Document, error) {
+	d, err := stored.Row[casework.Document](tx, table.Documents, c, id)
+	switch {
+	case err != nil:
+		return d, err
+	case d.Awaited && d.Sender == to: // each would wait for the other
+		return d, packet.ErrLost
+	case d.Awaited:
+		return d, packet.ErrNotYet
+	case d.ID != "":
+		return d, nil
+	}
+	retracted, err := caseload.IsRetracted(tx, c, table.Documents, string(id))
+	switch {
+	case err != nil:
+		return d, err
+	case retracted: // the notice of that ends the wait
+		return d, packet.ErrNotYet
+	}
+	return d, packet.ErrLost
+}
+
+func (svc *Service) sealDocument(
+	ctx context.Context, rec record.Record, a fetch.Request, d casework.Document, to packet.Recipient,
+) (packet.SealedFile, error) {
+	file := fetch.AskedFile(a.ID())
+	if _, busy := svc.cfg.Packets.Sealing.LoadOrStore(file, true); busy {
+		return packet.SealedFile{}, packet.ErrBeingSealed
+	}
+	defer svc.cfg.Packets.Sealing.Delete(file)
+	write, err := svc.cfg.Packets.BlobWriter(d.Case, d.Blob)
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	address := svc.cfg.Replica.AddressOf(rec.LedgerID(), svc.cfg.Balai, to.Code, documentPart(d.ID))
+	ready, err := svc.cfg.Packets.SealFile(ctx, file, write, to, address)
+	if err != nil && !errors.Is(err, casework.Unavailable) && ctx.Err() == nil { // a damaged blob must not hold back the others
+		svc.cfg.Log.Error("a document cannot be sent", "handoff", rec.ID, "document", d.ID, "err", err)
+		return packet.SealedFile{}, packet.ErrNotYet
+	}
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	svc.cfg.Point("document.sealed")
+	err = svc.cfg.Records.Update(ctx, rec.ID, func(tx casework.Tx, rec record.Record) error {
+		a, err := confirmationOf(tx, rec, to.Code)
+		if err != nil {
+			return err
+		}
+		if _, err := svc.releaseDocument(tx, rec, a, d.ID); err != nil { // again: sealing takes time
+			return err
+		}
+		a.Current, a.Sealed = d.ID, &ready
+		line := record.TheNode.Did("send file", packet.PartDocument)
+		line.Case, line.Handoff, line.Document = d.Case, rec.ID, d.ID
+		return errors.Join(svc.cfg.Fetches.Request(tx, a), svc.cfg.Record(tx, line))
+	})
+	if err != nil {
+		return packet.SealedFile{}, errors.Join(err, svc.cfg.Files.DropPacket(file))
+	}
+	return ready, nil
+}

@@ -1,0 +1,45 @@
+package drafts
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/obstacles"
+)
+
+// showPrepared returns p as by may see it, with what stands against signing it.
+func (svc *Service) showPrepared(tx casework.Tx, by casework.Actor, p referral.Prepared) (_ referral.Prepared, err error) {
+	if p.Open() {
+		list := svc.cfg.Obstacles.PreparedObstacles(tx, p)
+		p.LacksConsent = slices.ContainsFunc(list, obstacles.Obstacle.LacksConsent)
+		if p.Obstacles, err = list.Describe(); err != nil {
+			return p, err
+		}
+	}
+	return svc.visiblePrepared(tx, by, p)
+}
+
+func (svc *Service) visiblePrepared(tx casework.Tx, by casework.Actor, p referral.Prepared) (referral.Prepared, error) {
+	if p.Case != "" {
+		viewer, err := svc.cfg.Permissions.ViewerOf(tx, by, p.Case)
+		if err != nil && !errors.Is(err, casework.NotFound) {
+			return p, err
+		}
+		p = viewer.Prepared(p)
+	}
+	p.Source = nil
+	return svc.hideHandedOver(tx, by, p)
+}
+
+// stalePrepared is the error for a stale version. It carries both versions, as far as by may see them.
+func (svc *Service) stalePrepared(tx casework.Tx, by casework.Actor, current referral.Prepared, edit *referral.NewPrepared) error {
+	current, err := svc.visiblePrepared(tx, by, current)
+	yours := current
+	if edit != nil {
+		yours.What = *edit
+	}
+	return cmp.Or(err, casework.Stale(current, yours))
+}

@@ -1,0 +1,95 @@
+package drafts
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/obstacles"
+	"serasi/node/loop"
+)
+
+// Run marks the prepared referrals that can no longer be sent, which gives their writers a task. It checks
+// one when its case is written to, and all of them now and then, because consents expire and members leave.
+func (svc *Service) Run(ctx context.Context) {
+	var seen follow.Moment
+	var sinceAll time.Duration
+	for loop.Pause(ctx, svc.cfg.Poll, nil) {
+		if svc.cfg.Replica.Writable() != nil {
+			continue
+		}
+		sinceAll += svc.cfg.Poll
+		if sinceAll >= svc.cfg.KeepHouse {
+			seen, sinceAll = 0, 0
+		}
+		var err error
+		seen, err = svc.markBlocked(ctx, seen)
+		if err != nil && ctx.Err() == nil {
+			svc.cfg.Log.Warn("the prepared referrals could not be checked", "err", err)
+		}
+	}
+}
+
+// markBlocked checks the referrals whose cases were written to after a moment, and returns the moment that it saw.
+func (svc *Service) markBlocked(ctx context.Context, since follow.Moment) (seen follow.Moment, err error) {
+	var changed []string
+	err = svc.cfg.Store.View(func(tx casework.Tx) error {
+		seen = follow.MomentOf(tx)
+		list, err := referralsTouched(tx, since)
+		for _, p := range list {
+			blocked, failed := svc.isBlocked(tx, p)
+			err = errors.Join(err, failed)
+			if failed == nil && blocked != p.Blocked {
+				changed = append(changed, p.ID)
+			}
+		}
+		return err
+	})
+	for _, id := range changed {
+		err = errors.Join(err, svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+			p, err := loadPrepared(tx, id)
+			if err != nil {
+				return err
+			}
+			if p.Blocked, err = svc.isBlocked(tx, p); err != nil {
+				return err
+			}
+			return PutPrepared(tx, string(p.Case), p)
+		}))
+	}
+	return seen, err
+}
+
+func referralsTouched(tx casework.Tx, since follow.Moment) ([]referral.Prepared, error) {
+	written := map[casework.CaseID]bool{}
+	for _, t := range []table.Name{table.Cases, table.Consents, table.Limits} {
+		if !since.Written(tx, t, func(owner, _ string) { written[casework.CaseID(owner)] = true }) {
+			return openReferrals(tx)
+		}
+	}
+	if len(written) == 0 {
+		return nil, nil
+	}
+	open, err := openReferrals(tx)
+	return slices.DeleteFunc(open, func(p referral.Prepared) bool {
+		return !slices.ContainsFunc(p.What.About(), func(id casework.CaseID) bool { return written[id] })
+	}), err
+}
+
+// isBlocked reports whether p waits for the head with an obstacle that its writer was not told of.
+func (svc *Service) isBlocked(tx casework.Tx, p referral.Prepared) (bool, error) {
+	if p.State != referral.PreparedWaiting {
+		return false, nil
+	}
+	list := svc.cfg.Obstacles.PreparedObstacles(tx, p)
+	if p.Source != nil && p.Source.LackedConsent {
+		list = slices.DeleteFunc(list, obstacles.Obstacle.LacksConsent)
+	}
+	described, err := list.Describe()
+	return len(described) > 0, err
+}

@@ -1,0 +1,168 @@
+package notes
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/record"
+)
+
+const (
+	// kindNoteAgain is a note that is said again, with its place among those of its author. An
+	// earlier release, which could not tell it from a new note, does not know the kind.
+	kindNoteAgain courier.Kind = "handoff note again"
+
+	// receiptLasts is how long an earlier release is sure to know a message that it has had.
+	receiptLasts = 60 * 24 * time.Hour
+
+	noteStalled courier.Outcome = "stalled" // a Delivery: the other node keeps saying "not yet"
+)
+
+type noteAgain struct {
+	record.NoteMessage
+	Before []string `json:"before,omitempty"` // IDs of the notes that its author wrote later
+}
+
+func (svc *Service) join() {
+	svc.post = svc.cfg.Courier.Join("notes", openNotes{svc})
+	stalled := func(tx casework.Tx, m courier.Message) error { return svc.recordDelivery(tx, m, noteStalled) }
+	courier.Handle(svc.post, kindNote, courier.Handler[record.NoteMessage]{
+		Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled,
+	})
+	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{
+		Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone, Stalled: stalled,
+	})
+}
+
+// openNotes are the notes of this balai on handoffs that are under way, ended lately or differ from the paper.
+type openNotes struct{ *Service }
+
+func (svc openNotes) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	now, err := svc.cfg.Replica.Now()
+	if err != nil {
+		return nil, err
+	}
+	err = record.Each(tx, func(r record.Record) (bool, error) {
+		if r.Erased || r.Held == "" || r.HasEnded() && r.Unreconciled.IsZero() && casework.Since(now, r.Ended) > svc.cfg.KeepSealed {
+			return true, nil
+		}
+		p, err := record.LoadCorrespondence(tx, r)
+		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Balai }) {
+			open = append(open, courier.Thing{With: r.Other(), ID: string(r.ID)})
+		}
+		return true, err
+	})
+	return open, err
+}
+
+// notesToRepeat returns no notes if the person was erased here, or has a secret that the offer did not name.
+func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record.Record, p record.Correspondence, err error) {
+	if rec, err = record.Need(tx, id); err != nil {
+		return rec, p, err
+	}
+	if p, err = record.LoadCorrespondence(tx, rec); err != nil || !rec.KeepsNotes(p) {
+		return rec, record.Correspondence{}, err
+	}
+	if rec.Case == "" {
+		return rec, p, nil
+	}
+	var c casework.Case
+	found, err := tx.Get(table.Cases, string(rec.Case), string(rec.Case), &c)
+	if !found || p.HasUntoldSecret(c) {
+		p = record.Correspondence{}
+	}
+	return rec, p, err
+}
+
+func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
+	rec, p, err := notesToRepeat(tx, casework.HandoffID(t.ID))
+	for i, n := range p.Notes {
+		release, refused := svc.releaseNote(tx, rec, n.Kind)
+		if standing.ObstacleIn(refused) == 0 {
+			err = errors.Join(err, refused)
+		}
+		if refused != nil || n.By != svc.cfg.Balai {
+			continue
+		}
+		again := noteAgain{NoteMessage: p.NoteMessage(rec, i)}
+		for later := i + 1; later < len(p.Notes); later++ {
+			if p.Notes[later].By == n.By && p.NoteID(later) != "" {
+				again.Before = append(again.Before, p.NoteID(later))
+			}
+		}
+		m := noteLetter(rec, i, again.NoteMessage)
+		m.Kind, m.ID, m.Body = kindNoteAgain, "", again
+		err = errors.Join(err, svc.post.Send(tx, release, m))
+	}
+	return err
+}
+
+// End has nothing to do: the courier ends the notes that are on their way, and nobody waits for the others.
+func (openNotes) End(casework.Tx, courier.Thing) error { return nil }
+
+// noteAgainDone gives an earlier release the first message once more, which it knows by its receipt.
+func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if outcome != courier.Unsupported {
+		return svc.recordDelivery(tx, m, outcome)
+	}
+	id, index, err := noteOf(m)
+	if err != nil {
+		return err
+	}
+	rec, p, err := notesToRepeat(tx, id)
+	if err != nil || p.NoteID(index) == "" || casework.Elapsed(svc.cfg.Records.Now(), p.Notes[index].At) > receiptLasts {
+		return err
+	}
+	release, err := svc.releaseNote(tx, rec, p.Notes[index].Kind)
+	if standing.ObstacleIn(err) != 0 {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if err := svc.post.Send(tx, release, noteLetter(rec, index, p.NoteMessage(rec, index))); !errors.Is(err, casework.Invalid) {
+		return err
+	}
+	return nil
+}
+
+// receiveNoteAgain stores a note that was lost here, in front of those that its author wrote later.
+func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m noteAgain) error {
+	load := func() (rec record.Record, p record.Correspondence, err error) {
+		if casework.IsID(string(m.Handoff)) {
+			rec, _, err = record.Load(tx, m.Handoff)
+		}
+		if err == nil && rec.ID != "" {
+			p, err = record.LoadCorrespondence(tx, rec)
+		}
+		return rec, p, err
+	}
+	rec, p, err := load()
+	if err != nil || rec.Erased || p.IndexOf(from, m.NoteMessage) >= 0 || p.HasWithoutID(from, m.NoteMessage) {
+		return err
+	}
+	if err := svc.receiveNote(tx, from, m.NoteMessage); errors.Is(err, casework.NotFound) {
+		return nil // the case was erased, which a refusal would tell
+	} else if err != nil {
+		return err
+	}
+	if rec, p, err = load(); err != nil {
+		return err
+	}
+	// Only the notes of that balai change places, because messages name ours by their index.
+	at := len(p.Notes) - 1
+	for i := at - 1; i >= 0; i-- {
+		if p.Notes[i].By == from && slices.Contains(m.Before, p.NoteID(i)) {
+			p.Notes[i], p.Notes[at], p.NoteIDs[i], p.NoteIDs[at] = p.Notes[at], p.Notes[i], p.NoteIDs[at], p.NoteIDs[i]
+			at = i
+		}
+	}
+	all := referral.Handoff{Notes: p.Notes}
+	rec.Planned, rec.Arrived = all.LastNote(referral.NotePlanned).When, all.LastNote(referral.NoteArrived).When
+	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+}

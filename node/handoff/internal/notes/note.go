@@ -1,0 +1,215 @@
+package notes
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/record"
+)
+
+const (
+	kindNote courier.Kind = "handoff note"
+
+	maxNotes = 20 // of one kind, by one balai, on one handoff
+)
+
+var ErrNoteNotNow = casework.Conflict.Because("this note is not possible now: look at the handoff again")
+
+// releaseNote asks whether a note may leave. An arrival, like the handover, is told to the balai that
+// still answers for the person, whatever they have said since.
+func (svc *Service) releaseNote(tx casework.Tx, rec record.Record, kind referral.NoteKind) (standing.Release, error) {
+	switch {
+	case rec.Case == "":
+		return standing.WithoutCase(), nil
+	case kind == referral.NoteArrived:
+		return svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.Other())
+	}
+	return standing.MayLeave(tx, rec.Case, standing.Balai(rec.Other(), ""), svc.cfg.Records.Now())
+}
+
+// PossibleNotes returns the kinds of notes that by may write now.
+func (svc *Service) PossibleNotes(tx casework.Tx, by casework.Actor, rec record.Record, p record.Correspondence) []referral.NoteKind {
+	by.StepUp = true // one more proof is asked for when the note is written
+	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
+		if !rec.KeepsNotes(p) || !rec.MayAuthor(svc.cfg.Balai, k) || !rec.NoteFitsStage(k) {
+			return true
+		}
+		_, refused := svc.releaseNote(tx, rec, k)
+		return refused != nil || svc.cfg.Permissions.MayRead(tx, by, rec) != nil || svc.cfg.Permissions.May(tx, by, rec.NoteGate(k), rec) != nil
+	})
+}
+
+func (svc *Service) CheckOwnNote(rec record.Record, n referral.HandoffNote) error {
+	f := casework.Checker(n.Check())
+	dayOf := func(t time.Time) casework.Day { return casework.DayOf(t.In(svc.cfg.Zone)) }
+	switch planned, arrived := n.Kind == referral.NotePlanned, n.Kind == referral.NoteArrived; {
+	case len(f) > 0:
+	case !rec.MayAuthor(n.By, n.Kind) || !rec.NoteFitsStage(n.Kind):
+		return ErrNoteNotNow
+	case planned && dayOf(n.When) < dayOf(n.At):
+		f.Addf("when", "is on a day that has passed")
+	case planned && !rec.Deadline.IsZero() && n.When.After(rec.Deadline):
+		f.Addf("when", "is after the deadline for the arrival")
+	case arrived && n.When.After(n.At.Add(5*time.Minute)): // a wall clock may be a little ahead
+		f.Addf("when", "is in the future")
+	case arrived && dayOf(n.When) < dayOf(rec.Created):
+		f.Addf("when", "is before the offer was made")
+	}
+	return casework.Faulty(f...)
+}
+
+func (svc *Service) SendNote(tx casework.Tx, rec record.Record, n referral.HandoffNote) error {
+	release, err := svc.releaseNote(tx, rec, n.Kind)
+	if err != nil {
+		return err
+	}
+	n.Delivery = referral.NotePending
+	id := svc.cfg.NewID()
+	index, err := svc.storeNote(tx, rec, n, id)
+	if err != nil {
+		return err
+	}
+	m := noteLetter(rec, index, record.NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: id})
+	if err = svc.post.Send(tx, release, m); errors.Is(err, casework.Invalid) {
+		return svc.recordDelivery(tx, m, courier.Gone)
+	}
+	return err
+}
+
+// noteLetter is the message of the note with an index in the correspondence.
+func noteLetter(rec record.Record, index int, m record.NoteMessage) courier.Message {
+	return courier.Message{
+		To:    rec.Other(),
+		Kind:  kindNote,
+		About: string(rec.ID),
+		Owner: rec.Held,
+		Ref:   fmt.Sprintf("%s %d", rec.ID, index),
+		ID:    m.ID,
+		Body:  m,
+	}
+}
+
+func noteOf(m courier.Message) (id casework.HandoffID, index int, err error) {
+	if _, err := fmt.Sscan(m.Ref, &id, &index); err != nil {
+		return id, 0, fmt.Errorf("read which note was sent: %w", err)
+	}
+	return id, index, nil
+}
+
+// storeNote appends a note to the correspondence and returns its index there.
+func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.HandoffNote, id string) (index int, err error) {
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil {
+		return 0, err
+	}
+	if !rec.KeepsNotes(p) {
+		return 0, ErrNoteNotNow
+	}
+	left := maxNotes
+	if n.Kind == referral.NoteReconciled { // one for each difference of either balai
+		left *= 2
+	}
+	for _, earlier := range p.Notes {
+		if earlier.By == n.By && earlier.Kind == n.Kind {
+			left--
+		}
+	}
+	if left <= 0 {
+		return 0, casework.Conflict.Because("this handoff has too many notes of this kind")
+	}
+	switch n.When = n.When.UTC(); {
+	case n.Kind == referral.NotePlanned:
+		rec.Planned = n.When
+	case n.Kind == referral.NoteArrived:
+		rec.Arrived = n.When
+	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
+		rec.Unreconciled = svc.cfg.Records.Now()
+	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Balai: // no balai settles it for the other
+		rec.Unreconciled = time.Time{}
+	}
+	p.Notes = append(p.Notes, n)
+	p.SetNoteID(len(p.Notes)-1, id)
+	return len(p.Notes) - 1, errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+}
+
+// receiveNote stores a note of the other end of a handoff.
+func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m record.NoteMessage) error {
+	if !casework.IsID(string(m.Handoff)) || len(m.Check()) > 0 || m.ID != "" && !casework.IsID(m.ID) {
+		return ErrNoteNotNow
+	}
+	rec, found, err := record.Load(tx, m.Handoff)
+	now := svc.cfg.Records.Now()
+	switch {
+	case err != nil:
+		return err
+	case !found: // a note may overtake the ledger
+		return casework.Unavailable.Because("there is no such handoff")
+	case from != rec.Other() || !rec.MayAuthor(from, m.Kind):
+		return ErrNoteNotNow
+	}
+	if rec.Case != "" { // an older program erased cases without marking their handoffs
+		if _, err := casework.CaseOf(tx, rec.Case); err != nil {
+			return err
+		}
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil || p.IndexOf(from, m) >= 0 {
+		return err
+	}
+	if !rec.Erased && !rec.KeepsNotes(p) && (svc.cfg.Replica.Restored.Load() || rec.WantsPacket() || !rec.HasEnded()) {
+		return casework.Unavailable.Because("there is no such handoff") // its letter was lost with a disk, and its file may still come
+	}
+	if m.At.After(now) || m.At.Before(rec.Created) {
+		m.At = now
+	}
+	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: from, At: m.At.UTC()}
+	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
+		return err
+	}
+	return svc.cfg.Records.Audit(tx, casework.PrepareAnswer, "handoff note", rec)
+}
+
+// recordDelivery writes beside a note of this balai how its message ended.
+func (svc *Service) recordDelivery(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	id, index, err := noteOf(m)
+	if err != nil {
+		return err
+	}
+	rec, err := record.Need(tx, id)
+	if err != nil {
+		return err
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil || index >= len(p.Notes) { // forgotten meanwhile
+		return err
+	}
+	// What was delivered is in doubt only if it did not stay. The refusal of an earlier release may tell of an erasure.
+	if p.Notes[index].Delivery == string(courier.Delivered) && (m.Kind == kindNote || outcome == courier.Gone) {
+		return nil
+	}
+	p.Notes[index].Delivery = string(outcome)
+	return svc.putDeliveries(tx, rec, p)
+}
+
+// putDeliveries stores p, and notes in the row whether people must call the other balai.
+func (svc *Service) putDeliveries(tx casework.Tx, rec record.Record, p record.Correspondence) error {
+	unheard := false
+	for _, n := range p.Notes {
+		if n.By == svc.cfg.Balai && n.Delivery != referral.NotePending {
+			unheard = n.Undelivered()
+		}
+	}
+	if rec.Unheard.IsZero() != unheard {
+		return record.PutCorrespondence(tx, rec, p)
+	}
+	if rec.Unheard = (time.Time{}); unheard {
+		rec.Unheard = svc.cfg.Records.Now()
+	}
+	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+}

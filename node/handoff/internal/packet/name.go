@@ -1,0 +1,51 @@
+package packet
+
+import (
+	"serasi/node/casework"
+	"serasi/replication/ledger"
+)
+
+// Names of the parts that are sealed. They are bound to the text and never
+// change.
+const (
+	PartSummary = "summary"
+	PartPacket  = "packet"
+	PartAddenda = "addenda"
+	PartLate    = "late"
+	PartCopy    = "copy"
+
+	PartDocument     = "document"
+	PartConfirmation = "confirmation" // it holds only counts, and is not sealed
+)
+
+// Suffixes make the name of a part out of that of its handoff. The id of a document follows its suffix.
+var Suffixes = map[string]string{
+	PartPacket: "", PartAddenda: "02", PartLate: "03", PartCopy: "04", PartDocument: "05", PartConfirmation: "06",
+}
+
+// A Name is what another node asks for.
+type Name struct {
+	Handoff  ledger.ID
+	Part     string
+	Document casework.DocumentID
+}
+
+func ParseName(text string) (name Name, ok bool) {
+	const idDigits = 2 * len(ledger.ID{})
+	if len(text) < idDigits {
+		return name, false
+	}
+	handoff, err := ledger.ParseID(text[:idDigits])
+	rest := text[idDigits:]
+	suffix := rest[:min(len(rest), 2)]
+	name = Name{Handoff: handoff, Document: casework.DocumentID(rest[len(suffix):])}
+	for part, its := range Suffixes {
+		if its == suffix {
+			name.Part = part
+		}
+	}
+	if name.Part == PartDocument {
+		return name, err == nil && casework.IsID(string(name.Document))
+	}
+	return name, err == nil && name.Part != "" && name.Document == ""
+}

@@ -1,0 +1,144 @@
+package protective
+
+import (
+	"errors"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
+	"serasi/replication/ledger"
+)
+
+// A person's stop, or their death, ends an offer that is under way: the node withdraws it, or asks to cancel it. Once
+// the person has set out or a service has begun, only people can end it. So from the acceptance on
+// the other balai is told, and both heads have an errand until the handoff has ended.
+
+const kindStop courier.Kind = "handoff stop"
+
+// stopMessage says how the person stands to a handoff now. It takes the place of the one before.
+type stopMessage struct {
+	Handoff    casework.HandoffID `json:"handoff"`
+	Stopped    bool               `json:"stopped,omitempty"`
+	Restricted bool               `json:"restricted,omitempty"`
+	Died       bool               `json:"died,omitempty"`
+}
+
+// stopToFollow returns the stop that holds for rec, or zero for one that was lifted. It returns nil
+// if nothing is left to do about that.
+func (svc *Service) stopToFollow(tx casework.Tx, rec record.Record) (*standing.Obstacle, error) {
+	if !rec.IsLeaving() {
+		return nil, nil
+	}
+	_, err := svc.cfg.Disclosure.MayLeave(tx, rec)
+	stop := standing.ObstacleIn(err)
+	if err != nil && !record.IsRefusal(err) && stop == 0 {
+		return nil, err
+	}
+	if !stop.IsStop() {
+		stop = 0
+	}
+	if stop == rec.Stop && (stop == 0 || rec.StopAt == rec.Position()) {
+		return nil, nil
+	}
+	return &stop, nil
+}
+
+func (svc *Service) followStop(tx casework.Tx, rec record.Record) error {
+	stop, err := svc.stopToFollow(tx, rec)
+	if stop == nil {
+		return err
+	}
+	rec.Stop, rec.StopAt, rec.Died = *stop, rec.Position(), *stop == standing.Died
+	rec.SetStopped(*stop != 0, svc.cfg.Records.Now())
+	if err := errors.Join(record.Put(tx, rec), svc.sendStop(tx, rec)); err != nil || *stop == 0 {
+		return err
+	}
+	waiting, _, err := outbox.PendingAct(tx, rec.ID)
+	if err != nil {
+		return err
+	}
+	act := ledger.Withdraw
+	if rec.Stage == ledger.Accepted.String() && rec.Kind == referral.Transfer && rec.Arrived.IsZero() && waiting.LedgerAct() != ledger.Depart {
+		act = ledger.Cancel
+	} else if !rec.CanBeWithdrawn() {
+		return nil
+	}
+	if waiting.LedgerAct() == act {
+		return nil
+	}
+	said := referral.Said{Reason: "persetujuan ditarik"}
+	switch *stop {
+	case standing.Restricted: // every member reads the code, and only the other end the text
+		said = referral.Said{Reason: "lainnya", Text: access.RestrictedThere}
+	case standing.Died:
+		said = referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}
+	}
+	if err := svc.cfg.Steps.QueueAct(tx, record.TheNode, rec, act, said); err != nil {
+		return err
+	}
+	return svc.cfg.Records.Audit(tx, casework.Offer, act.String(), rec)
+}
+
+// sendStop tells the destination, unless the withdrawal of the offer will.
+func (svc *Service) sendStop(tx casework.Tx, rec record.Record) error {
+	if rec.CanBeWithdrawn() {
+		return nil
+	}
+	return svc.tell(tx, courier.Message{
+		To: rec.To, Kind: kindStop, About: "stop of " + string(rec.ID), Ref: string(rec.ID), Replaces: true,
+		Body: stopMessage{rec.ID, rec.Stop != 0, rec.Stop == standing.Restricted, rec.Died},
+	})
+}
+
+// stopDone has somebody telephone if the other node has not heard.
+func (svc *Service) stopDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	rec, found, err := record.Load(tx, casework.HandoffID(m.Ref))
+	if !found || outcome == courier.Delivered || rec.Stop == 0 || !rec.Unheard.IsZero() {
+		return err
+	}
+	rec.Unheard = svc.cfg.Records.Now()
+	return record.Put(tx, rec)
+}
+
+// receiveStop gives the head an errand, and restricts the file if it is here already.
+func (svc *Service) receiveStop(tx casework.Tx, from casework.BalaiCode, m stopMessage) error {
+	if !casework.IsID(string(m.Handoff)) {
+		return casework.Invalid.Because("this is not the id of a handoff")
+	}
+	rec, found, err := record.Load(tx, m.Handoff)
+	switch {
+	case err != nil:
+		return err
+	case !found: // it may overtake the ledger
+		return casework.Unavailable.Because("there is no such handoff")
+	case rec.Box != referral.In || rec.From != from:
+		return casework.NotFound.Because("there is no such handoff of this balai")
+	case rec.Erased:
+		return nil
+	}
+	was := rec.Stop == standing.Restricted
+	if rec.Stop = 0; m.Restricted {
+		rec.Stop = standing.Restricted
+	}
+	rec.Died = m.Stopped && m.Died
+	rec.SetStopped(m.Stopped, svc.cfg.Records.Now())
+	if was != m.Restricted { // said again, it does not undo what was decided here since
+		err = svc.passRestriction(tx, rec)
+	}
+	return errors.Join(err, record.Put(tx, rec))
+}
+
+// passRestriction restricts the case of an incoming handoff whose source has. Nothing is lifted from afar.
+func (svc *Service) passRestriction(tx casework.Tx, rec record.Record) error {
+	if _, err := casework.CaseOf(tx, rec.Case); rec.Case == "" || rec.Stop != standing.Restricted || errors.Is(err, casework.NotFound) {
+		return nil
+	}
+	if err := access.TakeRestriction(tx, rec.Case, rec.From, svc.cfg.Records.Now()); err != nil {
+		return err
+	}
+	return svc.cfg.Records.Audit(tx, casework.KeepPrivacy, "restriction", rec)
+}

@@ -1,0 +1,162 @@
+package protective
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/loop"
+)
+
+// Run calls FollowStanding at the start and after each write.
+func (svc *Service) Run(ctx context.Context) {
+	var seen follow.Moment
+	for said, due := "", true; ; {
+		var now follow.Moment
+		err := svc.cfg.Store.View(func(tx casework.Tx) error { now = follow.MomentOf(tx); return nil })
+		if due = due || now != seen; err == nil && due && svc.cfg.Replica.Writable() == nil {
+			err = svc.FollowStanding(ctx)
+			seen, due = now, err != nil
+		}
+		if err != nil && ctx.Err() == nil && err.Error() != said {
+			said = err.Error()
+			svc.cfg.Log.Error("a stop or a new secret has not reached the handoffs yet", "err", err)
+		}
+		if !loop.Pause(ctx, svc.cfg.Poll, nil) {
+			return
+		}
+	}
+}
+
+// FollowStanding ends what a person has stopped, and tells the balai before of somebody who has
+// gone into hiding. Run calls it; a test may.
+func (svc *Service) FollowStanding(ctx context.Context) error {
+	svc.standingMu.Lock()
+	defer svc.standingMu.Unlock()
+	var due []casework.HandoffID
+	var now follow.Moment
+	var failed error // one handoff that fails holds back no other
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		now = follow.MomentOf(tx)
+		list, err := svc.touched(tx)
+		for _, rec := range list {
+			stop, err1 := svc.stopToFollow(tx, rec)
+			hide, err2 := svc.hidingToTell(tx, rec)
+			marked, err3 := svc.dangerIsDue(tx, rec)
+			withheld, err4 := svc.cfg.Changes.NewlyWithheld(tx, rec)
+			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || !withheld.IsZero() {
+				due = append(due, rec.ID)
+			}
+		}
+		return err
+	})
+	for _, id := range due {
+		failed = errors.Join(failed, svc.cfg.Records.Update(ctx, id, svc.followStop), svc.cfg.Records.Update(ctx, id, svc.tellHiding),
+			svc.cfg.Records.Update(ctx, id, svc.followDanger), svc.cfg.Records.Update(ctx, id, svc.cfg.Changes.NoteWithheld))
+	}
+	if err = errors.Join(err, failed); err == nil {
+		svc.standingSeen, svc.standingBegun = now, true
+	}
+	return err
+}
+
+// touched returns the handoffs whose person may stand differently than at the last look.
+func (svc *Service) touched(tx casework.Tx) (list []record.Record, err error) {
+	ids, cases, stops := map[casework.HandoffID]bool{}, map[string]bool{}, map[string]bool{}
+	known := svc.standingSeen.Written(tx, table.Handoffs, func(_, id string) { ids[casework.HandoffID(id)] = true }) &&
+		svc.standingSeen.Written(tx, table.Cases, func(owner, _ string) { cases[owner] = true })
+	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers} {
+		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
+	}
+	if !known {
+		return record.Where(tx, func(r record.Record) bool { return r.Case != "" && !r.Erased })
+	}
+	delete(ids, "") // it stands for the rows of an erased owner, which are never handoffs
+
+	for id := range stops { // a stop, like a mark of danger, counts for all cases of its person
+		c, err := casework.CaseOf(tx, casework.CaseID(id))
+		if errors.Is(err, casework.NotFound) {
+			continue
+		}
+		all, also := casework.CasesWithSecret(tx, c)
+		if err = errors.Join(err, also); err != nil {
+			return nil, err
+		}
+		for _, one := range all {
+			cases[string(one.ID)] = true
+		}
+	}
+	for id := range cases {
+		err = errors.Join(err, tx.Each(table.CaseHandoffs, id, "", func(h string, _ func(any) error) (bool, error) {
+			ids[casework.HandoffID(h)] = true
+			return true, nil
+		}))
+	}
+	for _, id := range slices.Sorted(maps.Keys(ids)) {
+		rec, _, also := record.Load(tx, id)
+		if err = errors.Join(err, also); rec.Case != "" && !rec.Erased {
+			list = append(list, rec)
+		}
+	}
+	return list, err
+}
+
+// openStandings are the stops and the hidden cases that another balai must know of.
+type openStandings struct{ *Service }
+
+func (svc *Service) joinStandings() {
+	svc.standings = svc.cfg.Courier.Join("stops", openStandings{svc})
+	courier.Handle(svc.standings, kindStop, courier.Handler[stopMessage]{Receive: svc.receiveStop, Done: svc.stopDone, Urgent: stopIsNews})
+	courier.Handle(svc.standings, kindHide, courier.Handler[hideMessage]{Receive: svc.receiveHide, Done: svc.hideDone, Urgent: svc.hideIsNews})
+	courier.Handle(svc.standings, kindStillHidden, courier.Handler[stillHiddenMessage]{
+		Receive: svc.receiveStillHidden, Urgent: stillHiddenIsNews,
+	})
+}
+
+func (svc openStandings) Open(tx casework.Tx) (open []courier.Thing, err error) {
+	err = record.Each(tx, func(r record.Record) (bool, error) {
+		for _, to := range r.HiddenAt {
+			open = append(open, courier.Thing{With: to, ID: string(r.ID)})
+		}
+		if r.IsLeaving() && r.Stop != 0 || hiddenSince(tx, r) {
+			open = append(open, courier.Thing{With: r.To, ID: string(r.ID)})
+		}
+		return true, nil
+	})
+	return open, err
+}
+
+func (svc openStandings) Repeat(tx casework.Tx, t courier.Thing) error {
+	rec, err := record.Need(tx, casework.HandoffID(t.ID))
+	switch {
+	case err != nil:
+		return err
+	case rec.Box == referral.Out && !rec.HasEnded():
+		return svc.sendStop(tx, rec)
+	case slices.Contains(rec.HiddenAt, t.With):
+		return svc.sendHide(tx, rec, t.With, false)
+	case hiddenSince(tx, rec):
+		return svc.tell(tx, courier.Message{To: rec.To, Kind: kindStillHidden, About: "secrecy of " + t.ID, Body: stillHiddenMessage{rec.ID}})
+	}
+	return nil
+}
+
+// End has nothing to do: a balai that has left cannot be told.
+func (openStandings) End(casework.Tx, courier.Thing) error { return nil }
+
+// tell queues a message that holds ids only. A balai that is no member any more gets none.
+func (svc *Service) tell(tx casework.Tx, m courier.Message) error {
+	m.Vital = true
+	if err := svc.standings.Send(tx, standing.NothingOfAPerson(), m); !errors.Is(err, casework.Invalid) {
+		return err
+	}
+	return nil
+}

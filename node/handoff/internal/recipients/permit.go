@@ -1,0 +1,93 @@
+package recipients
+
+import (
+	"errors"
+	"fmt"
+
+	"serasi/node/casework"
+	"serasi/node/casework/standing"
+	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/fetch"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
+	"serasi/replication/ledger"
+)
+
+func (svc *Rules) awaitsConfirmation(id ledger.ID, from casework.BalaiCode) bool {
+	a := fetch.Request{From: from, Handoff: casework.HandoffID(id.String()), Part: packet.PartConfirmation}
+	found, err := svc.cfg.Records.ReadRow(table.FilesAsked, a.ID(), &a)
+	return err == nil && found
+}
+
+// ReleasePart asks whether a part may leave now, for a balai that MayFetch has let in.
+func (svc *Rules) ReleasePart(tx casework.Tx, rec record.Record, part string, to casework.BalaiCode) (standing.Release, error) {
+	if part == packet.PartPacket && rec.Stage != ledger.Received.String() {
+		waiting, _, also := outbox.PendingAct(tx, rec.ID)
+		release, err := svc.cfg.Disclosure.MayGoOn(tx, rec)
+		if standing.ObstacleIn(err) != 0 || waiting.State == outbox.Pending && waiting.LedgerAct() == ledger.Withdraw {
+			return standing.Release{}, casework.Unavailable.Because("this file may not be sent any more")
+		}
+		return release, errors.Join(err, also)
+	}
+	if rec.Case == "" { // it never came or was lost, which plainPart tells
+		return standing.WithoutCase(), nil
+	}
+	release, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, to)
+	switch {
+	case errors.Is(err, casework.NotFound): // lost or erased, which plainPart tells
+		return standing.WithoutCase(), nil
+	case part == packet.PartPacket && rec.Outdated:
+		return standing.Release{}, packet.ErrLost
+	case part == packet.PartPacket && release.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
+		return standing.Release{}, packet.ErrLost
+	}
+	return release, err
+}
+
+// MayFetch decides by the ledger who gets what.
+func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r packet.Recipient, err error) {
+	var h ledger.Handoff
+	var known bool
+	var has ledger.NodeID
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
+		h, known = v.Handoff(id)
+		k, _ := v.Custody(h.Case)
+		has = k.Owner
+		m, _ := v.Member(ledger.NodeID(caller))
+		r = packet.Recipient{Code: caller, Seal: m.Seal}
+		known = known && m.Standing.MayAct()
+		return nil
+	})
+	if err != nil {
+		return r, fmt.Errorf("read the ledger: %w", err)
+	}
+	self, other := ledger.NodeID(svc.cfg.Balai), ledger.NodeID(caller)
+	ok := false
+	switch h.Stage {
+	case ledger.Accepted, ledger.Departed, ledger.Cancelling:
+		ok = part == packet.PartPacket && h.From == self && h.To == other
+	case ledger.Received:
+		ok = h.From == self && h.To == other
+	case ledger.Cancelled, ledger.Lapsed:
+		ok = part == packet.PartAddenda && h.To == self && h.From == other
+	}
+	if part == packet.PartLate || part == packet.PartCopy { // for the current owner of the case
+		ok = replica.HeldFile(h, self) && (has == other || part == packet.PartLate && svc.wasTold(h.Case, caller))
+	}
+	if part == packet.PartDocument { // releaseDocument decides about each
+		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other) || svc.awaitsConfirmation(id, caller))
+	}
+	if !known || !ok || h.Kind != ledger.Transfer {
+		return r, packet.ErrNotFound
+	}
+	return r, nil
+}
+
+// wasTold reports whether a balai was told that there is more of a case.
+func (svc *Rules) wasTold(handle ledger.ID, code casework.BalaiCode) bool {
+	var row record.LateAddenda
+	_, err := svc.cfg.Records.ReadRow(table.LateAddenda, handle.String(), &row)
+	return err == nil && row.To == code
+}

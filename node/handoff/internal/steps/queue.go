@@ -1,0 +1,237 @@
+package steps
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/envelope"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/loop"
+	"serasi/replication/ledger"
+)
+
+// ReasonWord is the code behind a number in the ledger.
+func ReasonWord(act ledger.Act, n uint8) string {
+	if list := referral.ActReasons(act.String()); n > 0 && int(n) <= len(list) {
+		return list[n-1]
+	}
+	if n > 0 {
+		return "lainnya" // of a newer program
+	}
+	return ""
+}
+
+// WaitUntilPulled waits until Pull has applied what the local ledger knows of a handoff, so
+// that nobody decides on an outdated view: the ledger answers a moment before Pull writes the
+// effects. It waits only briefly; the ledger itself catches later conflicts.
+func (svc *Service) WaitUntilPulled(ctx context.Context, id casework.HandoffID) error {
+	give, cancel := context.WithTimeout(ctx, pullWait)
+	defer cancel()
+	for {
+		rec, err := svc.cfg.Records.Get(id)
+		if err != nil {
+			return err
+		}
+		h, _, err := svc.cfg.Replica.Handoff(rec.LedgerID())
+		if err != nil || h.Head == rec.Head || svc.cfg.Replica.Writable() != nil || !loop.Pause(give, pullPoll, nil) {
+			return ctx.Err()
+		}
+	}
+}
+
+// How long an act waits for the pull, and how often it looks.
+const (
+	pullWait = 3 * time.Second
+	pullPoll = 20 * time.Millisecond
+)
+
+func (svc *Service) QueueAct(tx casework.Tx, by casework.Actor, rec record.Record, a ledger.Act, in referral.Said) error {
+	return svc.QueueActWith(tx, by, rec, a, in, nil)
+}
+
+// QueueActWith is QueueAct for a step that is taken together with others.
+func (svc *Service) QueueActWith(
+	tx casework.Tx, by casework.Actor, rec record.Record, a ledger.Act, in referral.Said, together families.PlannedActs,
+) error {
+	waiting, busy, err := outbox.PendingAct(tx, rec.ID)
+	if err != nil {
+		return err
+	}
+	row := outbox.Row{
+		Queued: referral.Queued{Handoff: rec.ID, Act: a.String(), To: rec.Other()}, Handle: rec.Handle,
+		Prev: rec.Head, By: by.User, Staff: outbox.StaffPseudonym(rec.Salt, by.User), Held: rec.Held,
+	}
+	switch {
+	case busy && waiting.LedgerAct() == a && waiting.State == outbox.Undecided && outbox.TakesBack(a): // to say it again decides it
+		waiting.State = outbox.Pending
+		tx.After(svc.cfg.Outbox.Kick)
+		return outbox.Put(tx, waiting)
+	case a == ledger.Withdraw && rec.Stage == record.StageQueued && rec.Box == referral.Out:
+		return svc.withdrawQueued(tx, rec, row, in)
+	case busy && waiting.LedgerAct() == a:
+		return casework.Conflict.Because("this is on its way to the ledger already")
+	case busy && !waiting.YieldsTo(a):
+		return casework.Conflict.Because("%s is on its way to the ledger; wait for its answer", waiting.Act)
+	case a == ledger.Receive && rec.Packet == record.PacketLost:
+		return record.ErrLostThere
+	case !slices.Contains(rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai)), a):
+		return casework.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
+	}
+	if err := casework.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
+		return err
+	}
+	if busy && waiting.MayWaitForEver() && !svc.cfg.Replica.Restored.Load() { // else see DropTakenBack
+		if err := svc.cfg.Outbox.Reject(tx, waiting, "taken back before it was sent"); err != nil {
+			return err
+		}
+	}
+	if in.Worker != "" {
+		if err := svc.entrust(tx, by, rec, in.Worker); err != nil {
+			return err
+		}
+	}
+	w, err := svc.messageOf(tx, by, rec, a, in, together)
+	if err != nil {
+		return err
+	}
+	row.HasWord = w.Said()
+	if row.Step, err = stepOf(in, a, rec, w); err != nil {
+		return err
+	}
+	if err := svc.cfg.Outbox.Enqueue(tx, &row); err != nil || !row.HasWord {
+		return err
+	}
+	return svc.cfg.Outbox.PutMessage(tx, row, w)
+}
+
+// messageOf returns what goes sealed with a step.
+func (svc *Service) messageOf(
+	tx casework.Tx, by casework.Actor, rec record.Record, a ledger.Act, in referral.Said, together families.PlannedActs,
+) (record.Message, error) {
+	w := record.NewMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
+	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
+		return w, err
+	}
+	parted, err := svc.cfg.Families.CheckSeparation(tx, by, rec, a, in, together)
+	if err != nil {
+		return w, err
+	}
+	if err := svc.cfg.Families.StoreSeparations(tx, rec, &w, parted); err != nil {
+		return w, err
+	}
+	return w, envelope.CheckPayloadSize(w)
+}
+
+// setMessageDay puts into w the day on which the person left or arrived: both balai count by
+// it. A handover that waits for the network keeps the day on which it was written.
+func (svc *Service) setMessageDay(w *record.Message, day casework.Day, a ledger.Act, rec record.Record) error {
+	today := svc.cfg.Today()
+	switch {
+	case day == "" && a == ledger.Receive && w.Said():
+		day = today
+	case day > today:
+		return casework.Faulty(casework.Fault{Field: "day", Words: "is in the future"})
+	case day != "" && day < casework.DayOf(rec.Created.In(svc.cfg.Zone)):
+		return casework.Faulty(casework.Fault{Field: "day", Words: "is before the offer was made"})
+	}
+	w.Day = day
+	return nil
+}
+
+// entrust notes who looks after the person at this balai. A case that is still on its
+// way gets its worker when it is here.
+func (svc *Service) entrust(tx casework.Tx, by casework.Actor, rec record.Record, worker casework.UserID) error {
+	_, faults, err := casework.MayWork(tx, "worker", worker, true)
+	if err := errors.Join(casework.Faulty(faults...), err); err != nil {
+		return err
+	}
+	rec.Worker = worker
+	if err := record.Put(tx, rec); err != nil || rec.Case == "" {
+		return err
+	}
+	c, err := casework.CaseOf(tx, rec.Case)
+	if err != nil || c.Lead == worker || c.State == casework.HandedOver { // it comes back: see adopt
+		return err
+	}
+	if err := svc.cfg.Gate.Check(tx, by, casework.Assign, &c); err != nil {
+		return err
+	}
+	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
+}
+
+// withdrawQueued withdraws an offer that the ledger has not answered. An unsent offer ends
+// here. A sent one may still reach the ledger, so the withdrawal names it as its predecessor,
+// which voids it. The withdrawal carries no message, because there may be nobody to read it.
+func (svc *Service) withdrawQueued(tx casework.Tx, rec record.Record, row outbox.Row, in referral.Said) error {
+	rows, err := outbox.PendingOf(tx, outbox.OfHandoff(rec.ID))
+	if err != nil {
+		return err
+	}
+	if err := casework.Faulty(in.Check(ledger.Withdraw.String(), rec.Handoff)...); err != nil {
+		return err
+	}
+	for _, r := range slices.Backward(rows) {
+		switch {
+		case r.LedgerAct() == ledger.Withdraw:
+			return casework.Conflict.Because("this is on its way to the ledger already")
+		case r.Offer != nil && r.IsStored():
+			row.Prev = r.Proposal().Hash()
+		case r.Offer != nil && !svc.cfg.Replica.Restored.Load(): // else see DropTakenBack
+			return svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent")
+		}
+	}
+	if row.Step, err = stepOf(in, ledger.Withdraw, rec, record.Message{}); err != nil {
+		return err
+	}
+	return svc.cfg.Outbox.Enqueue(tx, &row)
+}
+
+// stepOf makes the terms of an act. The record of a handover is named by the
+// digest of the words that carry it.
+func stepOf(in referral.Said, a ledger.Act, rec record.Record, w record.Message) (*ledger.StepBody, error) {
+	b := &ledger.StepBody{Conditional: in.Conditional, Redirect: ledger.NodeID(in.Redirect)}
+	if in.Reason != "" {
+		b.Reason = uint8(1 + slices.Index(referral.ActReasons(a.String()), in.Reason))
+	}
+	if !in.Expected.IsZero() {
+		b.Expected = ledger.At(in.Expected)
+	}
+	if a == ledger.Receive {
+		b.Content = rec.Content
+		if len(in.Form) > 0 {
+			text, err := json.Marshal(w)
+			if err != nil {
+				return nil, fmt.Errorf("encode the handover record: %w", err)
+			}
+			b.Record = sha256.Sum256(text)
+		}
+	}
+	return b, nil
+}
+
+// WriteLetter writes the letter of an act. An incomplete letter does not block the act: people
+// finish it later.
+func (svc *Service) WriteLetter(tx casework.Tx, by casework.Actor, h referral.Handoff, act string, said referral.Said) error {
+	if svc.cfg.Letters == nil {
+		return nil
+	}
+	err := svc.cfg.Letters().Along(tx, by, h, act, said)
+	if kind, _ := casework.Explain(err); err != nil && kind != casework.Internal {
+		svc.cfg.Log.Info("the letter of a step is not signed yet", "handoff", h.ID, "act", act, "why", kind)
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("write the letter of %s: %w", act, err)
+	}
+	return nil
+}

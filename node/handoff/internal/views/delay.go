@@ -1,0 +1,86 @@
+package views
+
+import (
+	"context"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/record"
+)
+
+// outageOf returns the outage that holds a handoff up. None does while only the staff here have to act.
+func (svc *Service) outageOf(rec record.Record, hasPendingAct bool) referral.Outage {
+	needsOthers := hasPendingAct || rec.Turn() == referral.Theirs || rec.WantsPacket()
+	if svc.cfg.Outage == nil || !needsOthers {
+		return referral.Outage{}
+	}
+	return svc.cfg.Outage(rec.Other())
+}
+
+// OpenHandoffs lists the open handoffs of this balai for those who run its node, the oldest first.
+// The error is Forbidden, or Invalid for the cursor or the limit.
+func (svc *Service) OpenHandoffs(
+	ctx context.Context, by casework.Actor, cursor string, limit int,
+) (page casework.Page[referral.OpenHandoff], err error) {
+	if limit, err = listing.Limit(limit); err != nil {
+		return page, err
+	}
+	err = svc.cfg.ReadVia(ctx, by, access.Watch, "handoffs", func(tx *casework.Reader) error {
+		if err := tx.May(access.Watch, nil); err != nil {
+			return err
+		}
+		open, err := svc.listEntries(tx, referral.HandoffQuery{State: "open"}, svc.cfg.Records.Now())
+		if err != nil {
+			return err
+		}
+		records := map[*listEntry]record.Record{}
+		oldestFirst := func(e *listEntry) listing.Key { return listing.By.Least(e.created.Unix()).Text(string(e.id)) }
+		entries, err := listing.CutCounted(open, oldestFirst, cursor, limit, func(e *listEntry) (found bool, err error) {
+			records[e], found, err = record.Load(tx, e.id) // not found: newer than this view
+			return found && e.turn != referral.Nobody, err
+		})
+		if err != nil {
+			return err
+		}
+		page, err = listing.Map(entries, func(e *listEntry) (referral.OpenHandoff, error) { return svc.openHandoff(tx, records[e]) })
+		return err
+	})
+	return stored.UnlessFailed(page, err)
+}
+
+func (svc *Service) openHandoff(tx casework.Tx, rec record.Record) (referral.OpenHandoff, error) {
+	act, isPending, err := outbox.PendingAct(tx, rec.ID)
+	h := referral.OpenHandoff{
+		ID: rec.ID, Kind: rec.Kind, Box: rec.Box, Balai: rec.Other(), BalaiName: string(rec.Other()), Stage: rec.Stage,
+		Created: rec.Created, Age: int64(max(0, casework.Since(svc.cfg.Records.Now(), rec.Created)).Seconds()),
+		Outage: svc.outageOf(rec, isPending),
+	}
+	if svc.cfg.BalaiName != nil {
+		h.BalaiName = svc.cfg.BalaiName(h.Balai)
+	}
+	switch {
+	case h.Outage.Cause != "":
+		h.Cause = h.Outage.Cause
+	case svc.cfg.Replica.IsUnchecked(rec):
+		h.Cause = referral.CauseChecking
+	case rec.Trouble != "":
+		h.Cause = referral.CauseTrouble
+	case isPending && act.State == outbox.Undecided:
+		h.Cause = referral.CauseUndecided
+	case rec.WantsPacket():
+		h.Cause = referral.CauseFile
+	case isPending || rec.Undelivered():
+		h.Cause = referral.CauseSending
+	case rec.Turn() == referral.Ours:
+		h.Cause = referral.CauseOurTurn
+	case rec.Ticks.Read.IsZero() && rec.Ticks.Answered.IsZero():
+		h.Cause = referral.CauseUnread
+	default:
+		h.Cause = referral.CauseTheirTurn
+	}
+	return h, err
+}

@@ -1,0 +1,119 @@
+package handoff
+
+import (
+	"context"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/alignment"
+	"serasi/node/handoff/internal/changes"
+	"serasi/node/handoff/internal/disclosure"
+	"serasi/node/handoff/internal/documents"
+	"serasi/node/handoff/internal/drafts"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/fetch"
+	"serasi/node/handoff/internal/groups"
+	"serasi/node/handoff/internal/holders"
+	"serasi/node/handoff/internal/inbound"
+	"serasi/node/handoff/internal/notes"
+	"serasi/node/handoff/internal/obstacles"
+	"serasi/node/handoff/internal/outbox"
+	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/permission"
+	"serasi/node/handoff/internal/protective"
+	"serasi/node/handoff/internal/recipients"
+	"serasi/node/handoff/internal/record"
+	"serasi/node/handoff/internal/replica"
+	"serasi/node/handoff/internal/sealkeys"
+	"serasi/node/handoff/internal/steps"
+	"serasi/node/handoff/internal/views"
+)
+
+// connect creates the parts of the service, each after those that it calls. The outbox and the download queue
+// are used by most parts, so they get the few functions that they need of later ones.
+func (svc *Service) connect() {
+	cfg := svc.cfg
+	realign := func(tx casework.Tx, id casework.CaseID) error { return svc.aligner.AlignCase(tx, id) }
+	offerToSeal := func(tx casework.Tx, rec record.Record, sum referral.Summary) (record.SealedOffer, error) {
+		return svc.families.WithLinks(tx, rec, sum)
+	}
+	messageToSeal := func(tx casework.Tx, row outbox.Row) (record.Message, error) {
+		return svc.families.MessageToSeal(tx, row)
+	}
+	fetchAll := func(ctx context.Context, id casework.HandoffID) (casework.BalaiCode, error) {
+		return svc.inbound.FetchAll(ctx, id)
+	}
+
+	svc.packets = packet.New(packet.Config{Base: cfg.Base, Files: cfg.Files})
+	svc.records = record.New(record.Config{Base: cfg.Base, Cases: cfg.Cases})
+	svc.replica = replica.New(replica.Config{Federation: cfg.Federation, Ledger: cfg.Ledger, Records: svc.records})
+	svc.disclosure = disclosure.New(disclosure.Config{Records: svc.records})
+	svc.permissions = permission.New(permission.Config{Base: cfg.Base})
+	svc.outbox = outbox.New(outbox.Config{
+		Base: cfg.Base, Ledger: cfg.Ledger, Cases: cfg.Cases, Realign: realign, OfferToSeal: offerToSeal,
+		MessageToSeal: messageToSeal, Sign: cfg.Sign, NewTimedID: cfg.NewTimedID, Letters: cfg.Letters, Tell: cfg.Tell,
+		Point: cfg.Point, Step: cfg.Step, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
+		AnswerWithin: cfg.AnswerWithin, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+	})
+	svc.sealKeys = sealkeys.New(sealkeys.Config{
+		Base: cfg.Base, Incarnation: cfg.Incarnation, RotateEvery: cfg.RotateEvery, Records: svc.records, Replica: svc.replica,
+		Outbox: svc.outbox,
+	})
+	svc.fetches = fetch.New(fetch.Config{
+		Base: cfg.Base, Ledger: cfg.Ledger, Files: cfg.Files, Peers: cfg.Peers, Fetch: fetchAll, Point: cfg.Point,
+		Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff, Replica: svc.replica,
+	})
+	svc.recipients = recipients.New(recipients.Config{
+		Base: cfg.Base, Ledger: cfg.Ledger, ReadsRecords: cfg.ReadsRecords, Records: svc.records, Disclosure: svc.disclosure,
+	})
+	svc.notes = notes.New(notes.Config{
+		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Permissions: svc.permissions,
+	})
+	svc.documents = documents.New(documents.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Peers: cfg.Peers, Courier: cfg.Courier, Relayed: cfg.Relayed,
+		Point: cfg.Point, Packets: svc.packets, Records: svc.records, Replica: svc.replica, SealKeys: svc.sealKeys,
+		Fetches: svc.fetches, Recipients: svc.recipients,
+	})
+	svc.changes = changes.New(changes.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Older: cfg.Older, KeepSealed: cfg.KeepSealed,
+		Packets: svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
+		Fetches: svc.fetches, Recipients: svc.recipients, Documents: svc.documents,
+	})
+	svc.aligner = alignment.New(alignment.Config{Base: cfg.Base, Cases: cfg.Cases, Replica: svc.replica, Changes: svc.changes})
+	svc.families = families.New(families.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
+	})
+	svc.obstacles = obstacles.New(obstacles.Config{
+		Base: cfg.Base, Cases: cfg.Cases, NoCases: cfg.NoCases, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Permissions: svc.permissions, Recipients: svc.recipients,
+	})
+	svc.drafts = drafts.New(drafts.Config{
+		Base: cfg.Base, Partners: cfg.Partners, Tell: cfg.Tell, Poll: cfg.Poll, KeepHouse: cfg.KeepHouse, Records: svc.records,
+		Replica: svc.replica, Permissions: svc.permissions, Families: svc.families, Obstacles: svc.obstacles,
+	})
+	svc.steps = steps.New(steps.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Letters: cfg.Letters, Records: svc.records, Replica: svc.replica, Outbox: svc.outbox,
+		Families: svc.families,
+	})
+	svc.views = views.New(views.Config{
+		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Permissions: svc.permissions, Fetches: svc.fetches, Notes: svc.notes, Families: svc.families,
+	})
+	svc.groups = groups.New(groups.Config{
+		Base: cfg.Base, Point: cfg.Point, Step: cfg.Step, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+		Permissions: svc.permissions, Notes: svc.notes, Families: svc.families, Steps: svc.steps, Views: svc.views,
+	})
+	svc.protective = protective.New(protective.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Courier: cfg.Courier, Poll: cfg.Poll, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Changes: svc.changes, Steps: svc.steps,
+	})
+	svc.holders = holders.New(holders.Config{
+		Base: cfg.Base, Ledger: cfg.Ledger, Records: svc.records, Replica: svc.replica, Documents: svc.documents,
+	})
+	svc.inbound = inbound.New(inbound.Config{
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Point: cfg.Point, Step: cfg.Step, Packets: svc.packets,
+		Records: svc.records, Replica: svc.replica, Outbox: svc.outbox, SealKeys: svc.sealKeys, Fetches: svc.fetches,
+		Documents: svc.documents, Changes: svc.changes, Aligner: svc.aligner, Families: svc.families,
+	})
+}
