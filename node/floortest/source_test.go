@@ -52,6 +52,7 @@ var readSource = sync.OnceValues(func() (*source, error) {
 		Types: map[ast.Expr]types.TypeAndValue{}, Instances: map[*ast.Ident]types.Instance{}, Uses: map[*ast.Ident]types.Object{},
 		Defs: map[*ast.Ident]types.Object{},
 	}}
+	s.features = map[string]string{}
 	compiled, checked := map[string]string{}, checkedFirst{}
 	for line := range strings.Lines(string(exports)) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
