@@ -134,7 +134,7 @@ func coursesOfCase(tx casework.Tx, id casework.CaseID) (courses []care.ID, _ err
 		return nil, err
 	}
 	c, err := casework.CaseOf(tx, id)
-	if c.State != casework.Open && c.State != casework.OnOffer {
+	if !c.InCare() {
 		return nil, err
 	}
 	return courses, err

@@ -34,7 +34,7 @@ type AssistedCase struct {
 // The caller names the case in the audit trail.
 func (a Assistance) Open(r *casework.Reader, by casework.Actor, id casework.CaseID) (*AssistedCase, error) {
 	c, ok, err := r.Listed(access.Assist, id)
-	if !ok || !isInCare(c) || c.Died != "" {
+	if !ok || !c.InCare() || c.Died != "" {
 		return nil, err
 	}
 	member, _, err := a.gate().MemberOf(r, by, id)

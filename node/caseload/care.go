@@ -67,11 +67,10 @@ func (cs *Cases) Care() *Care {
 // Kept returns the kinds of record that are written one by one.
 func (k *Care) Kept() care.Sheets { return k.Sheets }
 
-// checkInCare returns nil if the person is in the care of this balai, on offer to another one or not,
-// and whether or not the ledger is reachable: care goes on meanwhile, and what is recorded of it
-// follows the case.
+// checkInCare returns nil if the person is in the care of this balai, also during a transfer, and whether
+// or not the ledger is reachable: care goes on meanwhile, and what is recorded of it follows the case.
 func (cs *Cases) checkInCare(c casework.Case) error {
-	if c.State == casework.OnOffer || c.TakesAddenda {
+	if c.InCare() || c.TakesAddenda {
 		return nil
 	}
 	return c.Editable()
@@ -83,6 +82,15 @@ func (cs *Cases) checkInCareOrClosed(c casework.Case) error {
 		return nil
 	}
 	return cs.checkInCare(c)
+}
+
+// checkResponsible is checkInCareOrClosed for work that waits for the handover, because a cancelled transfer would leave
+// it half done: orders, enrolments, relatives and the plan.
+func checkResponsible(c casework.Case) error {
+	if isResponsible(c) || c.State == casework.Closed || c.TakesAddenda {
+		return nil
+	}
+	return c.Editable()
 }
 
 // recordSheet keeps one kind of record: see care.Sheet.
@@ -156,7 +164,7 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casewor
 		if !found {
 			return casework.NotFound.Because("there is no such record")
 		}
-		if f.c.State == casework.OnOffer && r.Handoff != f.c.Handoff {
+		if f.c.Freezes(r.Balai, r.Handoff) {
 			return casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
 		}
 		if s.preserve != nil {
@@ -196,10 +204,10 @@ func newRecord[T any](f *caseTx, data T) care.Record[T] {
 	}
 }
 
-// outgoingTransfer is the transfer that takes the case away, if one is under way: what is
-// written then is an addendum, and follows the packet.
+// outgoingTransfer is the transfer under which what is written now goes out to the other end, as an addendum. It is
+// empty unless the case is leaving, or its person has come before the handover.
 func (f *caseTx) outgoingTransfer() casework.HandoffID {
-	if f.c.State == casework.OnOffer || f.c.TakesAddenda {
+	if f.c.State == casework.OnOffer || f.c.AwaitsHandover() || f.c.TakesAddenda {
 		return f.c.Handoff
 	}
 	return ""
@@ -250,7 +258,7 @@ func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Na
 	if err != nil {
 		return r, err
 	}
-	if err := cs.checkInCareOrClosed(f.c); err != nil {
+	if err := checkResponsible(f.c); err != nil {
 		return r, err
 	}
 	if r.ID == "" {

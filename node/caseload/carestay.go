@@ -19,11 +19,14 @@ import (
 type BedUse care.BedUse
 
 // Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
-// Conflict if the bed is taken or closed or the person has one, else those of Cases.Edit except
-// Frozen while the case is on offer.
+// Conflict if the bed is taken or closed or the person has one or has died, else those of Cases.Edit.
+// During a transfer it is Frozen only at the destination, until the person has arrived.
 func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
 	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
+		if f.c.Died != "" {
+			return errDied
+		}
 		if now != nil {
 			return casework.Conflict.Because("case %s has a bed already: %s", f.c.Number, now.Data.Place)
 		}

@@ -166,7 +166,7 @@ func (cs *Cases) circleOf(
 	for i := range circle.People {
 		a := &circle.People[i]
 		cs.readAnswer(a, person, consents)
-		a.MayAsk = circle.Silent == "" && !a.Barred && !a.Unnamed && !a.Removed && cs.checkInCareOrClosed(c) == nil
+		a.MayAsk = circle.Silent == "" && !a.Barred && !a.Unnamed && !a.Removed && checkResponsible(c) == nil
 		a.Waits = a.MayAsk && a.Hears == "" && !a.row.Data.Asked.IsZero() && c.State != casework.Closed
 	}
 	slices.SortStableFunc(circle.People, func(a, b Around) int { return a.rank() - b.rank() })

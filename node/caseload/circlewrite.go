@@ -177,7 +177,7 @@ func (cs *Cases) changeCircle(
 ) (out Around, err error) {
 	err = cs.write(ctx, by, casework.WriteCase, what, id, func(f *caseTx) error {
 		circle, err := cs.circleFor(f.tx, by, f.c, casework.Indonesian)
-		if err := cmp.Or(err, cs.checkInCareOrClosed(f.c)); err != nil {
+		if err := cmp.Or(err, checkResponsible(f.c)); err != nil {
 			return err
 		}
 		row, err := change(f, circle)
@@ -233,7 +233,7 @@ func (f *caseTx) someoneWithKey(key string) (care.Record[care.Someone], bool, er
 // asked the gate. A case that this balai does not answer for takes nobody, and then done is false.
 func (cs *Cases) Introduce(tx casework.Tx, by casework.UserID, id casework.CaseID, s care.Someone) (done bool, _ error) {
 	f, err := cs.loadCase(tx, id, by)
-	if err != nil || cs.checkInCareOrClosed(f.c) != nil {
+	if err != nil || checkResponsible(f.c) != nil {
 		return false, err
 	}
 	r, found, err := f.someoneWithKey(s.Key)

@@ -83,6 +83,10 @@ func (f *caseTx) applyMove(t custodyMove) (bool, error) {
 		return false, err
 	}
 	t.step.Handoff = t.handoff
+	if t.to == linkReceived {
+		t.step.Arrived = f.c.Arrived
+	}
+	f.c.Arrived = time.Time{}
 	if err := f.step(t.step); err != nil {
 		return false, err
 	}
@@ -248,6 +252,16 @@ func (cs *Cases) mustHaveBeen(tx casework.Tx, c casework.Case, h casework.Handof
 		err = casework.Conflict.Because("case %s does not stand where this transfer expects it", c.Number)
 	}
 	return err
+}
+
+// NoteArrival says since when the person of an arriving case is here, or corrects that time. From then on the case is
+// InCare, and what is written in it is an addendum. It does nothing unless h is bringing the case.
+func NoteArrival(tx casework.Tx, c casework.Case, h casework.HandoffID, at time.Time) error {
+	if c.State != casework.Arriving || c.Handoff != h || c.Arrived.Equal(at) {
+		return nil
+	}
+	c.Arrived = at.UTC()
+	return put(tx, table.Cases, c.ID, string(c.ID), c)
 }
 
 // TakeOver makes a case that arrived editable: this balai is responsible from

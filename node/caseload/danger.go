@@ -343,7 +343,7 @@ func (f *caseTx) raise(s danger.Sign) (bool, error) {
 	return true, put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
 }
 
-// transferUnderWay is outgoingTransfer for what both ends of a transfer may write.
+// transferUnderWay is outgoingTransfer for what the destination may write before the person has come.
 func (f *caseTx) transferUnderWay() casework.HandoffID {
 	if f.c.State == casework.Arriving {
 		return f.c.Handoff

@@ -86,7 +86,7 @@ func (f *caseTx) beginForDraft(name string) (string, error) {
 			continue
 		}
 		s, err := f.lastSheet(form.Code)
-		if err == nil && (s.ID == "" || !s.Ended().IsZero() || s.Handoff != f.outgoingTransfer()) {
+		if err == nil && (s.ID == "" || !s.Ended().IsZero() || s.Handoff != f.outgoingTransfer() || f.c.Freezes(s.Balai, s.Handoff)) {
 			s, err = f.beginSheet(form, s)
 		}
 		return SectionDraft(string(s.ID), section), err

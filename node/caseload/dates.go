@@ -220,6 +220,9 @@ func (f *caseTx) moveStep(s casework.Step, at time.Time) error {
 		s.Written = was
 	}
 	s.At, s.Clock = at, false
+	if f.day(s.Arrived) != f.day(at) {
+		s.Arrived = time.Time{}
+	}
 	var row stepRow // its Changes stay: they may have to follow the case
 	if _, err := f.tx.Get(table.Steps, string(f.c.ID), s.ID, &row); err != nil {
 		return err

@@ -50,7 +50,7 @@ func (f *caseTx) dependants() (list []dependant, err error) {
 		if noted.Died != "" || f.c.Among(all) {
 			continue
 		}
-		now, found := casework.First(all, func(c casework.Case) bool { return isInCare(c) && f.knows(c, noted) })
+		now, found := casework.First(all, func(c casework.Case) bool { return isResponsible(c) && f.knows(c, noted) })
 		if !found {
 			now, found = noted, f.isInAftercare(noted)
 		}
@@ -67,7 +67,10 @@ func (f *caseTx) knows(c, other casework.Case) bool {
 	return other.Among(own)
 }
 
-func isInCare(c casework.Case) bool { return c.State == casework.Open || c.State == casework.OnOffer }
+// isResponsible reports whether this balai answers for a case that has not ended.
+func isResponsible(c casework.Case) bool {
+	return c.State == casework.Open || c.State == casework.OnOffer
+}
 
 func (f *caseTx) isInAftercare(c casework.Case) bool {
 	return c.State == casework.Closed && care.NeedsAftercare(c.Reason) && f.day(f.now) <= f.day(c.Ended).Months(slices.Max(care.AftercareMonths))
@@ -150,7 +153,7 @@ func (f *caseTx) noteWhoStays() error {
 			continue
 		}
 		s, also := standing.Of(sender, other.ID)
-		if err = errors.Join(err, also); isInCare(other) && other.Died == "" && !s.Secret && !s.Restricted {
+		if err = errors.Join(err, also); isResponsible(other) && other.Died == "" && !s.Secret && !s.Restricted {
 			counted[other.ID] = true
 		}
 	}

@@ -77,7 +77,7 @@ var wordings = []struct {
 	{"care.stays.data.away", "Di luar balai sejak {from}", []string{"pergi {leftAt}", "kembali {backAt}"}},
 	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
 	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
-	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "{clock}", "{cancelled}"}},
+	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "tiba {arrived}", "{clock}", "{cancelled}"}},
 }
 
 // codeWords are the words for the values of those fields that hold a code.

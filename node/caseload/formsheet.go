@@ -116,10 +116,9 @@ func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s fo
 	return fs.cs.gate.MaySee(tx, by, c, class, group)
 }
 
-// writable returns nil if s may be written on: of a case on offer only what was
-// begun since.
+// writable returns nil if s may be written on: during a transfer only what was begun here since the offer.
 func (fs *Forms) writable(c casework.Case, s forms.Sheet) error {
-	if c.State == casework.OnOffer && s.Handoff != c.Handoff {
+	if c.InCare() && c.Freezes(s.Balai, s.Handoff) {
 		return casework.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
 	}
 	return fs.cs.checkInCare(c)

@@ -12,7 +12,7 @@ import (
 func (cs *Cases) AddOutsideOutcome(tx casework.Tx, id casework.CaseID, o Outcome) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err == nil {
-		err = cs.checkInCareOrClosed(f.c)
+		err = checkResponsible(f.c)
 	}
 	if err == nil {
 		_, err = f.addOutcome(o)

@@ -60,10 +60,11 @@ func (s *recordSheet[T]) changeInherited(f *caseTx, r *care.Record[T], version u
 	return saveRecord(f, s.table, next)
 }
 
-// endStaysElsewhere ends the stays that were open when their file was packed: whoever is in the care
-// of this balai has left the bed of another.
+// endStaysElsewhere ends the stays at other balai once no transfer is under way: whoever is in the
+// care of this balai has left the bed of another. Until then both ends keep a bed.
 func (f *caseTx) endStaysElsewhere() error {
-	if f.c.From == "" || f.c.State != casework.Open && f.c.State != casework.Closed {
+	transferEnds := f.was.State == casework.Arriving || f.was.State == casework.OnOffer
+	if f.c.From == "" && !transferEnds || f.c.State != casework.Open && f.c.State != casework.Closed {
 		return nil
 	}
 	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
@@ -71,7 +72,7 @@ func (f *caseTx) endStaysElsewhere() error {
 		return err
 	}
 	left := care.Stay{Until: f.day(f.c.Opened), Left: "pindah balai"}
-	if f.was.State == casework.Arriving {
+	if transferEnds {
 		left.Until = f.day(f.eventTime())
 	}
 	for _, r := range all {

@@ -71,7 +71,7 @@ func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
 
 // askWhichGoesOn asks in the newer of two open cases, or in the one that is more secret.
 func (f *caseTx) askWhichGoesOn(all []casework.Case, reopened bool) error {
-	open := slices.DeleteFunc(slices.Clone(all), func(c casework.Case) bool { return !isInCare(c) })
+	open := slices.DeleteFunc(slices.Clone(all), func(c casework.Case) bool { return !isResponsible(c) })
 	slices.SortFunc(open, func(a, b casework.Case) int { return cmp.Compare(a.Number, b.Number) })
 	compete := func(a, b casework.Case) bool { return reopened || a.Person != b.Person }
 	return room.Doubles(f.tx, open, func(c casework.Case) casework.Case { return c }, compete, func(c, first casework.Case) error {

@@ -92,7 +92,7 @@ func addKin(list []Kin, other casework.Case, r Relation) []Kin {
 // confidential case never passes to a case that more people may read.
 func currentCase(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
 	noted, err := VisibleCase(tx, id)
-	if noted.ID == "" || isInCare(noted) {
+	if noted.ID == "" || isResponsible(noted) {
 		return noted, err
 	}
 	all, err := casework.CasesWithSecret(tx, noted)
@@ -104,7 +104,7 @@ func currentCase(tx casework.Tx, id casework.CaseID) (casework.Case, error) {
 		case err != nil:
 			return noted, err
 		case visible.ID == "" || !noted.Among(own):
-		case isInCare(c):
+		case isResponsible(c):
 			return c, nil
 		case c.State == casework.HandedOver && c.Ended.After(current.Ended):
 			current = c

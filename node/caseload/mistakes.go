@@ -68,7 +68,7 @@ func (f *caseTx) resumeStay(endedByMistake func(care.Stay) bool) error {
 	stays, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	stays = slices.DeleteFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai != f.cfg.Balai })
 	_, housed := care.CurrentStay(stays, f.cfg.Balai)
-	if err != nil || len(stays) == 0 || housed || !isInCare(f.c) || f.c.Died != "" {
+	if err != nil || len(stays) == 0 || housed || !f.c.InCare() || f.c.Died != "" {
 		return err
 	}
 	last := slices.MaxFunc(stays, func(a, b care.Record[care.Stay]) int { return cmp.Compare(a.Version, b.Version) })
@@ -92,7 +92,7 @@ func (f *caseTx) checkStayCanResume(stay care.Record[care.Stay]) error {
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(person.Known(), func(c casework.Case) bool { return c.ID != f.c.ID && isInCare(c) }) {
+	if slices.ContainsFunc(person.Known(), func(c casework.Case) bool { return c.ID != f.c.ID && c.InCare() }) {
 		return casework.Conflict // the other case may have a bed, and staff have yet to choose which goes on
 	}
 	for _, id := range stay.Data.Beds() {

@@ -104,7 +104,7 @@ func (f *caseTx) noteOldClosingByDeath() error {
 // noteOldDeathInBed leaves a case alone that has ended for another reason: earlier releases had no other
 // way to say that it was a mistake.
 func (f *caseTx) noteOldDeathInBed(s care.Stay) error {
-	if !isInCare(f.c) && !isClosedByDeath(f.c) {
+	if !isResponsible(f.c) && !isClosedByDeath(f.c) {
 		return nil
 	}
 	return f.noteOldDeath(s.Until, s.Until.Plus(1).In(f.cfg.Zone))
@@ -131,7 +131,7 @@ func (f *caseTx) noteOldDeath(day casework.Day, noted time.Time) error {
 }
 
 func (f *caseTx) goesOnAfter(day casework.Day) (bool, error) {
-	if !isInCare(f.c) {
+	if !isResponsible(f.c) {
 		return false, nil
 	}
 	stay, err1 := f.stayNow()

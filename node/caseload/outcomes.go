@@ -91,7 +91,7 @@ func OutcomesOf(tx casework.Tx, id casework.CaseID, programme string) (out []Out
 // changeOutcomes also works on a closed case: offices often answer after the person has gone home.
 func (cs *Cases) changeOutcomes(tx casework.Tx, by casework.Actor, act casework.Action, what string, id casework.CaseID, change func(*caseTx) error) error {
 	return cs.writeIn(tx, by, act, what, id, func(f *caseTx) error {
-		if err := cs.checkInCareOrClosed(f.c); err != nil {
+		if err := checkResponsible(f.c); err != nil {
 			return err
 		}
 		return change(f)

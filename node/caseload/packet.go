@@ -3,6 +3,7 @@ package caseload
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -33,6 +34,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
 		return b, err
 	}
+	b.Case.Arrived = time.Time{} // it is true only here
 	if b.Person, err = casework.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}

@@ -211,7 +211,7 @@ func (cs *Cases) AddConsentIn(tx casework.Tx, by casework.Actor, id casework.Cas
 		return err
 	}
 	c = f.stampConsent(c)
-	if err := cmp.Or(casework.Faulty(c.Check()...), cs.checkInCareOrClosed(f.c)); err != nil {
+	if err := cmp.Or(casework.Faulty(c.Check()...), checkResponsible(f.c)); err != nil {
 		return err
 	}
 	counted, err := f.withAge(c)
@@ -240,7 +240,7 @@ func (cs *Cases) AddOutsideVisit(tx casework.Tx, id casework.CaseID, v care.Visi
 		return err
 	}
 	faults := append(v.Check(), f.futureDayFaults("day", v.Day)...)
-	if err := cmp.Or(casework.Faulty(faults...), cs.checkInCareOrClosed(f.c)); err != nil {
+	if err := cmp.Or(casework.Faulty(faults...), checkResponsible(f.c)); err != nil {
 		return err
 	}
 	return saveRecord(f, table.Visits, newRecord(f, v))

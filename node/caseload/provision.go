@@ -15,11 +15,10 @@ func (cs *Cases) SaveProvision(tx casework.Tx, by casework.UserID, r *care.Recor
 	if err != nil {
 		return err
 	}
-	open := cs.checkInCareOrClosed
-	if r.ID == "" {
-		open = cs.checkInCare
+	if err := checkResponsible(f.c); err != nil {
+		return err
 	}
-	if err := open(f.c); err != nil {
+	if err := cs.checkInCare(f.c); err != nil && r.ID == "" {
 		return err
 	}
 	if err := casework.Faulty(r.Data.Check()...); err != nil {

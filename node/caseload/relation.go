@@ -124,7 +124,7 @@ func (cs *Cases) changeRelation(
 	ctx context.Context, by casework.Actor, id, otherID casework.CaseID, change func(tx casework.Tx, c, other casework.Case) error,
 ) error {
 	return cs.cfg.WriteCase(ctx, by, casework.WriteCase, ofRelations, id, func(r *casework.Reader, c casework.Case) error {
-		if err := cs.checkInCareOrClosed(c); err != nil {
+		if err := checkResponsible(c); err != nil {
 			return err
 		}
 		other, _, err := r.Seen(otherID)
@@ -229,7 +229,7 @@ func (cs *Cases) describe(tx casework.Tx, by casework.Actor, c casework.Case, r 
 		return err
 	}
 	later, err := cs.relatedCards(tx, by, other)
-	isBack := slices.ContainsFunc(later, func(c casework.Card) bool { return !c.Initials && isInCare(casework.Case{State: c.State}) })
+	isBack := slices.ContainsFunc(later, func(c casework.Card) bool { return !c.Initials && isResponsible(casework.Case{State: c.State}) })
 	switch {
 	case err != nil:
 		return err

@@ -16,7 +16,7 @@ func (cs *Cases) OtherOpenCases(ctx context.Context, by casework.Actor, id casew
 	return read(ctx, cs, by, ofCase, id, func(r *casework.Reader, c casework.Case) (links []CaseLink, _ error) {
 		p, err := personFileOf(r, c)
 		for _, other := range p.Known() {
-			if other.ID != c.ID && isInCare(other) {
+			if other.ID != c.ID && isResponsible(other) {
 				links = append(links, CaseLink{other.ID, other.Number})
 			}
 		}
@@ -80,7 +80,7 @@ func (f *caseTx) noticeOtherCases(reopened bool) error {
 	if day != "" {
 		return f.raiseDeath(day, f.now)
 	}
-	i := slices.IndexFunc(p.Cases[1:], func(c personCase) bool { return !c.Known || reopened && isInCare(c.Case) })
+	i := slices.IndexFunc(p.Cases[1:], func(c personCase) bool { return !c.Known || reopened && isResponsible(c.Case) })
 	if i < 0 {
 		return nil
 	}

@@ -128,7 +128,7 @@ func (f *caseTx) serviceOf(by casework.Actor, in Session) (care.Service, error) 
 func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in Session) (care.Record[care.Service], error) {
 	bare := func(s care.Service) bool { return s.Remark == "" && s.Amount == 0 && s.Item == "" && s.Value == 0 }
 	changeable := func(r care.Record[care.Service]) bool {
-		return r.Balai == f.cfg.Balai && (f.c.State != casework.OnOffer || r.Handoff == f.c.Handoff)
+		return r.Balai == f.cfg.Balai && !f.c.Freezes(r.Balai, r.Handoff)
 	}
 	if in.Corrects != "" {
 		r, found := casework.First(all, func(r care.Record[care.Service]) bool { return r.ID == in.Corrects && r.By == f.by })

@@ -16,7 +16,7 @@ const (
 	OnOffer    State = 2 // frozen: offered to another balai, addenda only
 	HandedOver State = 3 // another balai is responsible; a read-only stub stays here
 	Closed     State = 4
-	Arriving   State = 5 // accepted from another balai, not yet received: read and addenda only
+	Arriving   State = 5 // accepted from another balai, not yet received: addenda only, and care once the person is here
 )
 
 // moves is the whole life of a case at one balai.
@@ -170,8 +170,9 @@ type Case struct {
 	Handoff     HandoffID `json:"handoff,omitempty"` // the transfer that froze it, brought it or took it away
 	From        BalaiCode `json:"from,omitempty"`    // balai it was received from
 	To          BalaiCode `json:"to,omitempty"`      // balai it was handed over to
-	Version     uint64    `json:"version"`           // grows by one with each change of these fields; the ETag
-	Revision    uint64    `json:"revision"`          // grows by one with each change of anything a packet of the case would hold
+	Arrived     time.Time `json:"arrived,omitzero" doc:"Only while it is arriving: since when the person is here, and can be cared for"`
+	Version     uint64    `json:"version"`  // grows by one with each change of these fields; the ETag
+	Revision    uint64    `json:"revision"` // grows by one with each change of anything a packet of the case would hold
 	Changed     time.Time `json:"changed"`
 
 	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored
@@ -245,12 +246,31 @@ func (c Case) Editable() error {
 	case OnOffer:
 		return Frozen.Because("case %s is on offer to another balai; add an addendum, or withdraw the offer", c.Number)
 	case Arriving:
-		return Frozen.Because("case %s is arriving; until it is received only addenda are possible", c.Number)
+		return Frozen.Because("case %s is arriving; care can be recorded once the arrival is noted, and all else after the handover", c.Number)
 	case HandedOver:
 		return Conflict.Because("case %s was handed over to %s", c.Number, c.To)
 	default:
 		return Conflict.Because("case %s is closed", c.Number)
 	}
+}
+
+// InCare reports whether this balai records the care of the person: beds, doses, forms and incidents. That begins with
+// their arrival, which can be days before the ledger makes this balai responsible.
+func (c Case) InCare() bool { return c.State == Open || c.State == OnOffer || c.AwaitsHandover() }
+
+// AwaitsHandover reports whether the person is here, while the sender is still responsible.
+func (c Case) AwaitsHandover() bool { return c.State == Arriving && !c.Arrived.IsZero() }
+
+// Freezes reports whether a transfer of c keeps this balai from changing an entry. Each end changes only its own addenda.
+// during is the transfer under which the entry was written.
+func (c Case) Freezes(writer BalaiCode, during HandoffID) bool {
+	switch c.State {
+	case OnOffer:
+		return during != c.Handoff || writer == c.To
+	case Arriving:
+		return during != c.Handoff || writer == c.From
+	}
+	return false
 }
 
 // A Note is one progress note (form F6) or, while a case is on offer, an

@@ -40,6 +40,8 @@ type Step struct {
 	Written time.Time `json:"written,omitzero" doc:"When it was written down, if At is another day that somebody named"`
 	Clock   bool      `json:"clock,omitempty" doc:"At is of a clock that was off: see whether the day is right"`
 
+	Arrived time.Time `json:"arrived,omitzero" doc:"Of a handover: when the person came, if that was recorded before it"`
+
 	Cancelled bool `json:"cancelled,omitempty" doc:"A mistaken closure, or the reopening that took it back. Neither happened to the person"`
 }
 

@@ -919,6 +919,7 @@ type Case struct {
 	Handoff     string    `json:"handoff,omitempty"`
 	From        string    `json:"from,omitempty"`
 	To          string    `json:"to,omitempty"`
+	Arrived     time.Time `json:"arrived,omitzero"` // Only while it is arriving: since when the person is here, and can be cared for
 	Version     uint64    `json:"version"`
 	Revision    uint64    `json:"revision"`
 	Changed     time.Time `json:"changed"`
@@ -7256,6 +7257,7 @@ type Step struct {
 	Other     string    `json:"other,omitempty"`
 	Written   time.Time `json:"written,omitzero"`    // When it was written down, if At is another day that somebody named
 	Clock     bool      `json:"clock,omitempty"`     // At is of a clock that was off: see whether the day is right
+	Arrived   time.Time `json:"arrived,omitzero"`    // Of a handover: when the person came, if that was recorded before it
 	Cancelled bool      `json:"cancelled,omitempty"` // A mistaken closure, or the reopening that took it back. Neither happened to the person
 }
 

@@ -34,6 +34,7 @@
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
 //     also writes the handover record (BAST). The outbox holds the command until
 //     the record is here. Responsibility moves at the moment when the ledger commits it.
+//     Care does not wait for that: record.BeginCare follows the signature, or a note of the arrival.
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
 //     Package changes then brings what the source wrote in the meantime.

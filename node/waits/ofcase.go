@@ -49,6 +49,11 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 		}
 		list = append(list, Wait{Errand: e, For: For{Roles: append(slices.Clone(chiefs), OnDuty), May: casework.Assign}})
 	}
+	if f.needsBed() {
+		e := about
+		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
+		list = append(list, Wait{Errand: e, For: staff.firstActiveOrChiefs(casework.AddToCase, c.Lead)})
+	}
 	if c.State != casework.Open {
 		return list
 	}
@@ -56,11 +61,6 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 		e := about
 		e.Kind, e.Path, e.Since = ToApprove, at+"/rencana", d.Written
 		list = append(list, Wait{Errand: e, For: For{Roles: chiefs, May: casework.Assign}})
-	}
-	if f.needsBed() {
-		e := about
-		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
-		list = append(list, Wait{Errand: e, For: staff.firstActiveOrChiefs(casework.AddToCase, c.Lead)})
 	}
 	if h, still := f.refused(); still {
 		e := about
@@ -78,12 +78,17 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 	return list
 }
 
-// needsBed reports whether the person was handed over to live here, and has not been
-// given a bed since.
+// needsBed reports whether the person has come to live here, and has not been given a bed since.
 func (f CaseFile) needsBed() bool {
-	return f.Houses && slices.ContainsFunc(f.Handoffs, func(h referral.Handoff) bool {
-		return h.Box == referral.In && h.Kind == referral.Transfer && h.Residential && h.Stage == "received"
-	}) && !slices.ContainsFunc(f.Stays, func(s care.Record[care.Stay]) bool { return s.Balai == f.Balai && !s.Written.Before(f.Since) })
+	c := f.Case
+	cameToStay := func(h referral.Handoff) bool {
+		came := c.State == casework.Open && h.Stage == "received" || c.AwaitsHandover() && h.ID == c.Handoff
+		return came && h.Box == referral.In && h.Kind == referral.Transfer && h.Residential
+	}
+	givenSince := func(s care.Record[care.Stay]) bool {
+		return s.Balai == f.Balai && (!s.Written.Before(f.Since) || s.Data.Until == "" || s.Handoff != "" && s.Handoff == c.Handoff)
+	}
+	return f.Houses && slices.ContainsFunc(f.Handoffs, cameToStay) && !slices.ContainsFunc(f.Stays, givenSince)
 }
 
 // bed is the bed that the person has at this balai, or "".

@@ -135,7 +135,7 @@ func (x *Index) ofMark(tx casework.Tx, by casework.Actor, f candidate) (_ candid
 	switch review := m.Planned.Add(week); {
 	case c.State == casework.Closed:
 		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
-	case answers && m.Planned.IsZero() && c.State != casework.Arriving:
+	case answers && m.Planned.IsZero() && c.InCare():
 		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
 		if newest.Form == caseload.ImportedRegister { // the balai knew of it before, and many come at once
 			f.Due = newest.Since.Add(within)

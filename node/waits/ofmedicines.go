@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/medchart"
@@ -21,6 +22,7 @@ type rounds struct {
 	chart           *medchart.Chart
 	forCarers       *medchart.Chart // without the medicines that need a grant
 	unlistedAllergy bool
+	hasLeft         bool // for another balai, which checks the medicines now
 
 	about  Errand
 	lead   casework.UserID
@@ -35,7 +37,7 @@ type rounds struct {
 
 // readRounds returns nil if the person is not in the care of this balai.
 func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
-	if c.Died != "" || c.State != casework.Open && c.State != casework.OnOffer {
+	if c.Died != "" || !c.InCare() {
 		return nil, nil
 	}
 	file, err := medicines.Loader{Tx: r.tx, Here: r.cfg.Balai, Now: r.cfg.Clock().In(r.cfg.Zone)}.Load(c)
@@ -44,6 +46,13 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 	}
 	out := &rounds{chart: file.Chart, about: Errand{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
 	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool { return m.Secrecy == "" })
+	if c.State == casework.OnOffer {
+		transfer, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+		if err != nil {
+			return nil, err
+		}
+		out.hasLeft = !medicines.LeftAt(transfer).IsZero()
+	}
 	if err := r.addNurses(out, c); err != nil {
 		return nil, err
 	}
@@ -124,6 +133,8 @@ func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
 	lines := r.chart.Lines()
 	w.Path = page + "/obat"
 	switch {
+	case r.hasLeft:
+		return nil
 	case slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) }):
 		w.Kind, w.Due = ToCheckMedicines, w.Since.Add(within)
 	case r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 }):

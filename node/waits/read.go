@@ -258,6 +258,9 @@ func (r *reader) addHandoffs(f *CaseFile) error {
 			f.Since = l.At
 		}
 	}
+	if c.Arrived.After(f.Since) {
+		f.Since = c.Arrived
+	}
 	if len(f.Handoffs) > 0 {
 		if f.Underway, err = r.underway(c.ID); err != nil {
 			return err

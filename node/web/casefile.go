@@ -37,6 +37,14 @@ func (f CaseFile) MayAdd() bool {
 	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
 }
 
+// MayCare is MayAdd for what needs the person to be here.
+func (f CaseFile) MayCare() bool { return f.Can(casework.AddToCase) && f.Case.InCare() }
+
+// MayRecordDeath reports whether the reader may record, correct or take back a death.
+func (f CaseFile) MayRecordDeath() bool {
+	return f.Can(casework.WriteCase) && (f.Case.InCare() || f.Case.State == casework.Closed)
+}
+
 // PlanErrand is the errand to approve the plan, if that waits for somebody.
 func (f CaseFile) PlanErrand() (waits.Errand, bool) {
 	return casework.First(f.Waits.Items, func(e waits.Errand) bool { return e.Kind == waits.ToApprove })

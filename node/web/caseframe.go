@@ -133,7 +133,7 @@ func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 	}
 	head.About, head.Care, head.Details = words.Sentences(about...), f.Protection.Warning(),
 		words.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
-	if f.MayAdd() && f.Case.State != casework.Arriving {
+	if f.MayCare() {
 		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("kejadian", "baru"), v.T("front.incident")))
 	}
 	if f.Can(casework.PrepareOffer) && f.Editable() && f.Case.Died == "" {
@@ -192,6 +192,15 @@ func (v *Visit) HouseholdWords(f CaseFile) string {
 	default:
 		return format.JoinNonEmpty(v.T("family.unit."+unit), v.N("family.people", people))
 	}
+}
+
+// arrivalState says whether the person of an arriving case is here, and what can be done until the handover.
+func (v *Visit) arrivalState(c casework.Case) (title, more string) {
+	sender := v.SpokenBalai(c.From)
+	if c.AwaitsHandover() {
+		return v.T("casefile.arrived", "time", words.Time(v.Ctx, c.Arrived)), v.T("casefile.arrived.more", "balai", sender)
+	}
+	return v.T("casefile.arriving"), v.T("casefile.arriving.more", "balai", sender)
 }
 
 // offerState says how far the offer of a case has come.

@@ -91,7 +91,7 @@ func (v *Visit) alarmLinks(f CaseFile) (links []ui.NavItem) {
 		}
 	}
 	add(true, SignPath(id, m.Signs[0]), v.T("danger.read"))
-	add(m.Planned.IsZero() && f.MayAdd() && f.Case.State != casework.Arriving, paths.Case(id, "formulir/"+forms.SafetyPlan), v.T("today.act.safety"))
+	add(m.Planned.IsZero() && f.MayCare(), paths.Case(id, "formulir/"+forms.SafetyPlan), v.T("today.act.safety"))
 	add(!m.Planned.IsZero(), paths.Case(id, "bahaya"), v.T("danger.plan.see"))
 	add(m.Planned.IsZero() && m.MayLower, paths.Case(id, "bahaya"), v.T("today.act.danger review"))
 	add(f.Case.State == casework.Closed && f.Can(casework.Assign), paths.Case(id, "bahaya"), v.T("today.act.danger closed"))

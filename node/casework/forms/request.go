@@ -38,7 +38,7 @@ type Request struct {
 func (r Request) IsOpen() bool { return r.Outcome == "" }
 
 // TakesRequests reports whether the state of a case lets a colleague be waited for on s: not for the dead,
-// and of a case on offer only on what was begun since.
+// and during a transfer only on what was begun here since the offer.
 func (s Sheet) TakesRequests(c casework.Case) bool {
-	return s.Ended().IsZero() && c.Died == "" && (c.State == casework.Open || c.State == casework.OnOffer && s.Handoff == c.Handoff)
+	return s.Ended().IsZero() && c.Died == "" && c.InCare() && !c.Freezes(s.Balai, s.Handoff)
 }

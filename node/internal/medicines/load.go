@@ -92,7 +92,7 @@ func (l Loader) addMedicines(h *medchart.History, c casework.Case) error {
 	if c.Died != "" {
 		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Died.In(l.Now.Location())})
 	}
-	if c.State != casework.Open && c.State != casework.OnOffer {
+	if !c.InCare() {
 		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Ended})
 	}
 	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
@@ -171,42 +171,75 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 				h.ReturnChecks = append(h.ReturnChecks, medchart.ReturnCheck{At: written, Changed: true})
 			}
 		case casework.WasReceived:
-			if err := l.addArrival(h, s, steps); err != nil {
-				return err
-			}
+			err = l.addArrival(h, s, steps)
+		case casework.WasThawed:
+			err = l.addCancellation(h, s)
+		}
+		if err != nil {
+			return err
 		}
 	}
-	if c.State != casework.OnOffer {
-		return nil
+	switch {
+	case c.AwaitsHandover():
+		return l.addArrival(h, casework.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
+	case c.State == casework.OnOffer:
+		return l.addJourney(h, c.Handoff, time.Time{}, false)
 	}
-	return l.addJourney(h, c.Handoff, time.Time{})
+	return nil
 }
 
+// addArrival takes the step of a handover, or what is known of one that is still to come.
 func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []casework.Step) error {
 	came, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.Came && s.Handoff == received.Handoff })
-	arrival := medchart.Arrival{
-		At: received.At, FileCame: cmp.Or(came.Written, came.At, received.At), Balai: received.Balai, UTCOffset: l.offsetOf(h, received.Balai),
+	at := cmp.Or(received.Arrived, received.At)
+	l.addLeg(h, received.Other, medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai})
+	return l.addJourney(h, received.Handoff, at, received.Balai == l.Here)
+}
+
+// addCancellation treats a transfer that ended without a handover as an absence from the sender. If the destination
+// has written an order meanwhile, each line also waits for a confirmation.
+func (l Loader) addCancellation(h *medchart.History, ended casework.Step) error {
+	isDestinationsOrder := func(s medchart.Step) bool {
+		return s.Handoff == ended.Handoff && s.Balai != ended.Balai && !s.Data.Confirms && s.Data.Stopped == ""
 	}
+	if ended.Handoff != "" && slices.ContainsFunc(h.Steps, isDestinationsOrder) {
+		l.addLeg(h, ended.Balai, medchart.Arrival{At: ended.At, FileCame: ended.At, Balai: ended.Balai})
+	}
+	if ended.Balai != l.Here {
+		return nil
+	}
+	return l.addJourney(h, ended.Handoff, ended.At, ended.At.After(h.Upgraded))
+}
+
+func (l Loader) addLeg(h *medchart.History, from casework.BalaiCode, arrival medchart.Arrival) {
+	arrival.UTCOffset = l.offsetOf(h, arrival.Balai)
 	if n := len(h.Arrivals); n == 0 {
-		h.UTCOffset = l.offsetOf(h, received.Other)
+		h.UTCOffset = l.offsetOf(h, from)
 	} else if before := h.Arrivals[n-1].At; !arrival.At.After(before) { // its day was typed in
 		arrival.At = before.Add(time.Microsecond)
 	}
 	h.Arrivals = append(h.Arrivals, arrival)
-	return l.addJourney(h, received.Handoff, received.At)
 }
 
-// addJourney adds nothing if nobody has recorded the departure.
-func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, arrived time.Time) error {
+// addJourney adds the time from the departure until the person was here, or for good if until is zero. It adds nothing
+// if nobody has recorded that they left.
+func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, until time.Time, needsCheck bool) error {
 	if id == "" {
 		return nil
 	}
 	handoff, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
-	if !handoff.Departed.IsZero() {
-		journey := medchart.Period{From: handoff.Departed, Until: arrived}
-		h.Absences = append(h.Absences, medchart.Absence{Period: journey, NeedsCheck: handoff.To == l.Here})
+	if left := LeftAt(handoff); !left.IsZero() {
+		h.Absences = append(h.Absences, medchart.Absence{Period: medchart.Period{From: left, Until: until}, NeedsCheck: needsCheck})
 	}
 	return err
+}
+
+// LeftAt is when the person of a transfer left the sender, or zero. The sender also learns that from the arrival.
+func LeftAt(h referral.Stored) time.Time {
+	if h.Box == referral.Out && !h.Arrived.IsZero() && (h.Departed.IsZero() || h.Arrived.Before(h.Departed)) {
+		return h.Arrived
+	}
+	return h.Departed
 }
 
 // offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.

@@ -77,7 +77,7 @@ func (v *visit) givenService(file care.File, r care.Record[care.Service], who ma
 	}
 	if r.Balai != file.Here {
 		elsewhere = v.SpokenBalai(r.Balai)
-	} else if file.Write == nil && (file.Case.State != casework.OnOffer || r.Handoff == file.Case.Handoff) {
+	} else if file.Write == nil && !file.Case.Freezes(r.Balai, r.Handoff) {
 		s.change = v.CasePath("layanan", string(r.ID))
 	}
 	s.Author = cmp.Or(s.Author, who[r.By])

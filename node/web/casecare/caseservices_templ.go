@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -143,7 +142,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					if t.Write == nil {
+					if t.Write == nil && !t.Case.AwaitsHandover() {
 						templ_7745c5c3_Err = ui.Links([]ui.NavItem{
 							{Href: "/bengkel/baru?kasus=" + t.Case.Number, Label: v.T("workshop.askfor")},
 							{Href: "/kursus?kasus=" + t.Case.Number, Label: v.T("course.choose")},
@@ -207,7 +206,6 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 	})
 }
 
-//go:noinline
 func servicesGiven(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -293,7 +291,6 @@ func servicesGiven(v *visit, t servicesTab) templ.Component {
 	})
 }
 
-//go:noinline
 func bedAtSide(v *visit, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -476,8 +473,6 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 }
 
 // recordsAtSide lists devices or programmes. Its children stand below them.
-//
-//go:noinline
 func recordsAtSide(v *visit, k careparts.Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -70,7 +70,7 @@ func (t planTab) unbegun(assessments bool) []forms.Card {
 	})
 }
 
-func (t planTab) mayBegin() bool { return t.file.MayAdd() && t.file.Case.State != casework.Arriving }
+func (t planTab) mayBegin() bool { return t.file.MayCare() }
 
 // sheetLine offers to go on with a sheet that is open, and to fill in again one that is not.
 func (v *visit) sheetLine(t planTab, s forms.SheetCard) ui.LineProps {
@@ -79,7 +79,7 @@ func (v *visit) sheetLine(t planTab, s forms.SheetCard) ui.LineProps {
 		Note: format.JoinNonEmpty(caseparts.Author(v.Visit, t.file, s.Sheet.By, s.Sheet.Balai), words.ShortDate(v.Ctx, s.Sheet.At)),
 	}
 	offered := slices.ContainsFunc(t.forms.Offered, func(o forms.Card) bool { return o.Code == codeOf(s) })
-	frozen := t.file.Case.State == casework.OnOffer && s.Sheet.Handoff != t.file.Case.Handoff
+	frozen := t.file.Case.Freezes(s.Sheet.Balai, s.Sheet.Handoff)
 	switch newest, _ := t.newestOf(codeOf(s)); {
 	case !t.mayBegin() || newest.Sheet.ID != s.Sheet.ID:
 	case s.Ended.IsZero() && !frozen:

@@ -22,8 +22,6 @@ import (
 )
 
 // planTabBody is in the order of the work, but a plan stands first once there is one.
-//
-//go:noinline
 func planTabBody(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,7 +174,6 @@ func planTabBody(v *visit, t planTab) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetsGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -281,7 +278,6 @@ func sheetsGroup(v *visit, t planTab) templ.Component {
 	})
 }
 
-//go:noinline
 func conferencesGroup(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -375,7 +371,6 @@ func conferencesGroup(v *visit, file care.File) templ.Component {
 	})
 }
 
-//go:noinline
 func endingGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -463,8 +458,6 @@ func endingGroup(v *visit, t planTab) templ.Component {
 }
 
 // deathLink leads from the end of a case, also a closed one, to where a death is recorded.
-//
-//go:noinline
 func deathLink(v *visit, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -482,7 +475,7 @@ func deathLink(v *visit, c casework.Case) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if c.Died == "" && c.State != casework.HandedOver && c.State != casework.Arriving && v.May(casework.WriteCase) {
+		if c.Died == "" && (c.InCare() || c.State == casework.Closed) && v.May(casework.WriteCase) {
 			templ_7745c5c3_Err = ui.More(paths.Case(c.ID, "kematian"), v.T("death.link")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

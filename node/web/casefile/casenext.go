@@ -69,7 +69,8 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 		}
 	}
 	later = append(ofOthers, v.firstTasks(later)...)
-	if !f.Editable() && len(f.Waits.Items) > 0 && f.Waits.Items[0].Kind == waits.ToProtect { // safety waits for no handoff
+	needsSafety := len(f.Waits.Items) > 0 && f.Waits.Items[0].Kind == waits.ToProtect
+	if !f.Editable() && needsSafety || f.Case.AwaitsHandover() && len(pressing) > 0 { // safety and care wait for no handoff
 		next, pressing = pressing[0], pressing[1:]
 	}
 	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {

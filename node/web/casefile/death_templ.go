@@ -15,7 +15,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -51,7 +50,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.AnswersForPerson() {
+			if f.MayRecordDeath() {
 				templ_7745c5c3_Err = deathForm(v, form, v.T("death.save")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -63,7 +62,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 				}
 			}
 		} else {
-			if f.Case.State == casework.Open && f.AnswersForPerson() {
+			if f.Case.State == casework.Open && f.MayRecordDeath() {
 				templ_7745c5c3_Err = ui.NextStep(v.T("death.next"), v.T("death.close"), ui.GoTo(v.CasePath("terminasi"), v.T("death.close.go")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -86,7 +85,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if f.AnswersForPerson() {
+			if f.MayRecordDeath() {
 				templ_7745c5c3_Var4 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -172,7 +171,6 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func deathForm(v *visit, form *ui.Form, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -184,6 +184,9 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 	}
 	rec.Case, rec.Packet, rec.Trouble, rec.Frozen = c.ID, record.PacketHere, "", c.Revision
 	rec.Fetched = svc.cfg.Fetches.FetchedOf(id).Got
+	if err := record.BeginCare(tx, rec, svc.cfg.Records.Now()); err != nil {
+		return err
+	}
 	return errors.Join(svc.cfg.Documents.PutWithDocuments(tx, rec, b.Documents), svc.cfg.Families.AdoptLinks(tx, rec))
 }
 

@@ -128,6 +128,9 @@ func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.Hand
 		rec.Planned = n.When
 	case n.Kind == referral.NoteArrived:
 		rec.Arrived = n.When
+		if err := record.BeginCare(tx, rec, svc.cfg.Records.Now()); err != nil {
+			return 0, err
+		}
 	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
 		rec.Unreconciled = svc.cfg.Records.Now()
 	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Balai: // no balai settles it for the other

@@ -104,6 +104,11 @@ func (svc *Service) QueueActWith(
 	if err != nil {
 		return err
 	}
+	if a == ledger.Receive && !rec.Merger { // nobody travels in a merger
+		if err := svc.noteArrival(tx, rec.ID, w.Day); err != nil {
+			return err
+		}
+	}
 	row.HasWord = w.Said()
 	if row.Step, err = stepOf(in, a, rec, w); err != nil {
 		return err
@@ -112,6 +117,26 @@ func (svc *Service) QueueActWith(
 		return err
 	}
 	return svc.cfg.Outbox.PutMessage(tx, row, w)
+}
+
+// noteArrival takes a signed handover as the arrival, because it may wait days for a majority. A note of the arrival
+// is more exact, unless the handover names an earlier day. day may be empty.
+func (svc *Service) noteArrival(tx casework.Tx, id casework.HandoffID, day casework.Day) error {
+	rec, err := record.Need(tx, id)
+	if err != nil {
+		return err
+	}
+	now := svc.cfg.Records.Now()
+	if rec.Arrived.IsZero() {
+		rec.Arrived = now
+	}
+	if day != "" && day < casework.DayOf(rec.Arrived.In(svc.cfg.Zone)) {
+		rec.Arrived = day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
+	}
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	return record.BeginCare(tx, rec, now)
 }
 
 // messageOf returns what goes sealed with a step.

@@ -26,7 +26,7 @@ var endFields = map[string][]string{"incidents": {"done", "told"}}
 // InputsOf returns the fields of a record that can be changed now, which may be none.
 func (k Sheet) InputsOf(file care.File, r Row) []Input {
 	switch c := file.Case; {
-	case file.Write != nil, c.State == casework.OnOffer && r.handoff != c.Handoff:
+	case file.Write != nil, c.Freezes(r.Balai, r.handoff):
 		return nil
 	case r.Balai == file.Here, k.Part == care.PartMembers, isCurrentState(file.Care, r.Id):
 		return k.Inputs
