@@ -166,7 +166,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		case casework.Arriving:
-			title, more := v.arrivalState(f.Case)
+			title, more := arrivalState(v, f.Case)
 			templ_7745c5c3_Var5 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
