@@ -29,6 +29,7 @@ func (n *Node) openFeatures() error {
 	n.doors.add(api.BatchCalls(n.batches), batches.Pages(n.batches, n.cases.Care(), n.partners, n.proposals, n.workshop, n.reports))
 
 	n.medicines = new(medicines.Over(n.cases))
+	n.doors.add(api.TravelSheetCalls(n.cases, &n.folder.Names))
 	n.changes = web.NewChanges()
 	n.folder.DB.Watch(n.changes.Wrote)
 	n.shifts = shift.New(n.folder.Base(), n.cases)

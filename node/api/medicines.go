@@ -2,8 +2,10 @@ package api
 
 import (
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/directory"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 )
@@ -20,6 +22,18 @@ func (a careCalls) medicineRoutes() {
 		withBody(func(c call, b allergyInput) (care.Record[care.Allergies], error) {
 			return service.SetAllergies(c, c.by, c.caseID(), c.version, b.To, b.StrikeOut)
 		}))
+}
+
+// TravelSheetCalls serves the sheet that goes with a transferred person.
+func TravelSheetCalls(cases *caseload.Cases, names *directory.Names) Calls {
+	return func(a *API) {
+		r := a.chapter("professions")
+		r.get("/cases/{id}/travel-sheet", "getTravelSheet", access.Assist, or(casework.ReadCase)).does(
+			"What to print for the journey of a case that is on offer",
+			noInput(func(c call) (medicines.TravelSheet, error) {
+				return medicines.Over(cases).TravelSheet(c, c.by, c.caseID(), names)
+			}))
+	}
 }
 
 func orderRoutes(r chapter, service medicines.Service) {
@@ -57,7 +71,7 @@ func doseRoutes(r chapter, service medicines.Service) {
 		passIDBody(service.WriteDose))
 	r.post("/cases/{id}/doses/backlog", "answerBacklog", access.Assist).does("Give one answer for all overdue daily doses",
 		passIDBody(service.AnswerBacklog))
-	r.post("/cases/{id}/doses/return", "checkReturn", access.Assist).does("Say what was given or changed during an absence",
+	r.post("/cases/{id}/doses/return", "checkReturn", access.Assist).does("Say what was given or changed during an absence or a journey",
 		withBody(func(c call, b medicines.ReturnReport) (noContent, error) {
 			return done(service.CheckReturn(c, c.by, c.caseID(), b))
 		}))

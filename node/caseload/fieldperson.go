@@ -29,8 +29,7 @@ func (cs *Cases) FieldFacts(r *casework.Reader, by casework.Actor, c casework.Ca
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return FieldFacts{}, err
 	}
-	signs := file.signs(func(casework.Case) bool { return false }, func(casework.Case, casework.Secrecy) bool { return false })
-	facts := FieldFacts{Warning: protection.Warning(), Dangers: danger.KindsOf(plainSigns(signs)), Contacts: contacts, Bans: protection.Bans}
+	facts := FieldFacts{Warning: protection.Warning(), Dangers: file.kindsWithoutGrant(), Contacts: contacts, Bans: protection.Bans}
 	if protection.Allergies != nil {
 		records := []allergyRecord{{Data: *protection.Allergies}}
 		for _, shown := range care.AllergiesWithout(records, func(casework.Secrecy) bool { return true }) {

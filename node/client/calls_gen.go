@@ -482,7 +482,7 @@ func (c *Client) AnswerBacklog(ctx context.Context, id string, in BacklogAnswer)
 }
 
 // CheckReturn calls POST /api/v1/cases/{id}/doses/return.
-// Say what was given or changed during an absence.
+// Say what was given or changed during an absence or a journey.
 func (c *Client) CheckReturn(ctx context.Context, id string, in ReturnReport) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/doses/return", Body: in}, nil)
 }
@@ -1145,6 +1145,12 @@ func (c *Client) EndTracing(ctx context.Context, id string, row string) error {
 // Offer a case to another balai; 202, it waits in the outbox.
 func (c *Client) OfferTransfer(ctx context.Context, id string, in Terms) (Handoff, error) {
 	return call[Handoff](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/transfers", Body: in})
+}
+
+// GetTravelSheet calls GET /api/v1/cases/{id}/travel-sheet.
+// What to print for the journey of a case that is on offer.
+func (c *Client) GetTravelSheet(ctx context.Context, id string) (TravelSheet, error) {
+	return call[TravelSheet](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/travel-sheet"})
 }
 
 // ListVisits calls GET /api/v1/cases/{id}/visits.

@@ -4447,10 +4447,13 @@ type MedicineChart struct {
 	Status            MedicineStatus   `json:"status,omitzero"`
 	OpenDoses         []DoseSlot       `json:"openDoses,omitempty"`         // The newest 40 doses that wait for an answer, of any day
 	OpenCount         int              `json:"openCount,omitempty"`         // How many there are in all
-	Return            []DoseSlot       `json:"return,omitempty"`            // What checkReturn should answer: each medicine's last dose during the absence, and the rare ones
+	Return            []DoseSlot       `json:"return,omitempty"`            // What checkReturn should answer: each medicine's last dose during the absence and the rare ones, or a journey's newest 40
 	ReturnOthers      int              `json:"returnOthers,omitempty"`      // How many other doses of the absence are open
 	Incomplete        bool             `json:"incomplete,omitempty"`        // The last entries of the balai before have not arrived
-	Basis             string           `json:"basis,omitempty"`             // Send it with an order or a confirmation, to say that you have seen all this
+	Basis             string           `json:"basis,omitempty"`             // Send it with an order, a confirmation or a comparison, to say that you have seen all this
+	CameFrom          string           `json:"cameFrom,omitempty"`          // Whom to phone, while status has sheet
+	Travels           bool             `json:"travels,omitempty"`           // The case is on offer, and has a travel sheet
+	LastChange        time.Time        `json:"lastChange,omitzero"`         // While it travels: an older sheet must be printed again
 	ListedAllergies   *Allergies       `json:"listedAllergies,omitempty"`   // The list alone, for those who keep it
 	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Named by a warning or a form: add each with setAllergies, or strike it out
 }
@@ -4507,6 +4510,7 @@ type MedicineStatus struct {
 	Oldest     time.Time            `json:"oldest,omitzero"`   // The first of all those
 	AwayFrom   time.Time            `json:"awayFrom,omitzero"`
 	BackAt     time.Time            `json:"backAt,omitzero"`     // The person has returned, and nothing is offered until checkReturn
+	Sheet      string               `json:"sheet,omitempty"`     // After a transfer: awaited until checkReturn compares the travel sheet; differs while a brought line stays unconfirmed
 	ValidUntil time.Time            `json:"validUntil,omitzero"` // When an offer next begins or ends by itself
 }
 
@@ -6667,9 +6671,12 @@ type ReturnPreparedInput struct {
 
 // ReturnReport is the schema ReturnReport of the OpenAPI document.
 type ReturnReport struct {
-	Changed string    `json:"changed"`          // Whether a medicine was added, changed or stopped. Unless no, each line waits for a confirmation
-	Doses   []NewDose `json:"doses,omitempty"`  // What was given elsewhere, or not. A due dose without an answer stays open
-	Others  string    `json:"others,omitempty"` // The outcome of all other daily doses of the absence
+	Basis    string    `json:"basis,omitempty"`    // From getMedicines; needed with matching. 409 if the chart has changed since
+	Changed  string    `json:"changed"`            // Whether a medicine was added, changed or stopped. Unless no, each line waits for a confirmation
+	Doses    []NewDose `json:"doses,omitempty"`    // What was given elsewhere, or not. A due dose without an answer stays open
+	Giver    string    `json:"giver,omitempty"`    // Who gave the others
+	Matching []string  `json:"matching,omitempty"` // After a transfer: the lines that are the same on the travel sheet. They are confirmed if changed is no, which here says that the sheet has no other allergy or medicine
+	Others   string    `json:"others,omitempty"`   // The outcome of all other daily doses of the absence
 }
 
 // ReviewAnswer is the schema ReviewAnswer of the OpenAPI document.
@@ -7015,12 +7022,45 @@ type SharedMemo struct {
 	Others   string   `json:"others,omitempty"`   // Further parties in words, such as other balai
 }
 
+// SheetBalai is the schema SheetBalai of the OpenAPI document.
+type SheetBalai struct {
+	Code  string `json:"code"`
+	Name  string `json:"name"`
+	Town  string `json:"town,omitempty"`
+	Zone  string `json:"zone,omitempty"` // WIB, WITA or WIT; absent if not known
+	Phone string `json:"phone,omitempty"`
+}
+
 // SheetCard is the schema SheetCard of the OpenAPI document.
 type SheetCard struct {
 	Sheet  FormSheet `json:"sheet"`
 	Title  Label     `json:"title"`
 	Ended  time.Time `json:"ended,omitzero"`
 	ToSign bool      `json:"toSign,omitempty"` // Its form ends with a signature
+}
+
+// SheetDose is the schema SheetDose of the OpenAPI document.
+type SheetDose struct {
+	At   time.Time `json:"at"`
+	Dose string    `json:"dose"`
+}
+
+// SheetMedicine is the schema SheetMedicine of the OpenAPI document.
+type SheetMedicine struct {
+	Orders    []Prescription `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
+	Holds     []string       `json:"holds,omitempty"` // Why the chart offers none of its doses
+	Last      LastDose       `json:"last,omitzero"`
+	Next      []SheetDose    `json:"next,omitempty"`      // The next two, as they are due until the arrival
+	NotBefore time.Time      `json:"notBefore,omitzero"`  // When gap and maximum allow the next dose, if they delay it
+	Open      []SheetDose    `json:"open,omitempty"`      // The newest two overdue doses that wait for an answer
+	OpenCount int            `json:"openCount,omitempty"` // How many there are in all
+}
+
+// SheetStop is the schema SheetStop of the OpenAPI document.
+type SheetStop struct {
+	Name string    `json:"name"`
+	At   time.Time `json:"at"`
+	Why  string    `json:"why"`
 }
 
 // SheetView is the schema SheetView of the OpenAPI document.
@@ -7704,6 +7744,30 @@ type TracingWish struct {
 // TrainingSetting is the schema TrainingSetting of the OpenAPI document.
 type TrainingSetting struct {
 	On bool `json:"on"`
+}
+
+// TravelSheet is the schema TravelSheet of the OpenAPI document.
+type TravelSheet struct {
+	At         time.Time       `json:"at"` // When it was read. Read it again if lastChange of getMedicines is later
+	Number     string          `json:"number"`
+	Name       string          `json:"name"`
+	Sex        string          `json:"sex,omitempty"`
+	Born       string          `json:"born,omitempty"`
+	Language   string          `json:"language,omitempty"`
+	From       SheetBalai      `json:"from"`
+	To         SheetBalai      `json:"to"`
+	Planned    time.Time       `json:"planned,omitzero"`
+	Departed   time.Time       `json:"departed,omitzero"`
+	Warning    string          `json:"warning,omitempty"`
+	Dangers    []string        `json:"dangers,omitempty"`
+	Journey    string          `json:"journey,omitempty"`   // What the offer says about the journey, if you may read the case
+	Allergies  *Allergies      `json:"allergies,omitempty"` // Absent: not known
+	Medicines  []SheetMedicine `json:"medicines,omitempty"`
+	Stops      []SheetStop     `json:"stops,omitempty"`      // Of the last 31 days
+	Named      []string        `json:"named,omitempty"`      // Medicines that an assessment names and the list lacks
+	InPart     bool            `json:"inPart,omitempty"`     // You lack a grant, so the reader must phone for the full list; this does not say that anything is missing
+	Withheld   bool            `json:"withheld,omitempty"`   // Your chart has a medicine that you may not print. Keep this off the paper
+	Incomplete bool            `json:"incomplete,omitempty"` // The last entries of the balai before have not arrived
 }
 
 // Trip is the schema Trip of the OpenAPI document.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -33,6 +34,15 @@ func (p Profile) Nameplate() Nameplate {
 		plate.Phone = p.Phone
 	}
 	return plate
+}
+
+// Location returns the balai's time zone, or nil if that is not known.
+func (n Nameplate) Location() *time.Location {
+	hours, known := map[string]int{"WIB": 7, "WITA": 8, "WIT": 9}[n.Zone]
+	if !known {
+		return nil
+	}
+	return time.FixedZone(n.Zone, hours*3600)
 }
 
 // location is the place in the ministry's list, unless the balai is unlisted or has moved.

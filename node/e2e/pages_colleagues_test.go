@@ -23,6 +23,8 @@ var colleaguePages = []pageRow{
 	{name: "open doses", as: "worker", path: "/kasus/{served}/obat/tertunda", says: "Satu per satu"},
 	{name: "return of a nurse", as: "nurse", path: "/dampingan/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
 	{name: "open doses of a nurse", as: "nurse", path: "/dampingan/{served}/obat/tertunda", says: "Satu per satu"},
+	{name: "travel sheet", as: "worker", path: "/kasus/{frozen}/obat/lembar-jalan", says: "Obat yang diberikan di jalan"},
+	{name: "travel sheet of a nurse", as: "nurse", path: "/dampingan/{frozen}/obat/lembar-jalan", says: "mungkin tidak lengkap"},
 	{name: "brief with doses", as: "nurse", path: "/dampingan/{served}", says: "Obat hari ini"},
 	{name: "medicines of a nurse", as: "nurse", path: "/dampingan/{served}/obat", says: "Metformin 500 mg"},
 	{name: "medicine of a nurse", as: "nurse", path: "/dampingan/{served}/obat/{medicine}", says: "Hentikan obat ini"},

@@ -58,6 +58,7 @@ func buildWorld(t testing.TB) *world {
 	w.guarded(string(ani.ID))
 	nurse := joinTeam(w.srk, "nurse", "perawat", ani.ID)
 	away := w.srk.Open("Eko Contoh", nil)
+	w.srk.Must("head", "POST", "/cases/"+string(away.ID)+"/team", map[string]any{"user": nurse, "as": "perawat"}, nil)
 	h := w.srk.Offer(away.ID, "MGL", nil)
 	w.mgl.WaitStage(h.ID, "offered")
 	w.handOn(string(ani.ID))

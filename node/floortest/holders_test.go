@@ -13,6 +13,7 @@ var givesNothing = map[string]string{
 	"caseload":  "only asks whether there is a consent",
 	"directory": "a question for a place names nobody, and has no id of the case",
 	"letter":    "the record of a handover lies in the file",
+	"medicines": "the travel sheet goes to the destination of a transfer, which package handoff lists",
 	"waits":     "only asks whether the person has said stop",
 	"wishes":    "tells of what the others have given",
 }

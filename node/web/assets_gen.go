@@ -37,6 +37,7 @@ var PartFiles = map[string]string{
 	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
 	"selection.css":     "/aset/app-selection.0827c79d1a02.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
+	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.48809ddf1723.css",

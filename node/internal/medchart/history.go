@@ -61,6 +61,7 @@ type Arrival struct {
 	FileCame  time.Time // what Balai wrote before this is from an earlier stay
 	Balai     casework.BalaiCode
 	UTCOffset int
+	Cancelled bool // the person is back at the sender, and has no travel sheet
 }
 
 // An Allergy is one list of allergies, or one mention, for as long as it stood.

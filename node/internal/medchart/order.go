@@ -51,6 +51,12 @@ type Due struct {
 // At is when the dose is due.
 func (d Due) At() time.Time { return d.order.line.chart.timeOf(d.at) }
 
+// Line is the id of its medicine.
+func (d Due) Line() care.ID { return d.order.line.ID }
+
+// Amount is what its order says to give.
+func (d Due) Amount() string { return d.order.Data.Dose }
+
 // IsRare reports whether its order is due less often than daily.
 func (d Due) IsRare() bool { return d.order.Data.IsRare() }
 

@@ -24,6 +24,7 @@ type Status struct {
 
 	AwayFrom time.Time `json:"awayFrom,omitzero"`
 	BackAt   time.Time `json:"backAt,omitzero" doc:"The person has returned, and nothing is offered until checkReturn"`
+	Sheet    string    `json:"sheet,omitempty" doc:"After a transfer: awaited until checkReturn compares the travel sheet; differs while a brought line stays unconfirmed"`
 
 	ValidUntil time.Time `json:"validUntil,omitzero" doc:"When an offer next begins or ends by itself"`
 }
@@ -50,6 +51,7 @@ func (c *Chart) Status(now time.Time) (s Status) {
 	if away := c.UncheckedReturn(now); away != nil {
 		s.AwayFrom, s.BackAt = away.From, away.Until
 	}
+	s.Sheet = c.SheetState(now)
 	var rare []Due
 	oldest, recent := never, instantOf(now.Add(-RecentSpan))
 	for d := range c.open(t) {

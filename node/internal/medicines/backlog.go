@@ -1,6 +1,7 @@
 package medicines
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -81,6 +82,10 @@ type ReturnReport struct {
 	Doses   []NewDose `json:"doses,omitempty" doc:"What was given elsewhere, or not. A due dose without an answer stays open"`
 	Others  string    `json:"others,omitempty" enum:"taken,withheld,unknown" doc:"The outcome of all other daily doses of the absence"`
 	Changed string    `json:"changed" enum:"no,yes,unknown" doc:"Whether a medicine was added, changed or stopped. Unless no, each line waits for a confirmation"`
+	Giver   string    `json:"giver,omitempty" doc:"Who gave the others"`
+
+	Matching []care.ID `json:"matching,omitempty" doc:"After a transfer: the lines that are the same on the travel sheet. They are confirmed if changed is no, which here says that the sheet has no other allergy or medicine"`
+	Basis    string    `json:"basis,omitempty" doc:"From getMedicines; needed with matching. 409 if the chart has changed since"`
 }
 
 // awayDoses returns the open doses of the absences that nobody has asked about, the newest first.
@@ -101,24 +106,67 @@ func awayDoses(chart *medchart.Chart, now time.Time) (slots []care.Slot) {
 }
 
 // CheckReturn records what was given elsewhere, after which the chart offers doses again. The errors are those of WriteDose.
+// After a transfer it also records the comparison with the travel sheet.
 func (s Service) CheckReturn(ctx context.Context, by casework.Actor, id casework.CaseID, in ReturnReport) error {
 	return s.write(ctx, by, id, scope{ofDose, allDays}, func(c *change) error {
 		var faults casework.Checker
 		faults.OneOf("changed", in.Changed, Unchanged, Changed, MaybeChanged)
 		faults.OneOfOrEmpty("others", in.Others, sharedOutcomes...)
+		faults.Text("giver", in.Giver, casework.MaxValue)
+		if len(in.Matching) > 0 {
+			faults.Need("basis", in.Basis, casework.MaxValue)
+		}
 		if len(faults) > 0 {
 			return casework.Faulty(faults...)
+		}
+		if err := c.confirmMatching(in); err != nil {
+			return err
 		}
 		if err := c.writeDoses(in.Doses); err != nil {
 			return err
 		}
 		now := c.loader.Now
 		if in.Others != "" {
-			if err := c.answerAll(awayDoses(c.Chart, now), NewDose{Outcome: in.Others, Giver: Elsewhere}); err != nil {
+			if err := c.answerAll(awayDoses(c.Chart, now), NewDose{Outcome: in.Others, Giver: cmp.Or(in.Giver, Elsewhere)}); err != nil {
 				return err
 			}
 		}
 		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged}
 		return c.loader.Tx.Put(table.ReturnChecks, string(id), s.base.NewID(), check)
 	})
+}
+
+// confirmMatching is the one confirmation that a carer may write. It names only a line's own steps as seen, so an
+// allergy, the stop of another line and a duplicate still hold it (rules 7 and 8).
+func (c *change) confirmMatching(in ReturnReport) error {
+	now := c.loader.Now
+	if in.Basis != "" && in.Basis != c.basis(c.may) || len(in.Matching) > 0 && c.SheetState(now) == "" {
+		return ErrChanged
+	}
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Matching))) {
+		line := c.Line(id)
+		if line == nil {
+			return errNoMedicine
+		}
+		if in.Changed != Unchanged || !line.IsBrought(now) {
+			continue
+		}
+		if err := c.confirmBrought(line); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *change) confirmBrought(line *medchart.Line) error {
+	d, err := c.draft(line.ID)
+	if err != nil {
+		return err
+	}
+	d.step.Data.Confirms = true
+	if _, err := d.see(MedicineConfirmation{}, false); err != nil {
+		return err
+	}
+	_, err = d.save(line.Version())
+	return err
 }

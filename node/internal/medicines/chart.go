@@ -35,10 +35,14 @@ type MedicineChart struct {
 	Status       medchart.Status `json:"status,omitzero"`
 	OpenDoses    []care.Slot     `json:"openDoses,omitempty" doc:"The newest 40 doses that wait for an answer, of any day"`
 	OpenCount    int             `json:"openCount,omitempty" doc:"How many there are in all"`
-	Return       []care.Slot     `json:"return,omitempty" doc:"What checkReturn should answer: each medicine's last dose during the absence, and the rare ones"`
+	Return       []care.Slot     `json:"return,omitempty" doc:"What checkReturn should answer: each medicine's last dose during the absence and the rare ones, or a journey's newest 40"`
 	ReturnOthers int             `json:"returnOthers,omitempty" doc:"How many other doses of the absence are open"`
 	Incomplete   bool            `json:"incomplete,omitempty" doc:"The last entries of the balai before have not arrived"`
-	Basis        string          `json:"basis,omitempty" doc:"Send it with an order or a confirmation, to say that you have seen all this"`
+	Basis        string          `json:"basis,omitempty" doc:"Send it with an order, a confirmation or a comparison, to say that you have seen all this"`
+
+	CameFrom   casework.BalaiCode `json:"cameFrom,omitempty" doc:"Whom to phone, while status has sheet"`
+	Travels    bool               `json:"travels,omitempty" doc:"The case is on offer, and has a travel sheet"`
+	LastChange time.Time          `json:"lastChange,omitzero" doc:"While it travels: an older sheet must be printed again"`
 
 	Listed   *care.Allergies           `json:"listedAllergies,omitempty" doc:"The list alone, for those who keep it"`
 	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Named by a warning or a form: add each with setAllergies, or strike it out"`
@@ -56,11 +60,23 @@ func (s Service) Chart(ctx context.Context, by casework.Actor, id casework.CaseI
 	if len(faults) > 0 {
 		return chart, casework.Faulty(faults...)
 	}
+	err = s.read(ctx, by, id, ofMedicines, func(r *casework.Reader, c casework.Case, readsFile bool) error {
+		chart, err = s.chart(r, by, c, readsFile, cmp.Or(day, s.base.Today()))
+		return err
+	})
+	return stored.UnlessFailed(chart, err)
+}
+
+// read opens a case to read its file if by may, and otherwise to assist.
+func (s Service) read(
+	ctx context.Context, by casework.Actor, id casework.CaseID, what string,
+	do func(_ *casework.Reader, _ casework.Case, readsFile bool) error,
+) error {
 	act := access.Assist
 	if (access.Gate{}).Ever(by, casework.ReadCase) {
 		act = casework.ReadCase
 	}
-	err = s.base.ForReading().ReadVia(ctx, by, act, ofMedicines, func(r *casework.Reader) error {
+	return s.base.ForReading().ReadVia(ctx, by, act, what, func(r *casework.Reader) error {
 		c, err := r.Case(act, id)
 		readsFile := err == nil && act == casework.ReadCase
 		if errors.Is(err, casework.Forbidden) && act == casework.ReadCase { // a worker who is the nurse of this team
@@ -69,15 +85,13 @@ func (s Service) Chart(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err != nil {
 			return err
 		}
-		chart, err = s.chart(r, by, c, readsFile, cmp.Or(day, s.base.Today()))
-		return err
+		return do(r, c, readsFile)
 	})
-	return stored.UnlessFailed(chart, err)
 }
 
 func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, readsFile bool, day casework.Day) (MedicineChart, error) {
 	may, err := s.cases.Assistance().MedicineAccess(r, by, c, readsFile)
-	chart := MedicineChart{Day: day, InPart: may.InPart}
+	chart := MedicineChart{Day: day, InPart: may.InPart, Travels: c.State == casework.OnOffer && c.Died == ""}
 	switch {
 	case err != nil:
 		return chart, err
@@ -100,6 +114,15 @@ func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, r
 	chart.addLines(loader.Now)
 	chart.addOpenDoses(loader.Now)
 	chart.addAllergies(file, may)
+	if chart.Status.Sheet != "" {
+		chart.CameFrom = c.From
+	}
+	if chart.Travels {
+		chart.LastChange, err = lastChange(r, c, chart.Whole, file.Person)
+		if err != nil {
+			return chart, err
+		}
+	}
 	if may.Keeps || readsFile {
 		chart.Named, err = s.cases.Assistance().UnlistedMedicines(r, by, c, may, chart.Whole.Lines())
 	}
@@ -130,7 +153,8 @@ func (m *MedicineChart) addOpenDoses(now time.Time) {
 		m.Open[0].Medicines++
 	}
 	for _, slot := range awayDoses(m.Whole, now) {
-		if slot.Rare || !slices.ContainsFunc(m.Return, func(s care.Slot) bool { return s.Medicine == slot.Medicine }) {
+		isOnSheet := m.Status.Sheet != "" && len(m.Return) < maxShownOpen
+		if slot.Rare || isOnSheet || !slices.ContainsFunc(m.Return, func(s care.Slot) bool { return s.Medicine == slot.Medicine }) {
 			m.Return = append(m.Return, slot)
 		} else {
 			m.ReturnOthers++
@@ -141,10 +165,13 @@ func (m *MedicineChart) addOpenDoses(now time.Time) {
 func (m *MedicineChart) addAllergies(file File, may caseload.MedicineAccess) {
 	all := file.Person.Allergies
 	m.Allergies, m.Incomplete = all.Shown(may.Closed), all.Incomplete
+	if m.Gives {
+		m.Basis = File{m.Whole, file.Person}.basis(may)
+	}
 	if !m.Keeps {
 		return
 	}
-	m.Basis, m.Unlisted = file.basis(), file.UnlistedAllergies(may)
+	m.Unlisted = file.UnlistedAllergies(may)
 	if all.List.ID != "" {
 		m.Listed = &all.List.Data
 	}
@@ -157,12 +184,12 @@ func (f File) UnlistedAllergies(may caseload.MedicineAccess) []caseload.AllergyM
 	})
 }
 
-// allergyText is what those who keep the list see.
-func (f File) allergyText() string {
-	if shown := f.Person.Allergies.Shown(func(casework.Secrecy) bool { return false }); shown != nil {
+func (f File) allergyText(may caseload.MedicineAccess) string {
+	if shown := f.Person.Allergies.Shown(may.Closed); shown != nil {
 		return shown.Data.To
 	}
 	return ""
 }
 
-func (f File) basis() string { return f.Basis(f.allergyText()) }
+// basis is for a file without what may hides. Otherwise its changes would give a confidential medicine away.
+func (f File) basis(may caseload.MedicineAccess) string { return f.Basis(f.allergyText(may)) }

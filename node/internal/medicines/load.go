@@ -203,7 +203,7 @@ func (l Loader) addCancellation(h *medchart.History, ended casework.Step) error 
 		return s.Handoff == ended.Handoff && s.Balai != ended.Balai && !s.Data.Confirms && s.Data.Stopped == ""
 	}
 	if ended.Handoff != "" && slices.ContainsFunc(h.Steps, isDestinationsOrder) {
-		l.addLeg(h, ended.Balai, medchart.Arrival{At: ended.At, FileCame: ended.At, Balai: ended.Balai})
+		l.addLeg(h, ended.Balai, medchart.Arrival{At: ended.At, FileCame: ended.At, Balai: ended.Balai, Cancelled: true})
 	}
 	if ended.Balai != l.Here {
 		return nil

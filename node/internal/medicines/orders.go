@@ -121,7 +121,7 @@ func (d *draft) saysNothingNew() bool {
 // see names what the author has seen, and reports whether an allergy still stands against the step (rule 7).
 // Whoever begins a medicine has had the stops before them in the list.
 func (d *draft) see(in MedicineConfirmation, begins bool) (isAllergic bool, _ error) {
-	if in.Basis != "" && in.Basis != d.basis() {
+	if in.Basis != "" && in.Basis != d.basis(d.may) {
 		return false, ErrChanged
 	}
 	m := &d.step.Data
@@ -176,7 +176,7 @@ var faultAllergic = casework.Fault{
 func (d *draft) prescribe(in NewPrescription) error {
 	begins := d.isStopped() || d.step.Data.Name != strings.TrimSpace(in.Name)
 	faults := d.word(in)
-	isAllergic := !in.DespiteAllergy && care.Allergies{To: d.allergyText()}.Name(in.Name)
+	isAllergic := !in.DespiteAllergy && care.Allergies{To: d.allergyText(d.may)}.Name(in.Name)
 	if len(faults) == 0 { // only a real prescription is held against a confidential case
 		var err error
 		isAllergic, err = d.see(MedicineConfirmation{in.DespiteAllergy, in.Alongside, in.Basis}, begins)
@@ -187,7 +187,7 @@ func (d *draft) prescribe(in NewPrescription) error {
 	if isAllergic && begins {
 		faults = append(faults, faultAllergic)
 	}
-	if in.AllergiesCompared != nil && !*in.AllergiesCompared && d.allergyText() != "" {
+	if in.AllergiesCompared != nil && !*in.AllergiesCompared && d.allergyText(d.may) != "" {
 		faults.Addf("allergiesCompared", "compare this medicine with the allergies of this person, and confirm that")
 	}
 	return casework.Faulty(faults...)

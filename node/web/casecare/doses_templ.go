@@ -601,7 +601,12 @@ func returnFields(v *visit, f *ui.Form, m medicineDay, q returnQuestion) templ.C
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		hint := ui.FieldProps{Hint: m.show.Last(care.LastDose{Given: q.Last.Given}, q.Name)}
-		if q.Time == "" {
+		if q.Time == "" && m.Status.Sheet != "" {
+			templ_7745c5c3_Err = ui.Picks(f, q.field, v.T("arrival.any", "name", q.Name), v.returnOutcomes(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		} else if q.Time == "" {
 			templ_7745c5c3_Err = ui.Picks(f, q.field, v.T("return.any", "name", q.Name), v.returnOutcomes(), hint).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -652,7 +657,7 @@ func returnFields(v *visit, f *ui.Form, m medicineDay, q returnQuestion) templ.C
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Fold(v.T("return.when"), ui.FoldProps{Open: f.Fault(q.field+"-jam")+f.Value(q.field+"-jam") != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Fold(v.T("return.when"), ui.FoldProps{Open: m.Status.Sheet != "" && q.Time != "" || f.Fault(q.field+"-jam")+f.Value(q.field+"-jam") != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

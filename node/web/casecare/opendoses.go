@@ -13,6 +13,7 @@ import (
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 func (v *visit) showBacklog(f *ui.Form) error {
@@ -46,9 +47,13 @@ type returnQuestion struct {
 }
 
 func returnQuestions(m medicineDay) (questions []returnQuestion) {
+	if m.Status.Sheet == medchart.SheetDiffers { // the first comparison has asked
+		return nil
+	}
 	slots := slices.Clone(m.Return)
 	for _, line := range m.Status.Lines {
-		if !slices.ContainsFunc(slots, func(s care.Slot) bool { return s.Medicine == line.Line }) {
+		// A sheet may also have a dose that was given early on the way, or that the sender's server has not sent.
+		if m.Status.Sheet != "" || !slices.ContainsFunc(slots, func(s care.Slot) bool { return s.Medicine == line.Line }) {
 			slots = append(slots, care.Slot{Medicine: line.Line, Name: line.Orders[0].Name, Dose: line.Orders[0].Dose, Last: line.Last})
 		}
 	}
@@ -69,17 +74,27 @@ func (v *visit) showReturn(f *ui.Form) error {
 	}
 	if v.Request.Method == http.MethodGet {
 		for _, q := range returnQuestions(m) {
-			f.SetDate(q.field+"-hari", string(cmp.Or(q.Day, v.DayOf(m.Status.BackAt))))
+			f.SetDate(q.field+"-hari", string(cmp.Or(q.Day, v.DayOf(v.backAt(m)))))
 		}
+	}
+	if m.Gives && m.Status.Sheet != "" {
+		return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("arrival.title"), Form: f}, arrivalBody(v, f, m))
 	}
 	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("return.title"), Form: f}, returnBody(v, f, m))
 }
 
+// backAt is now after a transfer whose departure nobody has recorded.
+func (v *visit) backAt(m medicineDay) time.Time { return cmp.Or(m.Status.BackAt, v.Now()) }
+
 // readAnswer returns no dose for a medicine that was neither due nor given.
-func (v *visit) readAnswer(f *ui.Form, q returnQuestion, s medchart.Status) ([]medicines.NewDose, error) {
-	in := medicines.NewDose{Medicine: q.Medicine, Day: q.Day, Time: q.Time, Extra: q.Time == "", Giver: medicines.Elsewhere, AtDueTime: true}
-	in.Outcome = f.Value(q.field)
+func (v *visit) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medicines.NewDose, error) {
+	in := medicines.NewDose{Medicine: q.Medicine, Day: q.Day, Time: q.Time, Extra: q.Time == "", AtDueTime: true}
+	in.Outcome, in.Giver = f.Value(q.field), cmp.Or(f.Trim("giver"), medicines.Elsewhere)
 	at, err := v.readInstant(f, f.Date(q.field+"-hari"), q.field+"-jam")
+	if err != nil {
+		return nil, err
+	}
+	at, err = v.inChosenZone(f, m, at)
 	var faults casework.Checker
 	switch {
 	case err != nil:
@@ -93,7 +108,7 @@ func (v *visit) readAnswer(f *ui.Form, q returnQuestion, s medchart.Status) ([]m
 	case in.Extra && in.Outcome == care.DoseTaken && at.IsZero():
 		faults.Addf(q.field+"-jam", "is missing")
 	case in.Extra && at.IsZero():
-		at = s.BackAt
+		at = v.backAt(m)
 	}
 	in.GivenAt = at
 	return []medicines.NewDose{in}, casework.Faulty(faults...)
@@ -105,16 +120,14 @@ func (v *visit) checkReturn() error {
 		return err
 	}
 	errBeaten := casework.Conflict.Because("a colleague has answered meanwhile, so nothing was saved; look at the list again")
-	if m.Gives && m.Status.BackAt.IsZero() {
+	f := v.Form()
+	if m.Gives && (m.Status.BackAt.IsZero() && m.Status.Sheet == "" || f.Value(fieldSheetState) != m.Status.Sheet) {
 		return errBeaten
 	}
-	f := v.Form()
-	in := medicines.ReturnReport{Others: f.Value("others"), Changed: f.Value("changed")}
-	var faults []casework.Fault
-	for _, q := range returnQuestions(m) {
-		doses, err := v.readAnswer(f, q, m.Status)
-		in.Doses, faults = append(in.Doses, doses...), append(faults, casework.Faults(err)...)
+	if m.Gives && m.Status.Sheet != "" && f.Value("basis") != m.Basis {
+		return v.compareAgain(f, m)
 	}
+	in, faults := v.readReturn(f, m)
 	if len(faults) > 0 {
 		return v.ShowFaults(f, casework.Faulty(faults...), v.showReturn)
 	}
@@ -122,5 +135,26 @@ func (v *visit) checkReturn() error {
 	if errors.Is(err, casework.Conflict) {
 		return errBeaten
 	}
-	return v.Finish(f, err, v.showReturn, v.backToRound(v.ownHome("obat")), v.T("care.saved"))
+	told := v.T("care.saved")
+	if m.Status.Sheet != "" && (in.Changed != medicines.Unchanged || len(in.Matching) < len(m.Brought)) {
+		told = words.Sentences(told, v.phoneWords("arrival.phone", "arrival.phone.nonumber", m.CameFrom))
+	}
+	return v.Finish(f, err, v.showReturn, v.backToRound(v.ownHome("obat")), told)
+}
+
+func (v *visit) readReturn(f *ui.Form, m medicineDay) (in medicines.ReturnReport, faults []casework.Fault) {
+	in = medicines.ReturnReport{Others: f.Value("others"), Changed: f.Value("changed"), Giver: f.Trim("giver"), Basis: f.Value("basis")}
+	if m.Status.Sheet != "" {
+		in.Matching, faults = readMatching(f, m)
+	}
+	for _, q := range returnQuestions(m) {
+		doses, err := v.readAnswer(f, q, m)
+		in.Doses = append(in.Doses, doses...)
+		for _, fault := range casework.Faults(err) {
+			if !slices.Contains(faults, fault) {
+				faults = append(faults, fault)
+			}
+		}
+	}
+	return in, faults
 }

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
 
@@ -81,6 +82,17 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 	v.fillDepartureTime(f, h.Planned)
 	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)}, summary.Withheld > 0)
 	return v.showAboutHandoff(f, h, departSlug, body)
+}
+
+// travelSheetPath is "" unless somebody of this balai is about to be transferred, or on the way.
+func travelSheetPath(h referral.Handoff) string {
+	if h.Box != referral.Out || h.Kind != referral.Transfer || h.Case == "" || h.Died {
+		return ""
+	}
+	if h.Stage == "departed" || h.Stage == "accepted" && h.Stopped.IsZero() {
+		return paths.Case(h.Case, "obat/lembar-jalan")
+	}
+	return ""
 }
 
 // departureActs are the buttons of the form. The one that the address names comes first.

@@ -173,6 +173,9 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	if needsDriver(h.Handoff) && v.May(casework.ReadCase) {
 		others = append(others, ui.GoTo("/rujukan/pengantar/"+string(h.ID), v.T("driver.title")))
 	}
+	if path := travelSheetPath(h.Handoff); path != "" {
+		others = append(others, ui.GoTo(path, v.T("travel.title")))
+	}
 	if received && v.May(casework.PrepareAnswer) {
 		steps = slices.Concat(steps, []stepLink{{Slug: "kembalikan"}, {Slug: "teruskan"}})
 	}

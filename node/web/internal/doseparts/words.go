@@ -128,6 +128,11 @@ func (c Chart) Why(s care.Slot, said ...care.DoseHold) string {
 	return words.Sentences(text, c.V.T("dose.notbefore", "when", c.V.DayAndTime(s.NotBefore)))
 }
 
+// onlyAwaitsSheet reports whether the comparison with the travel sheet can lift all that holds a line.
+func onlyAwaitsSheet(s medchart.Status, line medchart.LineStatus) bool {
+	return s.Sheet == medchart.SheetAwaited && slices.Equal(line.Holds, []care.DoseHold{care.HoldUnreconciled})
+}
+
 // Despite returns holds as medicines.NewDose names them.
 func Despite(holds []care.DoseHold) string { return strings.Join(casework.StringsOf(holds...), " ") }
 

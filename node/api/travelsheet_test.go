@@ -1,0 +1,16 @@
+package api_test
+
+import (
+	"serasi/node/api"
+	"serasi/node/directory"
+)
+
+var _ = addRoom("travel sheet", func(w *world) api.Calls { return api.TravelSheetCalls(w.cases, new(directory.Names)) }, everySheetCall)
+
+func everySheetCall(w *world, do doer) {
+	at := w.open()
+	do(w, "budi", "GET", at+"/travel-sheet", "", 409)
+	w.do("head", "POST", at+"/transfers", offerBody).want(202)
+	do(w, "budi", "GET", at+"/travel-sheet", "", 200)
+	do(w, "desk", "GET", at+"/travel-sheet", "", 403)
+}
