@@ -2,7 +2,9 @@ package node
 
 import (
 	"serasi/node/api"
+	"serasi/node/casework"
 	"serasi/node/internal/batch"
+	"serasi/node/internal/carers"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
@@ -12,6 +14,7 @@ import (
 	"serasi/node/web/field"
 	"serasi/node/web/houses"
 	"serasi/node/web/mergers"
+	"serasi/replication/ledger"
 )
 
 // openFeatures builds the features that no other one calls.
@@ -38,6 +41,14 @@ func (n *Node) openFeatures() error {
 	n.fieldwork = fieldwork.New(fieldwork.Config{Base: n.folder.Base(), Cases: n.cases, Forward: n.handoffs.ForwardEntry})
 	n.doors.add(api.FieldCalls(n.fieldwork), field.Pages(n.fieldwork, n.cases, n.lists))
 
+	n.carers = carers.New(carers.Config{
+		Base:      n.folder.Base(),
+		Cases:     n.cases,
+		Courier:   n.courier,
+		Custodian: n.custodianOf,
+		Poll:      2 * n.folder.Config.Tuning.GossipInterval,
+	})
+
 	n.mergers = merger.New(merger.Config{
 		Base:       n.folder.Base(),
 		Members:    n.member.Successors,
@@ -50,4 +61,18 @@ func (n *Node) openFeatures() error {
 	})
 	n.doors.add(api.MergerCalls(n.mergers), mergers.Pages(n.mergers))
 	return nil
+}
+
+// custodianOf returns the balai that the ledger names for a case, or "".
+func (n *Node) custodianOf(handle string) (code casework.BalaiCode, _ error) {
+	id, err := ledger.ParseID(handle)
+	if err != nil {
+		return "", err
+	}
+	err = n.member.Ledger().View(func(v ledger.View) error {
+		custody, _ := v.Custody(id)
+		code = casework.BalaiCode(custody.Owner)
+		return nil
+	})
+	return code, err
 }

@@ -24,6 +24,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/internal/batch"
+	"serasi/node/internal/carers"
 	"serasi/node/internal/caselist"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/formedit"
@@ -85,6 +86,7 @@ type rooms struct {
 	mergers   *merger.Service
 	shifts    *shift.Service
 	medicines *medicines.Service
+	carers    *carers.Service
 	changes   *web.Changes
 	fieldwork *fieldwork.Service
 	once      *once.Book
@@ -101,7 +103,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork, r.medicines,
+		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork, r.medicines, r.carers,
 	}
 }
 

@@ -41,6 +41,9 @@ func (p *Privacy) AskErasure(ctx context.Context, by casework.Actor, id casework
 				return casework.Conflict.Because("somebody asked for this already; it waits for the second person")
 			}
 		}
+		if err := p.refuseEarlyAsking(tx, e); err != nil {
+			return err
+		}
 		if e.Due, err = touchRequestsToErase(tx, e.Cases...); err != nil {
 			return err
 		}
@@ -83,9 +86,11 @@ func (p *Privacy) showTraces(ctx context.Context, by casework.Actor, id string) 
 
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
 func (p *Privacy) addTraces(tx casework.Tx, by casework.Actor, e *Erasure) (err error) {
-	if e.Open() && p.gate.Ever(by, casework.Erase) {
-		e.Traces, err = p.cfg.Keepers().Traces(casework.AsNode(tx), e.Cases, e.Spared)
+	if !e.Open() || !p.gate.Ever(by, casework.Erase) {
+		return nil
 	}
+	found, err := p.inspect(tx, *e, true)
+	e.Traces, e.Owed = found.traces, found.owed(*e)
 	return err
 }
 
@@ -130,9 +135,6 @@ func (p *Privacy) casesWith(r *casework.Reader, by casework.Actor, id casework.C
 		}
 		if one.State != casework.Closed && one.State != casework.HandedOver {
 			return nil, casework.Conflict.Because("case %s is %s; only what is closed or handed over can be erased", one.Number, one.State)
-		}
-		if err := p.cfg.Keepers().MayErase(r, one); err != nil {
-			return nil, err
 		}
 		if h, held, err := holdOf(r, one.ID); err != nil {
 			return nil, err
@@ -194,6 +196,9 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by casework.Actor, id stri
 			return casework.Conflict.Because("the person has other cases than when this was asked; ask again")
 		}
 		e.Confirmed, e.Second = p.clock().UTC(), by.User
+		if err := p.settleDebts(r, e); err != nil {
+			return err
+		}
 		return errors.Join(putErasure(r, e), room.Raise(p.facts, r, room.Wish{Kind: room.Erasure, Cases: all, Local: e.Reason == ErasedAfterTerm}))
 	})
 	if err != nil {

@@ -29,6 +29,8 @@ const (
 	NoticeReport   = "report"      // the report of a month was signed; About: the month
 	NoticeClosed   = "closed day"  // somebody is expected on a Day that was closed since; About: the page of the appointment
 
+	NoticeUnsent = "erased unsent" // an erasure destroyed what a balai was still owed; About: the erasure, By: those balai
+
 	NoticeMerger     = "merger"      // this balai merges into another, or another into it; By: the name of the merged one
 	NoticeMergerDone = "merger done" // its cases have moved; the same
 	NoticeFormDraft  = "form draft"  // only the head may publish a draft; About: the form's code, By: its title

@@ -206,6 +206,8 @@ type Erasure struct {
 	Traces []room.Trace `json:"traces,omitempty" doc:"While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared"`
 	Shown  []string     `json:"shown,omitempty" doc:"Ids of the traces that may be erased. Confirming gets 409 once if another has come"`
 	Spared []string     `json:"spared,omitempty" doc:"Ids of those that stay"`
+
+	Owed *OwedData `json:"owed,omitempty" doc:"While it waits, for those who decide it: another balai still lacks something of these cases"`
 }
 
 // SparedTraces are those that an erasure leaves alone.

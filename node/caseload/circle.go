@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -45,6 +46,8 @@ type Circle struct {
 	People []Around `json:"people"`
 	Silent string   `json:"silent,omitempty" doc:"Why the person is not asked: secret, restricted or died"`
 	Hidden bool     `json:"hidden,omitempty" doc:"Your part in the team does not include the family"`
+
+	Carers []referral.DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them"`
 }
 
 // An Around is somebody around the person, as staff see them. A barred one has no telephone, and
@@ -100,6 +103,11 @@ func (cs *Cases) Circle(ctx context.Context, by casework.Actor, id casework.Case
 	return read(ctx, cs, by, ofCircle, id, func(r *casework.Reader, c casework.Case) (Circle, error) {
 		circle, err := cs.circleFor(r, by, c, lang)
 		circle.People = slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })
+		if err != nil || circle.Hidden || !isResponsible(c) {
+			return circle, err
+		}
+		isHere := func(l LinkRow) bool { return l.ConfirmedBy == cs.cfg.Balai } // then the relations say who may know of them
+		circle.Carers, err = CarersOf(r, string(c.ID), cs.cfg.Now(), isHere)
 		return circle, err
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
@@ -191,15 +192,12 @@ func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error)
 	}
 	var out []Match
 	for _, m := range cs.cfg.Index.Doubles(all.PersonOf(c.ID), 4*maxDoubles) {
-		if !m.Strong {
-			continue
-		}
-		other, err := casework.CaseOf(tx, m.Case)
-		if errors.Is(err, casework.NotFound) {
-			continue // erased since
-		}
+		other, likely, err := likelyDouble(tx, c, m, cs.cfg.Balai)
 		if err != nil {
 			return nil, fmt.Errorf("read a possible double: %w", err)
+		}
+		if !likely {
+			continue
 		}
 		decisions, err := all.Decisions(tx, func(one casework.Case) bool {
 			return c.Covers(one) || other.Covers(one) || one.ID == c.ID || one.ID == other.ID
@@ -215,6 +213,31 @@ func (cs *Cases) likelyDoubles(tx casework.Tx, c casework.Case) ([]Match, error)
 		}
 	}
 	return out, nil
+}
+
+// likelyDouble returns the case of a match that is strong. For a case that has returned, the same name is enough if
+// the other was opened here later: a restore may have lost the first, so that nobody was warned and a client's repeated
+// request opened it again.
+func likelyDouble(tx casework.Tx, c casework.Case, m Match, here casework.BalaiCode) (other casework.Case, likely bool, _ error) {
+	other, err := stored.Row[casework.Case](tx, table.Cases, m.Case, m.Case)
+	if err != nil || other.ID == "" || m.Strong { // no id: erased since
+		return other, other.ID != "", err
+	}
+	if other.From != "" || other.ID == c.ID {
+		return other, false, nil
+	}
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
+	leftHere := func(s casework.Step) bool { return s.What == casework.Came && s.Other == here }
+	isOlder := func(s casework.Step) bool { return !s.At.After(other.Opened) }
+	if err != nil || !slices.ContainsFunc(steps, leftHere) || !slices.ContainsFunc(steps, isOlder) {
+		return other, false, err
+	}
+	first, err := casework.PersonOf(tx, c)
+	if err != nil {
+		return other, false, err
+	}
+	second, err := casework.PersonOf(tx, other)
+	return other, strings.EqualFold(first.Name(), second.Name()), err
 }
 
 // countLikelyDoubles counts those of likelyDoubles that by may find: whoever may not know of a case is not told

@@ -28,6 +28,7 @@ func (cs *Cases) Keepers() []room.Keeper {
 		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted, Mend: cs.clearEarlierMoves},
 		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
 		room.PointingTo(table.Relations, func(r Relation) []casework.CaseID { return []casework.CaseID{r.Other} }),
+		room.PointingTo(table.FamilyLinks, func(r LinkRow) []casework.CaseID { return []casework.CaseID{r.Other} }),
 		room.PointingTo(table.SenderNumbers, func(id casework.CaseID) []casework.CaseID { return []casework.CaseID{id} }),
 	}
 }

@@ -1148,9 +1148,10 @@ type Choice struct {
 
 // Circle is the schema Circle of the OpenAPI document.
 type Circle struct {
-	People []Around `json:"people"`
-	Silent string   `json:"silent,omitempty"` // Why the person is not asked: secret, restricted or died
-	Hidden bool     `json:"hidden,omitempty"` // Your part in the team does not include the family
+	People []Around       `json:"people"`
+	Silent string         `json:"silent,omitempty"` // Why the person is not asked: secret, restricted or died
+	Hidden bool           `json:"hidden,omitempty"` // Your part in the team does not include the family
+	Carers []DistantCarer `json:"carers,omitempty"` // Of a child, if other balai serve them
 }
 
 // Circular is the schema Circular of the OpenAPI document.
@@ -2099,6 +2100,14 @@ type Display struct {
 	Keys   string `json:"keys"` // Shortcuts of the keyboard
 }
 
+// DistantCarer is the schema DistantCarer of the OpenAPI document.
+type DistantCarer struct {
+	Kinds      []string   `json:"kinds"`           // What they are to the child, such as parent or guardian
+	Balai      string     `json:"balai,omitempty"` // Absent after a move, until the new balai has confirmed
+	Confirmed  time.Time  `json:"confirmed"`
+	Separation Separation `json:"separation,omitzero"` // Why they were parted, without names
+}
+
 // Document is the schema Document of the OpenAPI document.
 type Document struct {
 	ID       string    `json:"id"`
@@ -2306,6 +2315,7 @@ type Erasure struct {
 	Traces    []Trace   `json:"traces,omitempty"` // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
 	Shown     []string  `json:"shown,omitempty"`  // Ids of the traces that may be erased. Confirming gets 409 once if another has come
 	Spared    []string  `json:"spared,omitempty"` // Ids of those that stay
+	Owed      *OwedData `json:"owed,omitempty"`   // While it waits, for those who decide it: another balai still lacks something of these cases
 }
 
 // Errand is the schema Errand of the OpenAPI document.
@@ -3069,6 +3079,7 @@ type Handoff struct {
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
 	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
 	Family       []FamilyMember    `json:"family,omitempty"`      // Relatives whose case or offer you may read; not in lists
+	Carers       []DistantCarer    `json:"carers,omitempty"`      // Of a child, if other balai serve them; not in lists
 }
 
 // HandoffGroup is the schema HandoffGroup of the OpenAPI document.
@@ -5347,6 +5358,12 @@ type Overview struct {
 	Agreed        bool       `json:"agreed"`
 	Beneficiary   bool       `json:"beneficiary,omitempty"` // The person is or was a beneficiary (PM), not only a prospective one
 	Checking      bool       `json:"checking,omitempty"`    // The node was restored or has just started, so the state of the case may be out of date
+}
+
+// OwedData is the schema OwedData of the OpenAPI document.
+type OwedData struct {
+	To    []string  `json:"to,omitempty"`   // Absent if a case is confidential
+	Until time.Time `json:"until,omitzero"` // From then on it can be confirmed all the same. Absent: only once all has arrived
 }
 
 // OwnLaw is the schema OwnLaw of the OpenAPI document.

@@ -42,8 +42,8 @@ type Message struct {
 	Kind Kind               `json:"kind"`
 	// About is the ID of the thing that it tells of. It waits only for earlier messages about the same.
 	About string `json:"about,omitempty"`
-	// Owner is whose key seals the body while it waits: a case, for example. If that key
-	// is shredded, the message is dropped without a call of Done. Empty: the node.
+	// Owner is whose key seals the body while it waits: a case, for example. An erasure of that
+	// case waits for the message. If the key is shredded all the same, the outcome is Erased. Empty: the node.
 	Owner string `json:"owner,omitempty"`
 	// Ref is an ID by which Done finds the sending room's row.
 	Ref  string `json:"ref,omitempty"`
@@ -56,6 +56,8 @@ type Message struct {
 	// Vital is for what ends something or protects somebody. It is queued however much waits: a death or a
 	// handover must not fail because a line is down. The things that are open bound how many there are.
 	Vital bool `json:"-"`
+	// Expendable is for what the other balai does not miss, such as a question. No erasure waits for it.
+	Expendable bool `json:"expendable,omitempty"`
 	// Gives names the thing of a case that the other balai holds from now on, as the room's room.Share knows it.
 	// Empty: About, if the release rests on a basis.
 	Gives room.Thing `json:"-"`
@@ -72,6 +74,9 @@ const (
 	Expired     Outcome = "expired"     // no answer in 30 days, so it may or may not have arrived
 	Gone        Outcome = "gone"        // that balai is no member any more
 	Stopped     Outcome = "stopped"     // it may not leave any more; an earlier try may have arrived
+	// Erased: its body was destroyed with the key of its Owner, and an earlier try may have arrived. Done may send
+	// what is still true. It must write nothing under an erased case, and may return NotFound.
+	Erased Outcome = "erased"
 )
 
 // Config is what a Courier needs. What has no default in its comment is required.

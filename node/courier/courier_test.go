@@ -121,7 +121,7 @@ func TestTheSenderLearnsWhyAMessageDidNotArrive(t *testing.T) {
 	p.must(p.send("SRK", "only MGL", "new"))
 	p.must(p.send("SRK", "list", "erased", "other"))
 	p.sent.Drop(func(k caseworktest.Key) bool { return k.Owner == "erased" })
-	p.deliver("MGL:other", "invalid:refused new:unsupported other:delivered")
+	p.deliver("MGL:other", "invalid:refused new:unsupported erased:erased other:delivered")
 	p.now = p.now.AddDate(0, 0, 31)
 	p.deliver("", "unavailable:expired behind:expired")
 }

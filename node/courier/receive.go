@@ -106,9 +106,9 @@ func (c *Courier) loadBudget() {
 	c.budget = peer.NewBudget(c.cfg.Clock, saved)
 }
 
-// Keepers look after the receipts.
+// Keepers look after the receipts, and make an erasure wait for what is owed.
 func (c *Courier) Keepers() []room.Keeper {
-	return []room.Keeper{{Table: table.CourierReceipts, Sweep: c.Sweep}}
+	return []room.Keeper{{Table: table.CourierReceipts, Sweep: c.Sweep}, {Table: table.CourierBodies, OwedTo: c.creditors}}
 }
 
 // Sweep forgets the receipts of messages that cannot come again. Their term is three times giveUpAfter,

@@ -26,6 +26,9 @@ type Thing struct {
 	ID   string // the room's own
 	// Awaited is true if somebody waits for its end, so that this balai cannot leave.
 	Awaited bool
+	// Case is set if the other balai waits for something that lies in this case. While the thing is
+	// Awaited, an erasure of the case waits too.
+	Case casework.CaseID
 }
 
 // A Post is the counter at which one room hands in its messages and gets those of others.
@@ -107,29 +110,4 @@ func decoding[T, R any](f func(casework.Tx, casework.BalaiCode, T) R) func(casew
 func (*Post) Queued(tx casework.Tx, to casework.BalaiCode, kind Kind, about string) (bool, error) {
 	list, err := queuedFor(tx, to)
 	return slices.ContainsFunc(list, func(q queued) bool { return q.Kind == kind && q.About == about }), err
-}
-
-// Unfinished names the rooms in which somebody waits for another member, and "messages" if the
-// queue holds any.
-func (c *Courier) Unfinished() (names []string, err error) {
-	err = c.cfg.Store.View(func(tx casework.Tx) error {
-		for _, p := range c.posts {
-			things, err := p.room.Open(tx)
-			if err != nil {
-				return err
-			}
-			if _, found := casework.First(things, func(t Thing) bool { return t.Awaited && c.isMember(t.With) }); found {
-				names = append(names, p.name)
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return nil, err
-	}
-	receivers, err := c.receivers()
-	if _, found := casework.First(receivers, c.isMember); found {
-		names = append(names, "messages")
-	}
-	return names, err
 }

@@ -272,7 +272,10 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 	} else if err != nil {
 		return "", err
 	}
-	if e.Body == nil || now.After(q.At.Add(giveUpAfter)) {
+	if e.Body == nil {
+		return Erased, nil
+	}
+	if now.After(q.At.Add(giveUpAfter)) {
 		return Expired, nil
 	}
 	text, err := json.Marshal(e)
@@ -329,7 +332,7 @@ func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 	})
 }
 
-// finish removes a message and tells its room, unless its owner was erased meanwhile.
+// finish removes a message and tells its room.
 func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
 	return c.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		if waits, err := isQueued(tx, q); !waits {
@@ -338,15 +341,28 @@ func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
 		if err := tx.Delete(table.CourierQueue, casework.NodeOwner, q.Row); err != nil {
 			return err
 		}
-		if found, err := tx.Get(table.CourierBodies, q.Owner, q.ID, new(json.RawMessage)); err != nil || !found {
+		found, err := tx.Get(table.CourierBodies, q.Owner, q.ID, new(json.RawMessage))
+		if err != nil {
 			return err
+		}
+		if !found {
+			return c.report(tx, q, Erased)
 		}
 		if err := tx.Delete(table.CourierBodies, q.Owner, q.ID); err != nil {
 			return err
 		}
-		if done := c.handlers[q.Kind].Done; done != nil {
-			return done(tx, q.Message, outcome)
-		}
-		return nil
+		return c.report(tx, q, outcome)
 	})
+}
+
+func (c *Courier) report(tx casework.Tx, q queued, outcome Outcome) error {
+	done := c.handlers[q.Kind].Done
+	if done == nil {
+		return nil
+	}
+	err := done(tx, q.Message, outcome)
+	if outcome == Erased && errors.Is(err, casework.NotFound) { // the room's rows went with the body
+		return nil
+	}
+	return err
 }

@@ -369,6 +369,9 @@ func (svc *Service) applyAtDestination(tx casework.Tx, rec *record.Record, s pul
 			rec.Packet = record.PacketNone
 		}
 		rec.Follow = "" // only a history that was lost had it received
+		if err := families.ReplaceHalves(tx, *rec, nil); err != nil {
+			return err
+		}
 		if rec.Case == "" {
 			return nil
 		}

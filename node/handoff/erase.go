@@ -29,7 +29,7 @@ func (svc *Service) Keepers() []room.Keeper {
 	})
 	return []room.Keeper{
 		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
-		{Table: table.Handoffs, Files: packetFiles, Needs: svc.documents.StillNeeds},
+		{Table: table.Handoffs, Files: packetFiles},
 	}
 }
 
@@ -108,6 +108,15 @@ func namesOf(tx casework.Tx, cases ...casework.CaseID) (nameSet, error) {
 		}
 	}
 	return names, nil
+}
+
+func withoutNames(tx casework.Tx, text string, cases ...casework.CaseID) (string, error) {
+	names, err := namesOf(tx, cases...)
+	if err != nil {
+		return "", err
+	}
+	names.redact(&text)
+	return text, nil
 }
 
 // redact replaces the names in texts, and reports whether it found any.

@@ -65,6 +65,7 @@ func (svc *Service) connect() {
 	})
 	svc.recipients = recipients.New(recipients.Config{
 		Base: cfg.Base, Ledger: cfg.Ledger, ReadsRecords: cfg.ReadsRecords, Records: svc.records, Disclosure: svc.disclosure,
+		Replica: svc.replica,
 	})
 	svc.notes = notes.New(notes.Config{
 		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
@@ -82,7 +83,8 @@ func (svc *Service) connect() {
 	})
 	svc.aligner = alignment.New(alignment.Config{Base: cfg.Base, Cases: cfg.Cases, Replica: svc.replica, Changes: svc.changes})
 	svc.families = families.New(families.Config{
-		Base: cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
+		WithoutNames: withoutNames,
+		Base:         cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
 	})
 	svc.obstacles = obstacles.New(obstacles.Config{
 		Base: cfg.Base, Cases: cfg.Cases, NoCases: cfg.NoCases, Records: svc.records, Replica: svc.replica,

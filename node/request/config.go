@@ -47,7 +47,7 @@ func New(cfg Config) (*Service, error) {
 	s.post = cfg.Courier.Join("requests", openRequests{s})
 	courier.Handle(s.post, kindPassed, courier.Handler[passed]{Receive: s.receivePassed, Done: s.passDone})
 	courier.Handle(s.post, kindCheck, courier.Handler[check]{Receive: s.receiveCheck, Done: s.checkDone})
-	courier.Handle(s.post, kindNews, courier.Handler[relayed]{Receive: s.receiveNews})
+	courier.Handle(s.post, kindNews, courier.Handler[relayed]{Receive: s.receiveNews, Done: newsDone})
 	return s, nil
 }
 

@@ -84,3 +84,15 @@ func TestAnAnswerReachesTheFirstBalaiDespiteAnErasure(t *testing.T) {
 	b.equal(b.list(desk), "[]")
 	b.equal(b.errands(desk), "[]")
 }
+
+// The request became a case at home. The erasure destroys the recall that still waits for the other balai.
+func TestARecallReachesTheOtherBalaiDespiteAnErasure(t *testing.T) {
+	b := newWorld(t).bks
+	b.ask(father)
+	b.passTo("GWA")
+	c := b.openCase(request.CaseFromRequest{})
+	b.erase(c.ID)
+	b.pass(day)
+	b.equal(b.gwa.errands(desk), "[]")
+	b.equal(b.store.Count(table.CourierQueue), 0)
+}

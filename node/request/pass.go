@@ -180,6 +180,9 @@ func (s *Service) announceChange(r *record) error {
 }
 
 func (s *Service) passDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if outcome == courier.Erased {
+		return withRequest(tx, m.About, func(r *record) error { return s.passAfterErasure(r, m.To) })
+	}
 	r, err := load(tx, ID(m.Ref))
 	switch {
 	case errors.Is(err, casework.NotFound):
@@ -266,4 +269,19 @@ func checkTexts(list []DatedText, limit int) (f casework.Checker) {
 		f.Prose("text", remark.Text, MaxMessage, true)
 	}
 	return f
+}
+
+// passAfterErasure replaces a message that an erasure has destroyed. Without a lost recall, the other balai would
+// go on looking for the person.
+func (s *Service) passAfterErasure(r *record, to casework.BalaiCode) error {
+	if r.To != to {
+		return s.sendRecall(r, to, r.TakenFrom == to)
+	}
+	if !r.isOpenAt(to) {
+		return nil
+	}
+	if err := s.send(r, true); !errors.Is(err, casework.Invalid) { // Invalid: that balai has left
+		return err
+	}
+	return nil
 }

@@ -85,11 +85,18 @@ func (s *Service) newsMessage(tx casework.Tx, id ID) (m courier.Message, mark re
 		body.At = s.cfg.Today().In(s.cfg.Zone)
 	}
 	text, err2 := json.Marshal(body)
-	if r.Erased { // the erasure has destroyed any news that was still queued, so the same news must count as changed
-		text = append(text, " erased"...)
-	}
 	m = courier.Message{To: r.From, Kind: kindNews, About: string(id), Owner: string(id), Body: body, Replaces: true}
 	return m, relayMark{id, hexDigest(string(text))}, cmp.Or(err, err2)
+}
+
+// newsDone has Relay send what is true now, if an erasure has destroyed the news that waited.
+func newsDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if outcome != courier.Erased {
+		return nil
+	}
+	return withRequest(tx, m.About, func(r *record) error {
+		return tx.Put(table.RelayedRequests, casework.NodeOwner, m.About, relayMark{ID: r.ID})
+	})
 }
 
 func (s *Service) receiveNews(tx casework.Tx, from casework.BalaiCode, in relayed) error {

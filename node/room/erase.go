@@ -85,17 +85,19 @@ func (ks Keepers) Traces(tx casework.Tx, cases []casework.CaseID, spared []strin
 	return list, err
 }
 
-// MayErase returns the refusal of the first feature that still needs c.
-func (ks Keepers) MayErase(tx casework.Tx, c casework.Case) error {
+// OwedTo returns the balai that still wait for something of c.
+func (ks Keepers) OwedTo(tx casework.Tx, c casework.Case) (all []casework.BalaiCode, _ error) {
 	for _, k := range ks {
-		if k.Needs == nil {
+		if k.OwedTo == nil {
 			continue
 		}
-		if err := k.Needs(tx, c); err != nil {
-			return err
+		some, err := k.OwedTo(tx, c)
+		if err != nil {
+			return nil, err
 		}
+		all = append(all, some...)
 	}
-	return nil
+	return all, nil
 }
 
 // Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It

@@ -30,8 +30,8 @@ type Keeper struct {
 	// Erase takes a person out of rows that must stay. It may be called again. nil: a row goes whole.
 	Erase func(ctx context.Context, erased Who, rows []Row) error
 
-	// Needs refuses the erasure of a case that must stay for now, and says why. It may be nil.
-	Needs func(tx casework.Tx, c casework.Case) error
+	// OwedTo returns the balai that still wait for something of a case, which its erasure would destroy. It may be nil.
+	OwedTo func(tx casework.Tx, c casework.Case) ([]casework.BalaiCode, error)
 
 	// Sweep destroys what has been kept long enough, once a day. A table with a term needs it.
 	Sweep func(ctx context.Context) error

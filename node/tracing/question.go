@@ -179,7 +179,9 @@ func (s *Service) sendBlinded(tx casework.Tx, m Matter, q *questionRow, balai ..
 }
 
 func stepMessage(m Matter, to casework.BalaiCode, step string, body questionStep) courier.Message {
-	return courier.Message{To: to, Kind: questionKind, About: m.ID, Owner: string(m.Case), Ref: m.ID + " " + step, Replaces: true, Body: body}
+	return courier.Message{
+		To: to, Kind: questionKind, About: m.ID, Owner: string(m.Case), Ref: m.ID + " " + step, Replaces: true, Expendable: true, Body: body,
+	}
 }
 
 // openQuestion returns a question that is under way with a balai.

@@ -35,7 +35,9 @@ func (s *Service) sendWord(tx casework.Tx, release standing.Release, m Matter, c
 		w.Details = &c.Ours
 	}
 	m.Told = []casework.BalaiCode{m.Balai}
-	err := s.post.Send(tx, release, courier.Message{To: m.Balai, Kind: wordKind, About: m.ID, Owner: string(m.Case), Replaces: true, Body: w})
+	err := s.post.Send(tx, release, courier.Message{
+		To: m.Balai, Kind: wordKind, About: m.ID, Owner: string(m.Case), Replaces: true, Expendable: true, Body: w,
+	})
 	if errors.Is(err, casework.Invalid) { // it is no member any more
 		return s.end(tx, m, false)
 	}

@@ -80,6 +80,7 @@ func formOf(f candidate, by casework.Actor) string {
 var pagesOfNotices = map[string]string{
 	access.NoticeIncident:    "/privasi/insiden/*",
 	access.NoticeErasure:     "/privasi/hapus/*",
+	access.NoticeUnsent:      "/privasi/hapus/*",
 	access.NoticeClosed:      "*",
 	access.NoticeFreed:       "/pertanyaan/*",
 	access.NoticeWebhook:     "/mitra/*/webhook",

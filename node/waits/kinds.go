@@ -226,6 +226,7 @@ var kinds = map[string]Kind{
 	// Notices.
 	ToKnow + access.NoticeGlass:       toOversee,
 	ToKnow + access.NoticeMisused:     toOversee,
+	ToKnow + access.NoticeUnsent:      toOversee,
 	ToKnow + access.NoticeErasure:     toOversee,
 	ToKnow + access.NoticeRequest:     toOversee,
 	ToKnow + access.NoticeIncident:    toOversee,

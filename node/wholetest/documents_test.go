@@ -64,7 +64,7 @@ func TestWorkGoesOnWhileDocumentsAreOnTheirWay(t *testing.T) {
 		erase := func() error {
 			return errOf(tmg.As("head").AskErasure(ctx, string(id), client.NewErasure{Reason: "masa simpan habis", Letter: "7/2026"}))
 		}
-		says("an erasure at the sender", erase(), "has not yet confirmed all documents")
+		says("an erasure at the sender", erase(), "KPG has not yet received everything")
 
 		retraction := r.retract(tmg, id, wrong.ID)
 		goOn()

@@ -76,7 +76,7 @@ func (r wishRound) onceDocumentsAreConfirmed(step func() error) {
 	var err error
 	r.WaitFor("the documents to be confirmed", func() bool {
 		err = step()
-		return err == nil || !strings.Contains(err.Error(), "has not yet confirmed all documents")
+		return err == nil || !strings.Contains(err.Error(), "has not yet received everything")
 	})
 	r.ok(err)
 }

@@ -212,7 +212,8 @@ func (f *requestForwarder) deliveryEnded(tx casework.Tx, m courier.Message, outc
 func (*requestForwarder) Open(tx casework.Tx) (open []courier.Thing, _ error) {
 	list, err := stored.Where(tx, table.Requests, awaitsResult)
 	for _, q := range list {
-		open = append(open, courier.Thing{With: q.Forwarded.To, ID: q.ID})
+		passedOn := q.Origin.Balai != "" // that balai hears the result only through this one
+		open = append(open, courier.Thing{With: q.Forwarded.To, ID: q.ID, Awaited: passedOn, Case: q.Case})
 	}
 	return open, err
 }

@@ -33,6 +33,7 @@ func (s *Service) say(tx casework.Tx, r *row, holder casework.BalaiCode, news Ne
 	m := courier.Message{To: holder, Kind: kindWord, About: r.ID, Ref: r.ID, Body: s.signed(s.wordFor(r, *l, news), r)}
 	if isOfLife(*r) { // a death that still waits for the line gives way to its correction
 		m.About = "life of " + string(r.Case)
+		m.Expendable = true
 	}
 	var err error
 	if isNews(r.Kind) {
@@ -70,13 +71,16 @@ func (s *Service) wordFor(r *row, l WishLine, news News) word {
 	return w
 }
 
-// sendNews is for a correction or a death, which a restriction holds back and an erasure takes along.
+// sendNews is for a correction or a death, which a restriction holds back.
 func (s *Service) sendNews(tx casework.Tx, id casework.CaseID, m courier.Message) error {
 	release, err := standing.MayLeave(tx, id, standing.Balai(m.To, ""), s.now())
 	if err != nil {
 		return err
 	}
 	m.Owner, m.Replaces, m.Vital = string(id), true, true
+	if release.Case().State == casework.HandedOver { // the responsible balai must hear of a death
+		m.Expendable = false
+	}
 	return s.post.Send(tx, release, m)
 }
 
@@ -120,7 +124,7 @@ func (s *Service) wordDone(tx casework.Tx, m courier.Message, outcome courier.Ou
 	switch outcome {
 	case courier.Delivered, courier.Expired:
 		return nil
-	case courier.Stopped:
+	case courier.Stopped, courier.Erased:
 		return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.withhold() })
 	}
 	return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.turnToLetter() })

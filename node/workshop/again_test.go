@@ -67,6 +67,17 @@ func TestAWithdrawalForgetsThePersonOfAnEndedOrder(t *testing.T) {
 	}
 }
 
+func TestAnOrderThatAnErasureDestroyedIsWithdrawnOnce(t *testing.T) {
+	w := newWorld(t)
+	c := w.mgl.open("Rizal")
+	w.mgl.ask(c, "SRK")
+	must(0, w.mgl.shred(w.ctx, string(c.ID)))
+	w.wire = ""
+	w.settle()
+	w.settle()
+	w.want("1 false 0", strings.Count(w.wire, `"withdrawn"`), strings.Contains(w.wire, "32 cm"), w.mgl.store.Count(table.CourierQueue))
+}
+
 func TestAFullQueueDoesNotRefuseADeath(t *testing.T) {
 	w := newWorld(t)
 	c := w.mgl.open("Rizal")

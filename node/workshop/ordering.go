@@ -153,6 +153,8 @@ func (s *Service) sendOrder(tx casework.Tx, release standing.Release, r provisio
 		Ref:   m.Order,
 		Body:  m,
 		Gives: orderAt(r.Data.Order).Thing,
+
+		Expendable: true, // orderDone withdraws it then
 	})
 }
 
@@ -217,7 +219,7 @@ func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.O
 	}
 	r, err := orderedDevice(tx, m.To, m.Ref)
 	// The workshop may have the order all the same, so a withdrawal that expired is sent again too.
-	if outcome == courier.Expired || outcome == courier.Stopped || r.Data.Order.State == Taken {
+	if outcome == courier.Expired || outcome == courier.Stopped || outcome == courier.Erased || r.Data.Order.State == Taken {
 		if err := s.tellWithdrawn(tx, m.To, m.Ref); err != nil {
 			return err
 		}

@@ -2,6 +2,7 @@ package referral
 
 import (
 	"fmt"
+	"time"
 
 	"serasi/node/casework"
 )
@@ -69,6 +70,14 @@ type FamilyMember struct {
 
 	ChildAndCarer bool         `json:"childAndCarer,omitempty" doc:"One of the two is a child whom the other cares for"`
 	Separations   []Separation `json:"separations,omitempty"`
+}
+
+// A DistantCarer cares for a child, and is served by another balai. That balai has confirmed that the child's file may say so.
+type DistantCarer struct {
+	Kinds      []string           `json:"kinds" doc:"What they are to the child, such as parent or guardian"`
+	Balai      casework.BalaiCode `json:"balai,omitempty" doc:"Absent after a move, until the new balai has confirmed"`
+	Confirmed  time.Time          `json:"confirmed"`
+	Separation Separation         `json:"separation,omitzero" doc:"Why they were parted, without names"`
 }
 
 // A Separation is the stated reason for a step that parts a child from their carer.

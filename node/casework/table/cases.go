@@ -64,7 +64,11 @@ var (
 	// The other CaseID; each end has a row.
 	Relations = ofCase("relations", "caseload.Relation", aboutOthers, aboutCase, searched, revokesNothing)
 
-	Holders = ofCase("holders", "room.Holding", aboutThisBalai, aboutCase, revokesNothing) // balai, way and thing
+	// The proof that it expects. Until the handover, the destination keeps them under the key of the handoff.
+	FamilyLinks = ofCase("family links", "caseload.LinkRow", aboutOthers, aboutCase, ownedBy(Varies), searched, revokesNothing)
+
+	Holders = ofCase("holders", "room.Holding", aboutThisBalai, aboutCase, revokesNothing)   // balai, way and thing
+	Waivers = ofCase("waivers", "courier.waiver", aboutThisBalai, aboutCase, revokesNothing) // CaseID
 	// Of the wish; without a case, under the key of the offer.
 	WishWords = ofCase("wish words", "wishes.News", aboutThisBalai, aboutCase, ownedBy(Varies), revokesNothing)
 

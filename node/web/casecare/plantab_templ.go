@@ -22,6 +22,8 @@ import (
 )
 
 // planTabBody is in the order of the work, but a plan stands first once there is one.
+//
+//go:noinline
 func planTabBody(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -174,6 +176,7 @@ func planTabBody(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetsGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -278,6 +281,7 @@ func sheetsGroup(v *visit, t planTab) templ.Component {
 	})
 }
 
+//go:noinline
 func conferencesGroup(v *visit, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -371,6 +375,7 @@ func conferencesGroup(v *visit, file care.File) templ.Component {
 	})
 }
 
+//go:noinline
 func endingGroup(v *visit, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -458,6 +463,8 @@ func endingGroup(v *visit, t planTab) templ.Component {
 }
 
 // deathLink leads from the end of a case, also a closed one, to where a death is recorded.
+//
+//go:noinline
 func deathLink(v *visit, c casework.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -171,6 +172,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func deathForm(v *visit, form *ui.Form, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -62,7 +62,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Group(v.T("circle.family"), ui.GroupProps{Note: format.CountNote(len(c.People) + len(c.Relatives)), ID: "keluarga"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Group(v.T("circle.family"), ui.GroupProps{Note: format.CountNote(len(c.People) + len(c.Relatives) + len(c.Carers)), ID: "keluarga"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -180,7 +180,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if len(c.People)+len(c.Relatives) > 0 {
+		if len(c.People)+len(c.Relatives)+len(c.Carers) > 0 {
 			templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -226,6 +226,12 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 				}
 				for _, r := range c.Relatives {
 					templ_7745c5c3_Err = ui.Someone(r.Card.Name, v.relativeLine(c, r)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+				for _, carer := range c.Carers {
+					templ_7745c5c3_Err = ui.Someone(caseparts.CarerKinds(v.Visit, carer), v.carerLine(carer)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/room"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
@@ -77,6 +78,14 @@ func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps 
 		line.Act = ui.PostTo(v.CasePath("kerabat"), v.T("family.unrelate"), "hapus", string(r.Other))
 	}
 	return line
+}
+
+func (v *visit) carerLine(c referral.DistantCarer) ui.SomeoneProps {
+	return ui.SomeoneProps{
+		About:     caseparts.CarerPlace(v.Visit, c),
+		Hears:     v.T("carer.ask.first"),
+		HearsNote: v.TOf("group.separated", "reason", c.Separation.Reason),
+	}
 }
 
 func (v *visit) howRelativeStands(r caseload.Relative) string {

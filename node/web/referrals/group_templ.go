@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -151,6 +152,8 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 }
 
 // personRow has the choice for one person, and their fields as children.
+//
+//go:noinline
 func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -305,6 +308,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 	})
 }
 
+//go:noinline
 func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -385,6 +389,7 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -472,6 +477,7 @@ func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -572,6 +578,7 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func personRecord(v *visit, f *ui.Form, row groupRow, keys ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

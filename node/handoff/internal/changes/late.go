@@ -216,7 +216,7 @@ func (svc openAddenda) Open(tx casework.Tx) (open []courier.Thing, err error) {
 			return true, nil
 		}
 		owner := casework.BalaiCode(known[handle].Owner)
-		open = append(open, courier.Thing{With: owner, ID: handle, Awaited: row.To == ""})
+		open = append(open, courier.Thing{With: owner, ID: handle, Awaited: row.To == "", Case: row.Case})
 		if row.To != "" && row.To != owner {
 			open = append(open, courier.Thing{With: row.To, ID: handle})
 		}

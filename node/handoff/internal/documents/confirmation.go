@@ -186,20 +186,18 @@ func (svc *Service) unconfirmed(tx casework.Tx) (open []fetch.Request, err error
 	return open, err
 }
 
-// StillNeeds refuses the erasure of a case that has left while its only documents may be here.
-func (svc *Service) StillNeeds(tx casework.Tx, c casework.Case) error {
-	open, err := svc.unconfirmed(tx)
-	if slices.ContainsFunc(open, func(a fetch.Request) bool { return a.Handle == c.Handle }) {
-		return casework.Conflict.Because("the next balai has not yet confirmed all documents of case %s; erase it when the referral shows that they have arrived", c.Number)
-	}
-	return err
-}
-
-// ErasedAt ends the wait for confirmations once the responsible balai has erased the case. A balai in between
-// that is offline must not delay the erasure here.
+// ErasedAt ends the wait for confirmations, and for all else that is owed, once the responsible balai has erased the case.
+// A balai in between that is offline must not delay the erasure here.
 func (svc *Service) ErasedAt(tx casework.Tx, balai casework.BalaiCode, handle string) error {
 	owner, err := svc.cfg.Replica.OwnerOf(handle)
 	if err != nil || owner != balai {
+		return err
+	}
+	id, err := svc.cfg.Records.ConfirmCase(tx, handle, "")
+	if err != nil {
+		return err
+	}
+	if err := courier.Waive(tx, id); err != nil {
 		return err
 	}
 	open, err := svc.unconfirmed(tx)
@@ -211,15 +209,30 @@ func (svc *Service) ErasedAt(tx casework.Tx, balai casework.BalaiCode, handle st
 	return err
 }
 
-// openDocuments tells the courier that this balai cannot leave yet. It sends no messages.
+// openDocuments tells the courier that this balai can neither leave nor erase the case yet. It sends no messages.
 type openDocuments struct{ *Service }
 
 func (svc openDocuments) Open(tx casework.Tx) (things []courier.Thing, err error) {
 	open, err := svc.unconfirmed(tx)
-	for _, a := range open {
-		things = append(things, courier.Thing{With: a.From, ID: a.ID(), Awaited: true})
+	if err != nil {
+		return nil, err
 	}
-	return things, err
+	for _, a := range open {
+		rec, _, err := record.Load(tx, a.Handoff)
+		if err != nil {
+			return nil, err
+		}
+		id, err := svc.cfg.Records.ConfirmCase(tx, a.Handle, rec.Case)
+		if err != nil {
+			return nil, err
+		}
+		owed, err := svc.cfg.Recipients.StillNeedsFile(tx, rec, a.From)
+		if err != nil {
+			return nil, err
+		}
+		things = append(things, courier.Thing{With: a.From, ID: a.ID(), Awaited: owed, Case: id})
+	}
+	return things, nil
 }
 
 func (svc openDocuments) Repeat(tx casework.Tx, t courier.Thing) error {

@@ -2,6 +2,7 @@ package documents
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -148,6 +149,9 @@ func (svc *Service) fetchDocument(ctx context.Context, a fetch.Request, d casewo
 	}
 	defer release()
 	d, err = stored.In(svc.cfg.Store.View, func(tx casework.Tx) (casework.Document, error) {
+		if returned, err := svc.hasReturned(tx, a); err != nil || returned {
+			return d, cmp.Or(err, packet.ErrLost)
+		}
 		return stored.Row[casework.Document](tx, table.Documents, a.Case, d.ID)
 	})
 	if err != nil || !a.Awaits(d) {
@@ -176,6 +180,17 @@ func (svc *Service) fetchDocument(ctx context.Context, a fetch.Request, d casewo
 		svc.cfg.Log.Warn("a document is not what was offered; it is fetched again", "handoff", a.Handoff, "document", d.ID, "err", err)
 	}
 	return errors.Join(err, svc.cfg.Files.DropPacket(file))
+}
+
+// hasReturned reports whether the case has gone back to the balai that was to send its documents. That balai
+// refuses them too, unless it is off or runs an earlier release.
+func (svc *Service) hasReturned(tx casework.Tx, a fetch.Request) (bool, error) {
+	owner, err := svc.cfg.Replica.OwnerOf(a.Handle)
+	if err != nil || owner != a.From {
+		return false, err
+	}
+	c, err := stored.Row[casework.Case](tx, table.Cases, a.Case, a.Case)
+	return c.State == casework.HandedOver, err
 }
 
 // takeDocument stores the content of d if it has the digest that the record states.

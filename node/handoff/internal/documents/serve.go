@@ -50,27 +50,37 @@ func (svc *Service) ReadyDocument(ctx context.Context, caller casework.BalaiCode
 	return svc.sealDocument(ctx, rec, a, d, to)
 }
 
-// releaseDocument returns a document that the balai of a may have now. The custodian may have any. Another balai gets
-// only those that were listed for it, and before the handover only while the person's consent holds.
+// mayHave returns nil if the balai of a may have a document now. The custodian may have any. Another balai gets only
+// those that were listed for it: during the transfer while the person's consent holds, and after it to pass them on.
+func (svc *Service) mayHave(tx casework.Tx, rec record.Record, a fetch.Request, id casework.DocumentID) error {
+	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
+	if err != nil || owner == a.From {
+		return err
+	}
+	_, refused := svc.cfg.Recipients.MayFetch(a.From, rec.LedgerID(), packet.PartPacket)
+	isDestination := refused == nil
+	listed := slices.Contains(a.Listed, id) || isDestination && slices.Contains(rec.Docs, id)
+	switch {
+	case listed && rec.HasEnded():
+		needs, err := svc.cfg.Recipients.StillNeedsFile(tx, rec, a.From)
+		if err != nil || needs {
+			return err
+		}
+	case listed && isDestination:
+		_, err := svc.cfg.Recipients.ReleasePart(tx, rec, packet.PartPacket, a.From)
+		return err
+	case !rec.HasEnded() && (listed || isDestination): // this node is behind, or was restored and has forgotten what it offered
+		return packet.ErrNotYet
+	}
+	return packet.ErrLost
+}
+
+// releaseDocument returns a document that the balai of a may have now.
 func (svc *Service) releaseDocument(
 	tx casework.Tx, rec record.Record, a fetch.Request, id casework.DocumentID,
 ) (d casework.Document, err error) {
-	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
-	if err != nil {
+	if err := svc.mayHave(tx, rec, a, id); err != nil {
 		return d, err
-	}
-	_, notOffered := svc.cfg.Recipients.MayFetch(a.From, rec.LedgerID(), packet.PartPacket)
-	offered := notOffered == nil && slices.Contains(rec.Docs, id)
-	switch {
-	case owner == a.From, slices.Contains(a.Listed, id), offered && rec.Stage == ledger.Received.String():
-	case offered:
-		if _, err := svc.cfg.Recipients.ReleasePart(tx, rec, packet.PartPacket, a.From); err != nil {
-			return d, err
-		}
-	case notOffered == nil && !rec.HasEnded(): // a restored node has forgotten what it offered
-		return d, packet.ErrNotYet
-	default:
-		return d, packet.ErrLost
 	}
 	here, err := svc.cfg.Records.ConfirmCase(tx, rec.Handle, rec.Case)
 	if err != nil {

@@ -17,6 +17,9 @@ type Cases interface {
 // Config is what a Service needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	room.Base
+	// WithoutNames returns a text without the names and numbers of the people of some cases.
+	WithoutNames func(tx casework.Tx, text string, cases ...casework.CaseID) (string, error)
+
 	Cases Cases
 
 	Records     *record.Store

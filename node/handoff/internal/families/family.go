@@ -236,6 +236,21 @@ func (svc *Service) StoreSeparations(tx casework.Tx, rec record.Record, w *recor
 		if r.knownThere {
 			w.Family.Separations = append(w.Family.Separations, s)
 		}
+		if w.Act != ledger.Depart.String() {
+			continue
+		}
+		w.Family.Halves = &[]caseload.FamilyLink{} // MessageToSeal fills them in, with the reason if it may travel
+		if err := svc.keepReasonWithCases(tx, rec.Case, r.caseID, s.Separation); err != nil {
+			return err
+		}
 	}
 	return record.PutCorrespondence(tx, rec, p)
+}
+
+// keepReasonWithCases takes the names out, because the reason goes to a balai that has only one of the two.
+func (svc *Service) keepReasonWithCases(tx casework.Tx, id, relative casework.CaseID, s referral.Separation) (err error) {
+	if s.Reason, err = svc.cfg.WithoutNames(tx, s.Reason, id, relative); err != nil {
+		return err
+	}
+	return caseload.NoteSeparation(tx, id, relative, s)
 }

@@ -18,7 +18,8 @@ import (
 )
 
 // Relations travel beside the summary and never in the case file, which more people read. A link names
-// only a case that the destination has or was offered, so the later of two travellers brings it.
+// only a case that the destination has or was offered, so the later of two travellers brings it. For every other route,
+// each case takes along one half of each relation: see caseload.FamilyLink.
 
 const (
 	MaxLinks = 60 // of one offer
@@ -30,7 +31,14 @@ const (
 // them, the relatives' offers and the departure bring them.
 func (svc *Service) WithLinks(tx casework.Tx, rec record.Record, sum referral.Summary) (record.SealedOffer, error) {
 	links, err := svc.linksToSend(tx, rec)
-	offer := record.SealedOffer{Summary: sum, Links: links}
+	if err != nil {
+		return record.SealedOffer{}, err
+	}
+	halves, err := svc.halvesToSend(tx, rec)
+	offer := record.SealedOffer{Summary: sum, Links: links, Halves: halves}
+	if envelope.CheckPayloadSize(offer) != nil {
+		offer.Halves = nil
+	}
 	if envelope.CheckPayloadSize(offer) != nil {
 		offer.Links = nil
 	}
@@ -49,12 +57,53 @@ func (svc *Service) MessageToSeal(tx casework.Tx, row outbox.Row) (record.Messag
 		return plain, err
 	}
 	links, err := svc.linksToSend(tx, rec)
+	if err != nil {
+		return plain, err
+	}
+	halves, err := svc.halvesToSend(tx, rec)
+	plain.Family.Halves = nil // StoreSeparations has only reserved the place
 	linked := plain
-	linked.Family.Links = &links
+	linked.Family.Links, linked.Family.Halves = &links, &halves
+	if envelope.CheckPayloadSize(linked) != nil {
+		linked.Family.Halves = nil
+	}
 	if envelope.CheckPayloadSize(linked) != nil {
 		return plain, err
 	}
 	return linked, err
+}
+
+// halvesToSend never returns nil, which would travel as "no news".
+func (svc *Service) halvesToSend(tx casework.Tx, rec record.Record) ([]caseload.FamilyLink, error) {
+	halves := []caseload.FamilyLink{}
+	if rec.Kind != referral.Transfer || rec.Case == "" || rec.Erased {
+		return halves, nil
+	}
+	found, err := caseload.FamilyLinksOf(tx, rec.Case, svc.cfg.Balai, svc.cfg.Records.Now().In(svc.cfg.Zone))
+	return append(halves, found...), err
+}
+
+// ReplaceHalves keeps the halves that came with a transfer until its handover. With none, it removes them.
+func ReplaceHalves(tx casework.Tx, rec record.Record, halves []caseload.FamilyLink) error {
+	if rec.Box != referral.In || rec.Held == "" || rec.Erased {
+		return nil
+	}
+	return caseload.ReplaceOfferedLinks(tx, rec.Held, rec.Handle, halves)
+}
+
+// CarersOf returns the carers at other balai that the destination's referral shows beside its family.
+func (svc *Service) CarersOf(tx casework.Tx, rec record.Record, p record.Correspondence) ([]referral.DistantCarer, error) {
+	if rec.Box != referral.In || rec.Held == "" || rec.Erased {
+		return nil, nil
+	}
+	now := svc.cfg.Records.Now().In(svc.cfg.Zone)
+	if rec.Stage == ledger.Received.String() && rec.Case != "" {
+		return caseload.CarersOf(tx, string(rec.Case), now, nil)
+	}
+	isInFamily := func(r caseload.LinkRow) bool {
+		return slices.ContainsFunc(p.Links, func(l record.FamilyLink) bool { return l.Handle == r.Carer.Handle })
+	}
+	return caseload.CarersOf(tx, rec.Held, now, isInFamily)
 }
 
 func (svc *Service) linksToSend(tx casework.Tx, rec record.Record) ([]record.FamilyLink, error) {
@@ -150,6 +199,9 @@ func StoreFamilyNews(
 	case rec.Kind != referral.Transfer || rec.Erased:
 		return nil
 	case offer != nil:
+		if err := ReplaceHalves(tx, rec, offer.Halves); err != nil {
+			return err
+		}
 		return replaceLinks(tx, rec, p, offer.Links)
 	case step == nil:
 		return nil
@@ -163,6 +215,11 @@ func StoreFamilyNews(
 	}
 	if news.Links == nil || act != ledger.Depart {
 		return nil
+	}
+	if news.Halves != nil {
+		if err := ReplaceHalves(tx, rec, *news.Halves); err != nil {
+			return err
+		}
 	}
 	return replaceLinks(tx, rec, p, *news.Links)
 }
@@ -249,7 +306,7 @@ func (svc *Service) AdoptLinks(tx casework.Tx, rec record.Record) error {
 			return err
 		}
 	}
-	return nil
+	return caseload.AdoptFamilyLinks(tx, rec.Held, rec.Case)
 }
 
 // EraseLinks takes erased people out of their relatives' transfers.

@@ -1,10 +1,12 @@
 package recipients
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/handoff/internal/fetch"
@@ -34,6 +36,11 @@ func (svc *Rules) ReleasePart(tx casework.Tx, rec record.Record, part string, to
 	if rec.Case == "" { // it never came or was lost, which plainPart tells
 		return standing.WithoutCase(), nil
 	}
+	if part == packet.PartPacket {
+		if needs, err := svc.StillNeedsFile(tx, rec, to); err != nil || !needs {
+			return standing.Release{}, cmp.Or(err, packet.ErrLost)
+		}
+	}
 	release, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, to)
 	switch {
 	case errors.Is(err, casework.NotFound): // lost or erased, which plainPart tells
@@ -44,6 +51,29 @@ func (svc *Rules) ReleasePart(tx casework.Tx, rec record.Record, part string, to
 		return standing.Release{}, packet.ErrLost
 	}
 	return release, err
+}
+
+// StillNeedsFile reports whether a balai that got the file under a transfer that has ended is responsible for the
+// case, or must pass on what it gets. It need not once the case has stayed here or come back: from then on this balai
+// serves whoever is responsible.
+func (svc *Rules) StillNeedsFile(tx casework.Tx, rec record.Record, balai casework.BalaiCode) (bool, error) {
+	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
+	if err != nil || owner == balai {
+		return err == nil, err
+	}
+	if owner == svc.cfg.Balai || rec.HasFailed() && rec.To == balai {
+		return false, nil
+	}
+	if rec.Case == "" {
+		return true, nil
+	}
+	cameBack := false
+	err = tx.Each(table.CaseHandoffs, string(rec.Case), "", func(id string, _ func(any) error) (bool, error) {
+		later, _, err := record.Load(tx, casework.HandoffID(id))
+		cameBack = later.Box == referral.In && later.Stage == ledger.Received.String() && later.Epoch > rec.Epoch
+		return !cameBack, err
+	})
+	return !cameBack, err
 }
 
 // MayFetch decides by the ledger who gets what.

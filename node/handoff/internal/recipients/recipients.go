@@ -18,6 +18,7 @@ type Config struct {
 	ReadsRecords func(casework.BalaiCode) (reads, known bool)
 
 	Records    *record.Store
+	Replica    *replica.Ledger
 	Disclosure *disclosure.Policy
 }
 

@@ -21,6 +21,8 @@ type Separation struct {
 type SealedOffer struct {
 	referral.Summary
 	Links []FamilyLink `json:"links,omitempty"`
+	// Halves stay with the case, and link it to relatives wherever they meet later.
+	Halves []caseload.FamilyLink `json:"halves,omitempty"`
 }
 
 // A FamilyLink says what the person of another case is to the person of a transfer.
@@ -35,6 +37,8 @@ type FamilyLink struct {
 type familyNews struct {
 	Links       *[]FamilyLink `json:"links,omitempty"` // with a departure: they replace those of the offer
 	Separations []Separation  `json:"separations,omitempty"`
+
+	Halves *[]caseload.FamilyLink `json:"halves,omitempty"` // like Links
 }
 
 // A Message is what travels sealed with a step. The salt keeps anyone from testing guesses
@@ -50,7 +54,9 @@ type Message struct {
 }
 
 // Said reports whether there is anything in m that the other side should read.
-func (m Message) Said() bool { return m.IsRemark() || len(m.Family.Separations) > 0 }
+func (m Message) Said() bool {
+	return m.IsRemark() || len(m.Family.Separations) > 0 || m.Family.Halves != nil
+}
 
 // IsRemark reports whether m has something for every reader of the handoff.
 func (m Message) IsRemark() bool { return m.Text != "" || len(m.Form) > 0 || m.Day != "" }

@@ -192,6 +192,9 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
 	case s == permission.Whole:
+		if h.Carers, err = svc.cfg.Families.CarersOf(tx, rec, p); err != nil {
+			return h, err
+		}
 		return svc.withholdSensitive(tx, by, h)
 	}
 	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })

@@ -1,0 +1,124 @@
+package carers
+
+import (
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/table"
+)
+
+// A question names no child. Its receiver stores nothing of it.
+type question struct {
+	Carers []asked `json:"carers"`
+}
+
+type asked struct {
+	Handle string `json:"handle"`
+	Proof  string `json:"proof"` // that the asker holds the other half of a link of that case
+}
+
+// An answer lists proofs. It leaves out a case that is arriving or has left, because one of the two ledgers is behind.
+type answer struct {
+	Shown   []string `json:"shown,omitempty"`
+	Refused []string `json:"refused,omitempty"`
+}
+
+func (s *Service) receiveQuestion(tx casework.Tx, from casework.BalaiCode, q question) error {
+	malformed := func(a asked) bool { return !casework.IsID(a.Handle) || !casework.IsID(a.Proof) }
+	if len(q.Carers) > maxAsked || slices.ContainsFunc(q.Carers, malformed) {
+		return casework.Invalid
+	}
+	a, err := s.answerTo(tx, q)
+	if err != nil {
+		return err
+	}
+	return s.send(tx, from, kindAnswer, a)
+}
+
+func (s *Service) answerTo(tx casework.Tx, q question) (a answer, _ error) {
+	cases, err := s.casesByHandle(tx, q)
+	if err != nil {
+		return a, err
+	}
+	for _, one := range q.Carers {
+		c := cases[one.Handle]
+		if c.State == casework.Arriving || c.State == casework.HandedOver {
+			continue
+		}
+		shown, err := caseload.MayShowCarer(tx, c, one.Proof, s.cfg.Balai, s.cfg.Now())
+		switch {
+		case err != nil:
+			return a, err
+		case shown:
+			a.Shown = append(a.Shown, one.Proof)
+		default:
+			a.Refused = append(a.Refused, one.Proof)
+		}
+	}
+	return a, nil
+}
+
+// casesByHandle finds the cases that q names. One that has never travelled is in no index, but has a relation here.
+func (s *Service) casesByHandle(tx casework.Tx, q question) (map[string]casework.Case, error) {
+	candidates, allPlaced := map[casework.CaseID]bool{}, true
+	for _, one := range q.Carers {
+		id, placed, err := s.cfg.Cases.Place(tx, one.Handle)
+		if err != nil {
+			return nil, err
+		}
+		if placed {
+			candidates[id] = true
+		}
+		allPlaced = allPlaced && placed
+	}
+	if !allPlaced {
+		err := tx.All(table.Relations, func(owner, _ string, _ func(any) error) (bool, error) {
+			candidates[casework.CaseID(owner)] = true
+			return true, nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	cases := map[string]casework.Case{}
+	for id := range candidates {
+		c, err := caseload.VisibleCase(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		cases[c.Handle] = c
+	}
+	return cases, nil
+}
+
+// receiveAnswer believes only the balai that serves the carer now.
+func (s *Service) receiveAnswer(tx casework.Tx, from casework.BalaiCode, a answer) error {
+	if len(a.Shown)+len(a.Refused) > maxAsked {
+		return casework.Invalid
+	}
+	links, err := linksToCarers(tx)
+	if err != nil {
+		return err
+	}
+	for _, l := range links {
+		at, err := s.custodianOf(l)
+		switch {
+		case err != nil:
+			return err
+		case at != from:
+			continue
+		case slices.Contains(a.Refused, l.Proof):
+			l.LinkRow = l.WithoutCarer()
+			l.Withheld = true
+		case slices.Contains(a.Shown, l.Proof):
+			l.Confirmed, l.ConfirmedBy = s.cfg.Now().UTC(), from
+		default:
+			continue
+		}
+		if err := l.Put(tx, l.owner); err != nil {
+			return err
+		}
+	}
+	return nil
+}
