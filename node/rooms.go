@@ -258,6 +258,7 @@ func (n *Node) openHandoffs() (err error) {
 		Courier:    n.courier,
 		Outage:     n.outage,
 		BalaiName:  n.BalaiName,
+		DutyPhone:  func(code casework.BalaiCode) string { return f.Names.Of(code).Phone },
 		Sign:       f.ID.SignCommand,
 		NewTimedID: folder.NewTimedID,
 		Tell:       n.accounts.Tell,

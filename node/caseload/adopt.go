@@ -21,6 +21,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	}
 	m := &merger{caseTx: f, from: from, blobs: blobs}
 	for _, part := range []func() error{
+		func() error { return m.secrecy(a.NewGroups) },
 		func() error { return m.person(casework.Person{Claims: a.Claims}, false) },
 		func() error { return m.lateNotes(a.ownNotes()) },
 		func() error { return m.documents(a.Documents) },
@@ -35,10 +36,15 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 			return err
 		}
 	}
-	if !m.added {
+	if m.added {
+		if err := f.save(true); err != nil {
+			return err
+		}
+	}
+	if a.NewDeath == nil {
 		return nil
 	}
-	return f.save(true)
+	return cs.TakeDeath(tx, id, *a.NewDeath, from)
 }
 
 // Adopt puts a case that another balai sends into the store, as arriving, with

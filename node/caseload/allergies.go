@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/copies"
 	"serasi/node/internal/medchart"
@@ -24,6 +23,7 @@ type PersonAllergies struct {
 	Current    []care.ID     // the records that List is made of
 	Unlisted   []AllergyMention
 	Incomplete bool // the last entries of the balai before have not arrived
+	Copy       referral.Copy
 
 	inherited []care.ID // those of Current that are of other cases
 	periods   []medchart.Allergy
@@ -65,7 +65,8 @@ func (p personFile) allergies() (a PersonAllergies, _ error) {
 		return a, err
 	}
 	a.addMentions(mentions, all)
-	a.Incomplete, err = awaitsLastEntries(p.Rows, p.own())
+	a.Copy, err = copyOf(p.Rows, p.own())
+	a.Incomplete = a.Copy.MayLackEntries()
 	return a, err
 }
 
@@ -154,14 +155,6 @@ func eachLatestAnswer(tx casework.Tx, id casework.CaseID, visit func(forms.Form,
 		}
 	}
 	return nil
-}
-
-func awaitsLastEntries(tx casework.Tx, c casework.Case) (bool, error) {
-	if c.From == "" || c.Handoff == "" || c.State == casework.Arriving {
-		return c.State == casework.Arriving, nil
-	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	return h.Box == referral.In && h.Follow == referral.AddendaWanted, err
 }
 
 // Shown returns the list with what the warnings and forms add, and without what would give away a closed group.

@@ -90,6 +90,10 @@ type Addenda struct {
 
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 	Succession  *Succession             `json:"succession,omitempty"`
+
+	// Package handoff sets these from what the other balai says, and only if they are news here.
+	NewGroups []casework.Secrecy `json:"-"`
+	NewDeath  *casework.Day      `json:"-"` // an empty day takes a death back
 }
 
 // Empty reports whether there is nothing to send.

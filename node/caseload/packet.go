@@ -70,15 +70,23 @@ func signedLetters(tx casework.Tx, id casework.CaseID) ([]letter.Letter, error) 
 	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() || isRetractedLetter(l) }), err
 }
 
-// Addenda returns what another balai may lack of a case: what was written while a
-// transfer of it was under way, here or elsewhere, and the documents that did not go
-// with the file. Some of it may be there already; Attach adds nothing twice.
+// Addenda is Bundle.Addenda for a node with an earlier release, which gets in words what it would drop.
 func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, error) {
-	a := Addenda{Handoff: of.Handoff}
 	b, err := cs.Export(tx, r)
 	if err != nil {
-		return a, err
+		return Addenda{Handoff: of.Handoff}, err
 	}
+	a, err := b.Addenda(tx, of)
+	a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
+	return a, err
+}
+
+// Addenda returns what another balai may lack of the exported case: what was written while a
+// transfer of it was under way, here or elsewhere, and the documents that did not go
+// with the file. Some of it may be there already; Attach adds nothing twice.
+func (b Bundle) Addenda(tx casework.Tx, of Owed) (_ Addenda, err error) {
+	a := Addenda{Handoff: of.Handoff}
+	b.Notes, b.Consents, b.Documents = slices.Clone(b.Notes), slices.Clone(b.Consents), slices.Clone(b.Documents)
 	b = b.withoutEarlierVersions()
 	b.Notes, a.Retractions = correctionsInWords(b.Notes), b.Retractions
 	a.Notes, a.Consents, a.Filled, a.Care = b.Notes, b.Consents, b.Filled, b.Care
@@ -87,10 +95,9 @@ func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, 
 		a.Consents = slices.DeleteFunc(b.Consents, func(c casework.Consent) bool { return c.Handoff == "" })
 		a.Filled, a.Care = b.Filled.Addenda(), b.Care.Addenda()
 	}
-	a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
 	a.Documents = slices.DeleteFunc(b.Documents, func(d casework.Document) bool {
 		switch {
-		case d.Handoff == of.Handoff && d.Balai == cs.cfg.Balai:
+		case d.Handoff == of.Handoff && d.Balai == b.Balai:
 			return false
 		case !of.Since.IsZero():
 			return d.At.Before(of.Since) && !d.Addendum
@@ -98,7 +105,7 @@ func (cs *Cases) Addenda(tx casework.Tx, r standing.Release, of Owed) (Addenda, 
 		return of.Has == nil || slices.Contains(of.Has, d.ID)
 	})
 	if !of.Since.IsZero() {
-		a.Claims = slices.DeleteFunc(b.Person.Claims, func(c casework.Claim) bool { return c.Balai != cs.cfg.Balai })
+		a.Claims = slices.DeleteFunc(slices.Clone(b.Person.Claims), func(c casework.Claim) bool { return c.Balai != b.Balai })
 		changes, err := changeNotes(tx, b.Case, of.Handoff)
 		if err != nil {
 			return a, err

@@ -36,22 +36,31 @@ func (b Bundle) WithProtection(tx casework.Tx) (Bundle, []danger.Sign, error) {
 // WithProtectionAsSent adds allergies, warnings and bans for a balai that has lost the file. A case that was
 // opened here since the handover is none of that balai's business.
 func (b Bundle) WithProtectionAsSent(tx casework.Tx) (Bundle, error) {
-	p, err1 := personFileOf(tx, b.Case)
-	stubs, err2 := stored.Rows[Stub](tx, table.Stubs, b.Case.ID)
-	if err := errors.Join(err1, err2); err != nil {
+	p, err := personFileAsSent(tx, b.Case)
+	if err != nil {
 		return b, err
 	}
-	for i := 1; i < len(p.Cases); i++ {
-		other := &p.Cases[i]
-		wasThere := len(stubs) == 0 || slices.ContainsFunc(stubs, func(s Stub) bool { return !other.Opened.After(s.At) })
-		other.Known = other.Known && wasThere && (!b.Case.Hidden || isOrdinary(other.Case))
-	}
-	err := b.addAllergies(p)
+	err = b.addAllergies(p)
 	if errors.Is(err, casework.Conflict) { // nobody here can shorten the list now, and the file must not stay lost
 		err = nil
 	}
 	err = errors.Join(err, b.addWarnings(p), b.addBans(p))
 	return b, err
+}
+
+// personFileAsSent leaves out the cases that were opened after c was handed over.
+func personFileAsSent(tx casework.Tx, c casework.Case) (personFile, error) {
+	p, err := personFileOf(tx, c)
+	if err != nil {
+		return p, err
+	}
+	stubs, err := stored.Rows[Stub](tx, table.Stubs, c.ID)
+	for i := 1; i < len(p.Cases); i++ {
+		other := &p.Cases[i]
+		wasThere := len(stubs) == 0 || slices.ContainsFunc(stubs, func(s Stub) bool { return !other.Opened.After(s.At) })
+		other.Known = other.Known && wasThere && (!c.Hidden || isOrdinary(other.Case))
+	}
+	return p, err
 }
 
 // WithSigns returns b with an entry for each of these signs. The other balai could not find those of
@@ -90,13 +99,17 @@ func (b *Bundle) addWarnings(p personFile) error {
 		case utf8.RuneCountInString(line) <= casework.MaxValue:
 			b.Case.Alert = line
 		default:
-			err = errors.Join(err, addRecord(b, table.Protections, care.Record[care.ProtectionEntry]{
-				ID: care.ID(w.ID), Case: b.Case.ID, Balai: b.Balai, Written: b.Case.Changed, Version: 1,
-				Data: care.ProtectionEntry{Warning: w.Text},
-			}))
+			err = errors.Join(err, b.addWarningEntry(w))
 		}
 	}
 	return err
+}
+
+func (b *Bundle) addWarningEntry(w PersonWarning) error {
+	return addRecord(b, table.Protections, care.Record[care.ProtectionEntry]{
+		ID: care.ID(w.ID), Case: b.Case.ID, Balai: b.Balai, Written: b.Case.Changed, Version: 1,
+		Data: care.ProtectionEntry{Warning: w.Text},
+	})
 }
 
 func (b *Bundle) addBans(p personFile) error {

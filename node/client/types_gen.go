@@ -1476,6 +1476,16 @@ type ContactPerson struct {
 	Phone string `json:"phone,omitempty"`
 }
 
+// Copy is the schema Copy of the OpenAPI document.
+type Copy struct {
+	State string    `json:"state"` // current (as of asOf), complete, or incomplete
+	From  string    `json:"from"`
+	AsOf  time.Time `json:"asOf,omitzero"`   // When the sender last confirmed that all it may send is here
+	Cause string    `json:"cause,omitempty"` // If incomplete: peer-off, offline (this node), entries-pending, withheld or older-release
+	Since time.Time `json:"since,omitzero"`  // Of peer-off or offline, if known
+	Phone string    `json:"phone,omitempty"` // Duty phone number of the sender
+}
+
 // CopyList is the schema CopyList of the OpenAPI document.
 type CopyList struct {
 	From  string   `json:"from,omitempty"`
@@ -1928,6 +1938,15 @@ type Delegation struct {
 	NIP    string   `json:"nip,omitempty"`
 	Ground string   `json:"ground,omitempty"`
 	Kinds  []string `json:"kinds,omitempty"`
+}
+
+// Delivery is the schema Delivery of the OpenAPI document.
+type Delivery struct {
+	To      string    `json:"to"`
+	Missing []string  `json:"missing,omitempty"` // What has not arrived: file, death, medicines (also doses and allergies), risks, confidentiality, notes, documents, other
+	Cause   string    `json:"cause,omitempty"`   // If something is missing: peer-off, offline (this node), entries-pending, withheld or older-release
+	Since   time.Time `json:"since,omitzero"`    // Of peer-off or offline, if known
+	Phone   string    `json:"phone,omitempty"`   // Duty phone number of the destination
 }
 
 // Desk is the schema Desk of the OpenAPI document.
@@ -3077,6 +3096,8 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	Copy         Copy              `json:"copy,omitzero"`         // At the destination: how current its copy of the case is
+	Delivery     Delivery          `json:"delivery,omitzero"`     // At the sender, from the acceptance on: what has not arrived; not in lists
 	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
 	Family       []FamilyMember    `json:"family,omitempty"`      // Relatives whose case or offer you may read; not in lists
 	Carers       []DistantCarer    `json:"carers,omitempty"`      // Of a child, if other balai serve them; not in lists
@@ -4465,6 +4486,7 @@ type MedicineChart struct {
 	CameFrom          string           `json:"cameFrom,omitempty"`          // Whom to phone, while status has sheet
 	Travels           bool             `json:"travels,omitempty"`           // The case is on offer, and has a travel sheet
 	LastChange        time.Time        `json:"lastChange,omitzero"`         // While it travels: an older sheet must be printed again
+	Copy              Copy             `json:"copy,omitzero"`               // Of a case that a transfer has brought: how current it is, and whom to phone
 	ListedAllergies   *Allergies       `json:"listedAllergies,omitempty"`   // The list alone, for those who keep it
 	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Named by a warning or a form: add each with setAllergies, or strike it out
 }
@@ -6612,6 +6634,7 @@ type ResidentMedicines struct {
 	Keeps             bool             `json:"keeps,omitempty"`             // You keep the list. Otherwise you see no medicine whose grant you lack
 	Incomplete        bool             `json:"incomplete,omitempty"`        // As in getMedicines
 	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // As in getMedicines
+	Copy              Copy             `json:"copy,omitzero"`               // As in getMedicines
 }
 
 // RestoreReview is the schema RestoreReview of the OpenAPI document.

@@ -201,7 +201,7 @@ func (svc *Service) copyLedgerState(rec *record.Record, s pulledEvent) {
 	if s.Act != ledger.Deliver && s.Act != ledger.Read && s.Act != ledger.Fade {
 		rec.Aside = record.WallTime(0) // the other side is there after all
 		rec.Stage, rec.Head, rec.Last = s.Outcome.Stage.String(), s.Outcome.Head, s.Act.String()
-		if s.Act == ledger.Depart {
+		if s.Act == ledger.Depart && rec.Departed.IsZero() { // else the sender has said when
 			rec.Departed = s.Time.Time()
 		}
 		if s.step.Reason != 0 {

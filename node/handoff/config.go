@@ -138,6 +138,8 @@ type Config struct {
 	// Outage says why nothing reaches a balai now, and BalaiName what it is called. Neither waits; both may be nil.
 	Outage    func(casework.BalaiCode) referral.Outage
 	BalaiName func(casework.BalaiCode) string
+	// DutyPhone returns the duty phone number of a balai, or "". It does not wait, and may be nil.
+	DutyPhone func(casework.BalaiCode) string
 	// Sign completes a command (version, federation, actor, key) and signs it.
 	Sign func(ledger.Command) (ledger.Signed, error)
 	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.
@@ -205,6 +207,15 @@ func (c Config) withDefaults() Config {
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
 	if c.ReadsRecords == nil {
 		c.ReadsRecords = func(casework.BalaiCode) (bool, bool) { return false, true }
+	}
+	if c.Older == nil {
+		c.Older = func(casework.BalaiCode) bool { return false }
+	}
+	if c.Outage == nil {
+		c.Outage = func(casework.BalaiCode) referral.Outage { return referral.Outage{} }
+	}
+	if c.DutyPhone == nil {
+		c.DutyPhone = func(casework.BalaiCode) string { return "" }
 	}
 	if c.Relayed == nil {
 		c.Relayed = func(casework.BalaiCode) bool { return false }

@@ -281,8 +281,14 @@ func (b *balai) openBackdated() casework.CaseID {
 // A note that is written while a person is on their way reaches whoever cares for
 // them, however fast they moved on, and with a document.
 func TestLateWordsFollow(t *testing.T) {
+	testLateWordsFollow(t, false)
+	testLateWordsFollow(t, true)
+}
+
+func testLateWordsFollow(t *testing.T, older bool) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := found(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
+		w.older.Store(older)
 		mgl, srk, gwa, bks := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"], w.balai["BKS"]
 		home := mgl.open("SRK", "GWA", "BKS")
 		h := mgl.offer(letter("SRK", home))

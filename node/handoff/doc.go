@@ -30,14 +30,14 @@
 //     [Service.OpenPacket] (serve.go): package recipients asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
 //     Package documents then fetches the documents singly, and the source asks
-//     until all are confirmed. An earlier release gets them in the packet.
+//     until all are confirmed. An earlier release gets them in the packet. From now on,
+//     package changes carries what either end adds to the other.
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
 //     also writes the handover record (BAST). The outbox holds the command until
 //     the record is here. Responsibility moves at the moment when the ledger commits it.
 //     Care does not wait for that: record.BeginCare follows the signature, or a note of the arrival.
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
-//     Package changes then brings what the source wrote in the meantime.
 //
 // If a transfer ends in any other way, applyAtSource thaws the case. A service referral
 // uses the same outbox and pull, but freezes no case and sends no file.

@@ -42,7 +42,7 @@ type meteredPeers struct {
 func (p meteredPeers) FetchPacket(
 	ctx context.Context, from casework.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error,
 ) (int64, error) {
-	if len(name) <= 34 {
+	if !strings.HasPrefix(name[32:], theDocument) {
 		return p.Peers.FetchPacket(ctx, from, name, offset, w, accept)
 	}
 	var all bytes.Buffer

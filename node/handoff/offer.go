@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
+	"serasi/node/handoff/internal/changes"
 	"serasi/node/handoff/internal/envelope"
 	"serasi/node/handoff/internal/obstacles"
 	"serasi/node/handoff/internal/outbox"
@@ -150,7 +151,8 @@ type draft struct {
 	drops []string  // not stored: not all who read a handoff may read its case
 	due   time.Time // when the other balai should have answered, as the letter says it
 
-	danger *referral.DangerNews // nil: the person has no mark
+	danger  *referral.DangerNews // nil: the person has no mark
+	changes record.ChangeState   // what went with the file
 }
 
 // draft packs one case. No row refers to the packet yet.
@@ -168,6 +170,9 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 		release, err := standing.MayLeave(r, id, standing.Balai(o.To, o.Ground(id).Basis), svc.records.Now())
 		if err == nil {
 			b, err = svc.cfg.Cases.Export(r, release)
+		}
+		if err == nil && o.Kind == referral.Transfer {
+			dr.changes, err = changes.BaselineOfOffer(r, b, o.To)
 		}
 		if err == nil {
 			dr.mark = b.Mark() // of what is stored: the signs below are added only for the way
@@ -212,7 +217,7 @@ func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOff
 		return dr, nil
 	}
 	dr.rec.Handle = b.Case.Handle
-	if svc.cfg.Older != nil && svc.cfg.Older(o.To) {
+	if svc.cfg.Older(o.To) {
 		dr.drops = b.Dropped()
 	}
 	err = svc.packDraft(ctx, &dr, b)
@@ -281,8 +286,9 @@ func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewO
 	}
 	row.Staff = outbox.StaffPseudonym(rec.Salt, by.User)
 	return errors.Join(record.Put(r, *rec), record.PutCorrespondence(r, *rec, record.Correspondence{
-		Told:  referral.Told{Summary: &dr.sum, Danger: dr.danger},
-		Terms: &alone,
+		Told:    referral.Told{Summary: &dr.sum, Danger: dr.danger},
+		Terms:   &alone,
+		Changes: dr.changes,
 	}), svc.outbox.Enqueue(r, &row))
 }
 

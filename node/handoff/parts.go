@@ -77,7 +77,8 @@ func (svc *Service) connect() {
 		Fetches: svc.fetches, Recipients: svc.recipients,
 	})
 	svc.changes = changes.New(changes.Config{
-		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Older: cfg.Older, KeepSealed: cfg.KeepSealed,
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Older: cfg.Older, Outage: cfg.Outage,
+		DutyPhone: cfg.DutyPhone, Point: cfg.Point, Poll: cfg.Poll, KeepSealed: cfg.KeepSealed,
 		Packets: svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
 		Fetches: svc.fetches, Recipients: svc.recipients, Documents: svc.documents,
 	})
@@ -101,6 +102,7 @@ func (svc *Service) connect() {
 	svc.views = views.New(views.Config{
 		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions, Fetches: svc.fetches, Notes: svc.notes, Families: svc.families,
+		Changes: svc.changes,
 	})
 	svc.groups = groups.New(groups.Config{
 		Base: cfg.Base, Point: cfg.Point, Step: cfg.Step, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,

@@ -29,6 +29,8 @@ const (
 	theAddenda     = "02"
 	theLateAddenda = "03"
 	theCopy        = "04"
+	theDocument    = "05"
+	theChanges     = "07"
 )
 
 func (b *balai) serve(to casework.BalaiCode, h casework.HandoffID, part string) error {
@@ -184,6 +186,7 @@ func (c faultyCases) Addenda(tx casework.Tx, r standing.Release, of caseload.Owe
 func TestAddendaOfAnotherHandoffAreNotAttached(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "accepted")
+		s.older.Store(true)
 		s.mgl.pauseWith(withFaultyCases)
 		s.mgl.resume()
 		s.srk.act(s.h, "receive", referral.Said{})

@@ -45,6 +45,7 @@ func (svc *Service) noteLostAtSource(ctx context.Context, id casework.HandoffID)
 // left, and with 04 the file as it lies here. The caller is the one whose key the
 // connection proved. With 05 and an id it gets one document that such a part listed; an empty
 // answer means "not yet". With 06 the sender of documents learns how many have arrived.
+// With 07 and a digest it gets the changes of the case, which replace 02 and 03: see package changes.
 //
 // The size and the SHA-256 are those of the sealed bytes. The error is NotFound
 // for all who may not have it, so that a guess learns nothing, Unavailable if it may
@@ -59,6 +60,8 @@ func (svc *Service) OpenPacket(
 		err = packet.ErrNotFound
 	case asked.Part == packet.PartConfirmation:
 		return plainAnswer(svc.documents.GiveConfirmation(caller, asked.Handoff))
+	case asked.Part == packet.PartChanges:
+		ready, err = svc.changes.Serve(ctx, caller, asked)
 	case asked.Part == packet.PartDocument:
 		ready, err = svc.documents.ReadyDocument(ctx, caller, asked)
 	default:

@@ -107,6 +107,7 @@ func (svc *Service) Run(ctx context.Context) {
 	all.Go(func() { svc.housekeepingLoop(ctx) })
 	all.Go(func() { svc.protective.Run(ctx) })
 	all.Go(func() { svc.drafts.Run(ctx) })
+	all.Go(func() { svc.changes.Run(ctx) })
 	all.Wait()
 }
 

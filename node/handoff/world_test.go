@@ -58,6 +58,8 @@ func (r rows) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 // world is a federation whose replicated log is one slice: a total order, with
 // whatever can happen to those who write to it.
 type world struct {
+	older atomic.Bool // each node meets the others as if they ran release 0.5, which lets no changes follow
+
 	t     *testing.T
 	fed   ledger.Hash
 	balai map[casework.BalaiCode]*balai
@@ -372,6 +374,9 @@ func (p peers) FetchPacket(ctx context.Context, from casework.BalaiCode, name st
 	if err := p.err(); err != nil || p.isCut() || source.isCut() || alive.err() != nil {
 		return 0, errors.Join(errors.New("not reachable"), err)
 	}
+	if p.world.older.Load() && strings.HasPrefix(name[32:], theChanges) {
+		return 0, casework.NotFound.Because("there is no such packet for this balai")
+	}
 	content, size, digest, err := desk.OpenPacket(ctx, p.code, name)
 	if err != nil {
 		return 0, err
@@ -399,19 +404,21 @@ func (p peers) FetchPacket(ctx context.Context, from casework.BalaiCode, name st
 // onlyLate marks the context of deliverLate.
 type onlyLate struct{}
 
-// deliverLate lets late notices travel by themselves. All other messages wait until a test delivers them.
-func deliverLate(ctx context.Context, desk *handoff.Service, post *courier.Courier) {
+// deliverLate lets notices of changes travel by themselves. All other messages wait until a test delivers them.
+func deliverLate(ctx context.Context, post *courier.Courier) {
 	ctx = context.WithValue(ctx, onlyLate{}, true)
 	for range loop.Every(ctx, 100*time.Millisecond, nil) {
-		if s, err := desk.Status(); err == nil && s.Late > 0 {
-			_ = post.Deliver(ctx) // fails while the node lies dead
-		}
+		_ = post.Deliver(ctx) // fails while the node lies dead
 	}
 }
 
 func (b *balai) carry(ctx context.Context, to casework.BalaiCode, text []byte) error {
 	there := b.balai[to]
-	late := bytes.Contains(text, []byte(`"kind":"late notice"`))
+	changes := bytes.Contains(text, []byte(`"kind":"changes"`))
+	if changes && b.world.older.Load() {
+		return casework.Invalid.Because("this node does not know this kind of message")
+	}
+	late := changes || bytes.Contains(text, []byte(`"kind":"late notice"`))
 	if !late && ctx.Value(onlyLate{}) == nil {
 		if b.sending != nil {
 			b.sending()
@@ -500,7 +507,7 @@ func (b *balai) start() {
 	var running sync.WaitGroup
 	if !b.paused {
 		running.Go(func() { desk.Run(ctx) })
-		running.Go(func() { deliverLate(ctx, desk, post) })
+		running.Go(func() { deliverLate(ctx, post) })
 	}
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait() })
 	b.t.Cleanup(b.stop)

@@ -22,6 +22,9 @@ type Kind struct {
 	// A new kind is one of these two, or the next balai could never end what this one began.
 	FollowsCustody bool // the balai that has the case may change what another one wrote
 	Complete       bool // a record needs no ending, and caseload.SaveRecord changes none
+
+	// Vital records follow somebody who has departed, also after a withdrawal or a restriction.
+	Vital bool
 }
 
 // Worded is the data of a record that earlier releases do not know. They drop the record and keep
@@ -63,11 +66,11 @@ var kinds = []kind{
 	inField("visits", Kind{Table: table.Visits, Title: "Pascalayanan"}, func(c *Care) *[]Record[Visit] { return &c.Visits }),
 	inField("members", Kind{Table: table.Members, Title: "Anggota keluarga atau komunitas", FollowsCustody: true},
 		func(c *Care) *[]Record[HouseholdMember] { return &c.Members }),
-	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true}),
-	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true}),
-	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true}),
-	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true}),
-	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true}),
+	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true, Vital: true}),
+	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true, Vital: true}),
+	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true, Vital: true}),
+	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true, Vital: true}),
+	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true, Vital: true}),
 	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
 	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai", Complete: true}),
 }

@@ -144,6 +144,16 @@ func (c Care) Addenda() Care {
 	return c.changed(func(r *Record[Checked]) bool { return r.Handoff != "" })
 }
 
+// Vital returns the records of the vital kinds.
+func (c Care) Vital() (out Care) {
+	for k, list := range c.All() {
+		if k.Vital {
+			_ = kindOf(k.Table).set(&out, list) // what was read as JSON can be written
+		}
+	}
+	return out
+}
+
 // IsZero reports whether c holds nothing, so that a case without care is
 // written as before there was any.
 func (c Care) IsZero() bool { return len(c.More) == 0 && c.Rows() == 0 }

@@ -91,6 +91,9 @@ type Handoff struct {
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 
+	Copy     Copy     `json:"copy,omitzero" doc:"At the destination: how current its copy of the case is"`
+	Delivery Delivery `json:"delivery,omitzero" doc:"At the sender, from the acceptance on: what has not arrived; not in lists"`
+
 	Merger bool `json:"merger,omitempty" doc:"The sender has merged into the destination, and the nodes take the steps themselves"`
 
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
@@ -230,8 +233,10 @@ type Stored struct {
 	// Forgotten says how confidential the offer was, once its summary is due to be destroyed. It names no group.
 	Forgotten Forgotten `json:"forgotten,omitempty"`
 
-	Departed time.Time `json:"departed,omitzero"` // when the ledger learned that the person had set out
+	Departed time.Time `json:"departed,omitzero"` // when the sender recorded that the person had set out
 	Follow   string    `json:"follow,omitempty"`  // addenda of the other end: wanted, here
+
+	Sender SenderStatus `json:"sender,omitzero"` // what is known of the other end's changes
 }
 
 // AddendaWanted is Stored.Follow until the other end's last entries are here.

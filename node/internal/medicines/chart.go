@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/internal/medchart"
 )
@@ -44,6 +45,8 @@ type MedicineChart struct {
 	Travels    bool               `json:"travels,omitempty" doc:"The case is on offer, and has a travel sheet"`
 	LastChange time.Time          `json:"lastChange,omitzero" doc:"While it travels: an older sheet must be printed again"`
 
+	Copy referral.Copy `json:"copy,omitzero" doc:"Of a case that a transfer has brought: how current it is, and whom to phone"`
+
 	Listed   *care.Allergies           `json:"listedAllergies,omitempty" doc:"The list alone, for those who keep it"`
 	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Named by a warning or a form: add each with setAllergies, or strike it out"`
 
@@ -69,8 +72,7 @@ func (s Service) Chart(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // read opens a case to read its file if by may, and otherwise to assist.
 func (s Service) read(
-	ctx context.Context, by casework.Actor, id casework.CaseID, what string,
-	do func(_ *casework.Reader, _ casework.Case, readsFile bool) error,
+	ctx context.Context, by casework.Actor, id casework.CaseID, what string, do func(_ *casework.Reader, _ casework.Case, readsFile bool) error,
 ) error {
 	act := access.Assist
 	if (access.Gate{}).Ever(by, casework.ReadCase) {
@@ -164,7 +166,7 @@ func (m *MedicineChart) addOpenDoses(now time.Time) {
 
 func (m *MedicineChart) addAllergies(file File, may caseload.MedicineAccess) {
 	all := file.Person.Allergies
-	m.Allergies, m.Incomplete = all.Shown(may.Closed), all.Incomplete
+	m.Allergies, m.Incomplete, m.Copy = all.Shown(may.Closed), all.Incomplete, all.Copy
 	if m.Gives {
 		m.Basis = File{m.Whole, file.Person}.basis(may)
 	}

@@ -190,7 +190,7 @@ func TestAnAllergyInAWarningOrAFormCounts(t *testing.T) {
 	})
 }
 
-// The sender is off at the arrival, so its stop and its allergy come after the destination's own entries.
+// The sender is cut off, and then off at the arrival, so its stop and its allergy come after the destination's own entries.
 func TestALateStopAndALateAllergyWin(t *testing.T) {
 	virtual.TestAt(t, jan(2, 5, 0), func(t *testing.T) {
 		cluster := nodetest.Start(t, nil, "TMG", "GWA", "MGL")
@@ -202,21 +202,20 @@ func TestALateStopAndALateAllergyWin(t *testing.T) {
 		next.Act(h, "accept", nil)
 		next.WaitPacket(h)
 		sender.WaitStage(h, "accepted")
+		cluster.Cut("TMG")
 		sender.step(stopped, "/stop", object{"why": "ruam"})
 		sender.setAllergies(object{"to": "amoksisilin"})
 		sender.Act(h, "depart", nil)
-		sender.WaitStage(h, "departed")
 		sender.wantOpen("")
-		next.WaitStage(h, "departed")
 		sender.Stop()
+		cluster.Heal("TMG")
 		next.Act(h, "receive", nil)
 		next.WaitStage(h, "received")
 		next.id = next.Handoff(h).Case
 		next.Assign(next.id)
 
 		next.same([]any{next.chart("").Incomplete, next.chart("").Allergies}, "[true <nil>]")
-		next.wantOpen("2 07:00 [unreconciled return], 2 06:45 [unreconciled return]")
-		next.post("/doses/return", object{"changed": "no"}, nil)
+		next.wantOpen("2 07:00 [unreconciled], 2 06:45 [unreconciled]")
 		next.step(kept, "/continue", nil)
 		next.step(stopped, "/continue", nil)
 		next.step(stopped, "", order("Amoksisilin", "2", "07:00"))

@@ -7,6 +7,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 )
@@ -22,6 +23,7 @@ type ResidentMedicines struct {
 	Keeps      bool                      `json:"keeps,omitempty" doc:"You keep the list. Otherwise you see no medicine whose grant you lack"`
 	Incomplete bool                      `json:"incomplete,omitempty" doc:"As in getMedicines"`
 	Unlisted   []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"As in getMedicines"`
+	Copy       referral.Copy             `json:"copy,omitzero" doc:"As in getMedicines"`
 
 	Cases []casework.CaseID `json:"-"` // see medicines.File.CaseIDs
 }
@@ -66,6 +68,7 @@ func (r request) medicines(o occupant, first, last casework.Day) (*medchart.Char
 	chart := file.Without(may.Closed)
 	out := &ResidentMedicines{
 		Status: chart.Status(now), Keeps: may.Keeps, Incomplete: file.Person.Allergies.Incomplete,
+		Copy:     file.Person.Allergies.Copy,
 		Unlisted: file.UnlistedAllergies(may), Cases: file.CaseIDs(),
 	}
 	if shown := file.Person.Allergies.Shown(may.Closed); shown != nil {

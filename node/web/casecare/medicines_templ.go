@@ -166,7 +166,7 @@ func allergyLine(m medicineDay) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = m.show.Allergies(m.allergies(), m.Incomplete, len(m.Unlisted) > 0).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = m.show.Allergies(m.allergies(), m.Copy, len(m.Unlisted) > 0).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -476,7 +476,7 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = m.show.Allergies(m.allergies(), m.Incomplete, false).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = m.show.Allergies(m.allergies(), m.Copy, false).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -165,7 +165,7 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.SheetLine("", v.WordsIf(s.Incomplete, "medicine.incomplete")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.SheetLine("", v.WordsIf(s.Incomplete, "filecopy.medicines")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -13,6 +13,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -59,7 +60,7 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 // paperWarnings is what must stand above a person's doses on any sheet.
 func (v *visit) paperWarnings(r shift.Resident) string {
 	m := r.Medicines
-	texts := []string{v.WordsIf(m.Incomplete, "medicine.incomplete"), doseparts.AllergyWords(v.Visit, m.Allergies)}
+	texts := []string{referralparts.CopyWarning(v.Visit, m.Copy), doseparts.AllergyWords(v.Visit, m.Allergies)}
 	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
 	for _, line := range m.Status.Lines {
 		if len(line.Holds) > 0 {

@@ -95,7 +95,7 @@ func allergies(v *visit, r shift.Resident) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = v.chartOf(r).Allergies(r.Medicines.Allergies, r.Medicines.Incomplete, len(r.Medicines.Unlisted) > 0).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.chartOf(r).Allergies(r.Medicines.Allergies, r.Medicines.Copy, len(r.Medicines.Unlisted) > 0).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -294,5 +294,8 @@ func (v *visit) packetWords(h referral.Handoff) string {
 			return v.T("handoff.packet.part", "percent", int(100*h.Got/h.Of))
 		}
 	}
+	if h.Packet == "here" {
+		return v.copyWords(h.Copy)
+	}
 	return v.T("handoff.packet." + h.Packet)
 }

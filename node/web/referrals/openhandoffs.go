@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/web"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -44,7 +45,7 @@ func (v *adminVisit) openLine(h referral.OpenHandoff) ui.LineProps {
 	}
 	if h.Outage.Cause != "" {
 		line.TagKind = ui.Wait
-		line.What = words.Sentences(outageWords(v.Visit, h.Balai, h.Outage), phoneWords(v.Visit, h.Outage))
+		line.What = words.Sentences(referralparts.OutageWords(v.Visit, h.Balai, h.Outage), referralparts.PhoneWords(v.Visit, h.Outage.Phone))
 		line.Href = paths.ClusterHealth + "/" + string(h.Balai)
 	}
 	return line

@@ -1,27 +1,13 @@
 package referrals
 
 import (
+	"strings"
+
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/web"
+	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/words"
 )
-
-// outageWords say why nothing reaches a balai, and since when.
-func outageWords(v *web.Visit, code casework.BalaiCode, o referral.Outage) string {
-	since := ""
-	if !o.Since.IsZero() {
-		since = v.DayAndTime(o.Since) + " " + v.Zone.String() // the other balai may be in another zone
-	}
-	return words.Cause(v.Ctx, o.Cause, v.SpokenBalai(code), since)
-}
-
-func phoneWords(v *web.Visit, o referral.Outage) string {
-	if o.Phone == "" {
-		return v.T("delay.nophone")
-	}
-	return v.T("delay.phone", "phone", o.Phone)
-}
 
 // sendWarning is what staff must know before they refer somebody to a balai, or "" if it can be reached.
 func (v *visit) sendWarning(code casework.BalaiCode) string {
@@ -29,7 +15,7 @@ func (v *visit) sendWarning(code casework.BalaiCode) string {
 	if o.Cause == "" {
 		return ""
 	}
-	return words.Sentences(outageWords(v.Visit, code, o), v.T("delay.before.more"), phoneWords(v.Visit, o))
+	return words.Sentences(referralparts.OutageWords(v.Visit, code, o), v.T("delay.before.more"), referralparts.PhoneWords(v.Visit, o.Phone))
 }
 
 // unreachable returns the members to which a referral would not be delivered now.
@@ -47,4 +33,38 @@ func (v *visit) outageTitle(h referral.Handoff) string {
 		return v.T("delay.undelivered")
 	}
 	return v.T("delay.held")
+}
+
+// copyWords say how current the file is that has come. Only the sender's word makes it complete.
+func (v *visit) copyWords(c referral.Copy) string {
+	when := referralparts.ZonedTime(v.Visit, c.AsOf)
+	switch {
+	case c.State == referral.CopyIncomplete:
+		return v.T("filecopy.short.incomplete")
+	case c.State == referral.CopyCurrent:
+		return v.T("filecopy.short.current", "when", when)
+	case c.State == referral.CopyComplete && when != "":
+		return v.T("filecopy.complete", "when", when)
+	}
+	return v.T("handoff.packet.here")
+}
+
+func (v *visit) missingTitle(d referral.Delivery) string {
+	var kinds []string
+	for _, kind := range d.Missing {
+		kinds = append(kinds, v.T("delivery.kind."+string(kind)))
+	}
+	return v.T("delivery.missing", "balai", v.SpokenBalai(d.To), "what", strings.Join(kinds, "; "))
+}
+
+// missingWords say why entries have not arrived. What is withheld may not be told by phone either.
+func (v *visit) missingWords(d referral.Delivery) string {
+	switch d.Cause {
+	case referral.CauseWithheld:
+		return v.T("delivery.withheld")
+	case referral.CauseEntriesPending:
+		return words.Sentences(v.T("delivery.entries-pending"), v.T("delivery.phone"))
+	}
+	why := referralparts.OutageWords(v.Visit, d.To, referral.Outage{Cause: d.Cause, Since: d.Since})
+	return words.Sentences(why, v.T("delivery.phone"))
 }

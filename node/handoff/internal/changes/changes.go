@@ -1,4 +1,14 @@
 // Package changes carries what is written in a case after its file was packed to the other balai.
+//
+// One exchange serves both directions, from the acceptance on and after the end. It needs no ledger majority:
+//
+//  1. The author notices a change (watch.go) or a late entry (late.go), and sends a notice that holds only ids.
+//  2. The other balai asks for the changes, and names the digest of those that it has (receive.go).
+//  3. The author answers with all changes that may leave, or with nothing if the digests are equal (serve.go).
+//
+// The asker repeats step 2 until the answer is empty. That last request is its confirmation, and the empty
+// answer is the author's word that nothing is left. Neither end relies on what it remembers of the other, so
+// a restore of either needs no repair. older.go has the two paths that release 0.5 and earlier use instead.
 package changes
 
 import (
@@ -6,6 +16,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/disclosure"
@@ -21,6 +32,7 @@ import (
 
 // Cases is what this package does to local cases. Package handoff describes the methods.
 type Cases interface {
+	Export(tx casework.Tx, r standing.Release) (caseload.Bundle, error)
 	Addenda(tx casework.Tx, r standing.Release, of caseload.Owed) (caseload.Addenda, error)
 	Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiCode, a caseload.Addenda, blobs map[casework.DocumentID]string) error
 	Release(tx casework.Tx, id casework.CaseID, h casework.HandoffID) (casework.Case, error)
@@ -33,6 +45,10 @@ type Config struct {
 	Files      packet.Files
 	Courier    *courier.Courier
 	Older      func(casework.BalaiCode) bool
+	Outage     func(casework.BalaiCode) referral.Outage
+	DutyPhone  func(casework.BalaiCode) string
+	Point      func(name string)
+	Poll       time.Duration
 	KeepSealed time.Duration
 
 	Packets    *packet.Store

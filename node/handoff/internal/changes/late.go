@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -68,9 +69,12 @@ func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
 // that did not go with it.
 const forgottenMargin = 30 * 24 * time.Hour
 
-const kindLate courier.Kind = "late notice"
+const (
+	kindChanges courier.Kind = "changes"
+	kindLate    courier.Kind = "late notice" // for release 0.5 and earlier
+)
 
-// lateNotice is what a balai is told that has a case: there is something for it.
+// lateNotice tells a balai that there is something to fetch. It names a transfer that its author took part in.
 type lateNotice struct {
 	Late casework.HandoffID `json:"late"`
 }
@@ -129,6 +133,7 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 	waits, err := tx.Get(table.LateAddenda, casework.NodeOwner, c.Handle, &row)
 	took, found, also := record.Load(tx, c.Handoff)
 	_, fetched := took.Ready[packet.PartAddenda]
+	fetched = fetched || took.Settled
 	if err != nil || also != nil || waits && row.To == "" || !waits && found && !fetched && took.Packet != record.PacketGone {
 		return ""
 	}
@@ -137,6 +142,9 @@ func (svc *Service) Went(tx casework.Tx, c casework.Case) casework.BalaiCode {
 
 func (svc *Service) join() {
 	svc.addenda = svc.cfg.Courier.Join("addenda", openAddenda{svc})
+	courier.Handle(svc.addenda, kindChanges, courier.Handler[lateNotice]{
+		Screen: svc.screenNotice, Receive: svc.receiveNotice, Done: svc.noticeDone, Urgent: noticeIsNews,
+	})
 	courier.Handle(svc.addenda, kindLate, courier.Handler[lateNotice]{Screen: svc.screenLate, Receive: svc.receiveLate, Done: svc.lateDone})
 }
 
@@ -149,13 +157,76 @@ func (svc *Service) sendLate(tx casework.Tx, handle string, row record.LateAdden
 	if owner == svc.cfg.Balai && svc.cfg.Replica.Writable() == nil { // the case came back, and what was written is with it
 		return tx.Delete(table.LateAddenda, casework.NodeOwner, handle)
 	}
-	err = svc.addenda.Send(tx, standing.NothingOfAPerson(), courier.Message{
-		To: owner, Kind: kindLate, About: handle, Body: lateNotice{Late: row.Handoff}, Replaces: true, Vital: true,
-	})
-	if err != nil && !errors.Is(err, casework.Invalid) { // the owner is no member now: see ReaddressLate
+	if err := svc.sendNotice(tx, kindChanges, owner, handle, row.Handoff); err != nil {
 		return err
 	}
 	return tx.Put(table.LateAddenda, casework.NodeOwner, handle, row)
+}
+
+// sendNotice sends none to a balai that is no member now: see ReaddressLate.
+func (svc *Service) sendNotice(tx casework.Tx, kind courier.Kind, to casework.BalaiCode, handle string, id casework.HandoffID) error {
+	err := svc.addenda.Send(tx, standing.NothingOfAPerson(), courier.Message{
+		To: to, Kind: kind, About: handle, Ref: string(id), Body: lateNotice{Late: id}, Replaces: true, Vital: true,
+	})
+	if errors.Is(err, casework.Invalid) {
+		return nil
+	}
+	return err
+}
+
+// noticeDone turns to the older way if the other node does not know the notice. A delivered notice settles nothing.
+func (svc *Service) noticeDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	rec, found, err := record.Load(tx, casework.HandoffID(m.Ref))
+	if err != nil || !found || outcome != courier.Unsupported {
+		return err
+	}
+	if rec.HasEnded() {
+		row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, casework.NodeOwner, m.About)
+		if err != nil || row.Case == "" || row.To != "" {
+			return err
+		}
+		return svc.sendNotice(tx, kindLate, m.To, m.About, row.Handoff)
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil {
+		return err
+	}
+	p.Changes.Older, p.Changes.Confirmed = true, ""
+	return putBoth(tx, rec, p)
+}
+
+// screenNotice also lets in the notice about somebody who was erased here, because its author waits for an answer.
+func (svc *Service) screenNotice(from casework.BalaiCode, n lateNotice) (wanted bool, err error) {
+	_, err = svc.screenLate(from, n)
+	return true, err
+}
+
+func (svc *Service) receiveNotice(tx casework.Tx, from casework.BalaiCode, n lateNotice) error {
+	handle, err := svc.handleOfLate(from, n)
+	if err != nil {
+		return err
+	}
+	request := fetch.Request{From: from, Handoff: n.Late, Handle: handle, Part: packet.PartChanges}
+	rec, _, isOtherEnd, err := transferWith(tx, request)
+	if err != nil {
+		return err
+	}
+	if isOtherEnd && rec.Box == referral.In {
+		rec.Sender.Pending = true
+		if err := record.Put(tx, rec); err != nil {
+			return err
+		}
+	}
+	return svc.cfg.Fetches.Request(tx, request)
+}
+
+// noticeIsNews lets changes follow somebody who is being transferred, also when their sender's budget is spent.
+func noticeIsNews(tx casework.Tx, from casework.BalaiCode, n lateNotice) bool {
+	if !casework.IsID(string(n.Late)) {
+		return false
+	}
+	rec, _, isOtherEnd, _ := transferWith(tx, fetch.Request{From: from, Handoff: n.Late})
+	return isOtherEnd && rec.Box == referral.In && rec.SharesChanges() && !rec.Sender.Pending
 }
 
 // lateDone notes who knows of the addenda. A notice that a later one has replaced does not come here.
@@ -186,7 +257,10 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			queued, err := svc.addenda.Queued(tx, owner, kindLate, handle)
+			queued, err := svc.addenda.Queued(tx, owner, kindChanges, handle)
+			if err == nil && !queued {
+				queued, err = svc.addenda.Queued(tx, owner, kindLate, handle)
+			}
 			if !queued {
 				handles = append(handles, handle)
 			}
@@ -222,10 +296,40 @@ func (svc openAddenda) Open(tx casework.Tx) (open []courier.Thing, err error) {
 		}
 		return true, nil
 	})
+	if err != nil {
+		return nil, err
+	}
+	transfers, err := record.Where(tx, record.Record.SharesChanges)
+	for _, rec := range transfers {
+		open = append(open, courier.Thing{With: rec.Other(), ID: ofTransfer + string(rec.ID)})
+	}
 	return open, err
 }
 
+// ofTransfer begins the id of a courier.Thing that is an open transfer. The others are handles.
+const ofTransfer = "transfer "
+
+// repeatChanges exchanges all changes of an open transfer again, because either end may have lost some.
+func (svc *Service) repeatChanges(tx casework.Tx, id casework.HandoffID) error {
+	rec, err := record.Need(tx, id)
+	if err != nil || !rec.SharesChanges() {
+		return err
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil {
+		return err
+	}
+	p.Changes.Have = ""
+	if err := putBoth(tx, rec, p); err != nil {
+		return err
+	}
+	return svc.cfg.Fetches.Request(tx, requestOf(rec))
+}
+
 func (svc openAddenda) Repeat(tx casework.Tx, t courier.Thing) error {
+	if id, is := strings.CutPrefix(t.ID, ofTransfer); is {
+		return svc.repeatChanges(tx, casework.HandoffID(id))
+	}
 	var row record.LateAddenda
 	if found, err := tx.Get(table.LateAddenda, casework.NodeOwner, t.ID, &row); !found {
 		return err

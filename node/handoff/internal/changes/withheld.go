@@ -12,8 +12,12 @@ import (
 // NewlyWithheld returns when a record was written since the offer that its older destination will drop, such
 // as a new medicine. It is zero if people were asked to telephone about that one already.
 func (svc *Service) NewlyWithheld(tx casework.Tx, rec record.Record) (time.Time, error) {
-	if !rec.WatchesPerson() || rec.Kind != referral.Transfer || svc.cfg.Older == nil || !svc.cfg.Older(rec.To) {
+	if !rec.WatchesPerson() || rec.Kind != referral.Transfer || !svc.cfg.Older(rec.To) {
 		return time.Time{}, nil
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil || p.Changes.Confirmed != "" { // it takes changes, and drops none
+		return time.Time{}, err
 	}
 	at, err := caseload.LastPrivateAddendum(tx, rec.Case, rec.ID)
 	if err != nil || !at.After(rec.Withheld) {

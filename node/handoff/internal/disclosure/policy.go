@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
 	"serasi/node/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -82,4 +83,37 @@ func (svc *Policy) mayReply(tx casework.Tx, rec record.Record) (standing.Release
 		return standing.Release{}, casework.Forbidden.Because("the person asked to restrict the use of their data; ask the head")
 	}
 	return standing.WithoutCase(), nil
+}
+
+// A Scope is how much of what was written since the offer may follow the file.
+type Scope uint8
+
+// The scopes.
+const (
+	NoEntries Scope = iota
+	VitalEntries
+	AllEntries
+)
+
+// ScopeOfChanges asks what may follow now. The responsible balai gets everything. Before the handover the destination
+// gets it while the offer may leave, and what is vital once the person has set out, whatever they have said since.
+func (svc *Policy) ScopeOfChanges(tx casework.Tx, rec record.Record) (Scope, error) {
+	if rec.Box == referral.In || rec.HasEnded() {
+		return AllEntries, nil
+	}
+	_, err := svc.MayLeave(tx, rec)
+	obstacle := standing.ObstacleIn(err)
+	if obstacle == 0 {
+		return AllEntries, err
+	}
+	if obstacle == standing.Died { // a death ends the offer, and no consent
+		person, err := standing.Of(tx, rec.Case)
+		if err != nil || rec.Basis != casework.ByConsent || person.Agreed(standing.Balai(rec.To, rec.Basis), svc.cfg.Records.Now()) {
+			return AllEntries, err
+		}
+	}
+	if rec.HasDeparted() {
+		return VitalEntries, nil
+	}
+	return NoEntries, nil
 }

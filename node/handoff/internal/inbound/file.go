@@ -44,7 +44,7 @@ func (svc *Service) FetchAll(ctx context.Context, id casework.HandoffID) (from c
 		}
 	}
 	if rec.Follow == record.FollowWanted {
-		if err := svc.cfg.Changes.FetchAddenda(ctx, rec); err != nil {
+		if err := svc.cfg.Changes.AwaitLast(ctx, rec); err != nil {
 			return from, fmt.Errorf("addenda: %w", err)
 		}
 	}
@@ -187,7 +187,13 @@ func (svc *Service) adopt(tx casework.Tx, id casework.HandoffID, b caseload.Bund
 	if err := record.BeginCare(tx, rec, svc.cfg.Records.Now()); err != nil {
 		return err
 	}
-	return errors.Join(svc.cfg.Documents.PutWithDocuments(tx, rec, b.Documents), svc.cfg.Families.AdoptLinks(tx, rec))
+	if err := svc.cfg.Documents.PutWithDocuments(tx, rec, b.Documents); err != nil {
+		return err
+	}
+	if err := svc.cfg.Families.AdoptLinks(tx, rec); err != nil {
+		return err
+	}
+	return svc.cfg.Changes.Begin(tx, rec.ID)
 }
 
 // takeFile takes in a file of a case that was received long ago. The case opens if

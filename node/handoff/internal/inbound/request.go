@@ -37,6 +37,8 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from casework.Ba
 	switch a.Part {
 	case packet.PartDocument:
 		return a.From, svc.cfg.Documents.FetchDocuments(ctx, a)
+	case packet.PartChanges:
+		return a.From, svc.cfg.Changes.Fetch(ctx, a)
 	case packet.PartConfirmation:
 		return a.From, svc.cfg.Documents.FetchConfirmation(ctx, a)
 	}

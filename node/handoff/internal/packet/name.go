@@ -13,14 +13,17 @@ const (
 	PartAddenda = "addenda"
 	PartLate    = "late"
 	PartCopy    = "copy"
+	PartChanges = "changes"
 
 	PartDocument     = "document"
 	PartConfirmation = "confirmation" // it holds only counts, and is not sealed
 )
 
-// Suffixes make the name of a part out of that of its handoff. The id of a document follows its suffix.
+// Suffixes make the name of a part out of that of its handoff. The id of a document follows its suffix,
+// and so does the digest of the changes that the asker has.
 var Suffixes = map[string]string{
 	PartPacket: "", PartAddenda: "02", PartLate: "03", PartCopy: "04", PartDocument: "05", PartConfirmation: "06",
+	PartChanges: "07",
 }
 
 // A Name is what another node asks for.
@@ -28,6 +31,7 @@ type Name struct {
 	Handoff  ledger.ID
 	Part     string
 	Document casework.DocumentID
+	Have     string
 }
 
 func ParseName(text string) (name Name, ok bool) {
@@ -43,6 +47,10 @@ func ParseName(text string) (name Name, ok bool) {
 		if its == suffix {
 			name.Part = part
 		}
+	}
+	if name.Part == PartChanges {
+		name.Have, name.Document = string(name.Document), ""
+		return name, err == nil && casework.IsID(name.Have)
 	}
 	if name.Part == PartDocument {
 		return name, err == nil && casework.IsID(string(name.Document))

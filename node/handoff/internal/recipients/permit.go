@@ -79,7 +79,7 @@ func (svc *Rules) StillNeedsFile(tx casework.Tx, rec record.Record, balai casewo
 // MayFetch decides by the ledger who gets what.
 func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string) (r packet.Recipient, err error) {
 	var h ledger.Handoff
-	var known bool
+	var known, isMember bool
 	var has ledger.NodeID
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		h, known = v.Handoff(id)
@@ -87,7 +87,7 @@ func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string)
 		has = k.Owner
 		m, _ := v.Member(ledger.NodeID(caller))
 		r = packet.Recipient{Code: caller, Seal: m.Seal}
-		known = known && m.Standing.MayAct()
+		isMember = m.Standing.MayAct()
 		return nil
 	})
 	if err != nil {
@@ -106,10 +106,16 @@ func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string)
 	if part == packet.PartLate || part == packet.PartCopy { // for the current owner of the case
 		ok = replica.HeldFile(h, self) && (has == other || part == packet.PartLate && svc.wasTold(h.Case, caller))
 	}
+	if part == packet.PartChanges {
+		if isMember && (!known || h.Side(other) != 0 && !h.Stage.Ended() && !replica.HeldFile(h, h.To)) {
+			return r, replica.ErrNotSeenYet // NotFound would pass for the answer of an earlier release
+		}
+		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other))
+	}
 	if part == packet.PartDocument { // releaseDocument decides about each
 		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other) || svc.awaitsConfirmation(id, caller))
 	}
-	if !known || !ok || h.Kind != ledger.Transfer {
+	if !known || !isMember || !ok || h.Kind != ledger.Transfer {
 		return r, packet.ErrNotFound
 	}
 	return r, nil

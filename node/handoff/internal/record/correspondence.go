@@ -83,6 +83,8 @@ type Correspondence struct {
 
 	Links       []FamilyLink `json:"links,omitempty"` // destination
 	Separations []Separation `json:"separations,omitempty"`
+
+	Changes ChangeState `json:"changes,omitzero"`
 }
 
 func LoadCorrespondence(tx casework.Tx, r Record) (Correspondence, error) {

@@ -103,7 +103,8 @@ type Record struct {
 	Fetched int64 `json:"fetched,omitempty"` // destination: bytes of the sealed packet
 
 	Unheard  time.Time `json:"unheard,omitzero"`  // since when the newest note of this balai is known not to have arrived
-	Withheld time.Time `json:"withheld,omitzero"` // source: see NewlyWithheld
+	Withheld time.Time `json:"withheld,omitzero"` // source: when the lead was asked to phone about entries that do not arrive
+	Settled  bool      `json:"settled,omitempty"` // the other end has confirmed all changes up to the end
 
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
 	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then

@@ -100,6 +100,11 @@ func (svc *Service) QueueActWith(
 			return err
 		}
 	}
+	if a == ledger.Depart {
+		if err := record.SetDeparture(tx, rec.ID, svc.cfg.Records.Now()); err != nil {
+			return err
+		}
+	}
 	w, err := svc.messageOf(tx, by, rec, a, in, together)
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 // outageOf returns the outage that holds a handoff up. None does while only the staff here have to act.
 func (svc *Service) outageOf(rec record.Record, hasPendingAct bool) referral.Outage {
 	needsOthers := hasPendingAct || rec.Turn() == referral.Theirs || rec.WantsPacket()
-	if svc.cfg.Outage == nil || !needsOthers {
+	if !needsOthers {
 		return referral.Outage{}
 	}
 	return svc.cfg.Outage(rec.Other())

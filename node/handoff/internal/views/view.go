@@ -192,6 +192,9 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 	case err != nil && !errors.Is(err, casework.Forbidden):
 		return h, err
 	case s == permission.Whole:
+		if h.Delivery, err = svc.cfg.Changes.DeliveryOf(tx, rec, p); err != nil {
+			return h, err
+		}
 		if h.Carers, err = svc.cfg.Families.CarersOf(tx, rec, p); err != nil {
 			return h, err
 		}
@@ -209,6 +212,7 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 // correspondence.
 func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record.Record) (referral.Handoff, error) {
 	h := rec.Handoff
+	h.Copy = rec.CopyStatus()
 	waiting, busy, err := outbox.PendingAct(tx, rec.ID)
 	if err != nil {
 		return h, err

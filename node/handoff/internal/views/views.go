@@ -5,6 +5,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/changes"
 	"serasi/node/handoff/internal/disclosure"
 	"serasi/node/handoff/internal/families"
 	"serasi/node/handoff/internal/fetch"
@@ -28,6 +29,7 @@ type Config struct {
 	Fetches     *fetch.Queue
 	Notes       *notes.Service
 	Families    *families.Service
+	Changes     *changes.Service
 }
 
 // A Service may be used concurrently.

@@ -8,16 +8,18 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
-	"serasi/node/handoff/internal/documents"
 	"serasi/node/handoff/internal/envelope"
 	"serasi/node/handoff/internal/fetch"
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/record"
 )
 
-// FetchAddenda brings what the other end wrote while the transfer was under way,
+// Release 0.5 and earlier fetch addenda once, at the end of a transfer, and late addenda after a notice of
+// their own. They confirm neither.
+
+// fetchAddenda brings what the other end wrote while the transfer was under way,
 // and attaches it.
-func (svc *Service) FetchAddenda(ctx context.Context, rec record.Record) error {
+func (svc *Service) fetchAddenda(ctx context.Context, rec record.Record) error {
 	file := AddendaFile(rec.ID)
 	if rec.Case == "" || rec.Erased { // there are none, or nobody may have them
 		return errors.Join(svc.cfg.Files.DropPacket(file), svc.finishAddenda(ctx, rec.ID, nil, nil))
@@ -63,6 +65,7 @@ func (svc *Service) finishAddenda(
 ) error {
 	return svc.cfg.Records.Update(ctx, id, func(tx casework.Tx, rec record.Record) error {
 		rec.Follow = record.FollowHere
+		svc.cfg.Fetches.Schedule(tx, rec.ID) // which ends the errand of AwaitLast
 		if a == nil || a.Empty() {
 			return record.Put(tx, rec)
 		}
@@ -90,28 +93,6 @@ func (svc *Service) TakeLate(ctx context.Context, a fetch.Request, plain io.Read
 		svc.cfg.Packets.DropBlobs(blobs)
 	}
 	return err
-}
-
-// Attach adds addenda to a case. If it has moved on since, they follow it.
-func (svc *Service) Attach(
-	tx casework.Tx, id casework.CaseID, from casework.BalaiCode, in caseload.Addenda, blobs map[casework.DocumentID]string,
-) error {
-	before, err := casework.CaseOf(tx, id)
-	if err != nil {
-		return err
-	}
-	documents.NoteSender(in.Documents, blobs, from, in.Handoff)
-	if err := svc.cfg.Cases.Attach(tx, id, from, in, blobs); err != nil {
-		return err
-	}
-	if err := svc.cfg.Documents.RequestAwaitedDocuments(tx, id); err != nil {
-		return err
-	}
-	after, err := casework.CaseOf(tx, id)
-	if err != nil || after.State != casework.HandedOver || after.Revision == before.Revision {
-		return err
-	}
-	return svc.ForwardAddenda(tx, after, svc.cfg.Records.Now())
 }
 
 // PlainAddenda writes what was added here while the transfer was under way. It

@@ -1,0 +1,101 @@
+package caseload
+
+import (
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// WithProtection adds to addenda of b what protects the person and is no addendum: signs of danger, and the
+// allergies, warnings and bans of their other cases. Unlike a file, addenda cannot be refused for a list that is too long.
+func (a Addenda) WithProtection(tx casework.Tx, b Bundle) (Addenda, error) {
+	p, err := personFileAsSent(tx, b.Case)
+	if err != nil {
+		return a, err
+	}
+	with := Bundle{Balai: b.Balai, Case: b.Case, Consents: b.Consents, Care: a.Care}
+	if b.Case.State != casework.HandedOver { // later signs may be of a case that is none of the other balai's business
+		dangers, err := DangersOf(tx, b.Case, b.Balai)
+		if err != nil {
+			return a, err
+		}
+		if with, err = with.WithSigns(dangers.Travelling()); err != nil {
+			return a, err
+		}
+	}
+	if len(p.Known()) > 1 {
+		err = with.addInherited(p)
+	}
+	a.Care = with.Care
+	return a, err
+}
+
+// addInherited makes each warning an entry, because addenda change no field of the case.
+func (b *Bundle) addInherited(p personFile) error {
+	if err := b.addAllergies(p); err != nil && !errors.Is(err, errLongAllergies) {
+		return err
+	}
+	warnings, err := p.warnings()
+	if err != nil {
+		return err
+	}
+	for _, w := range warnings {
+		if !w.Inherited {
+			continue
+		}
+		if err := b.addWarningEntry(w); err != nil {
+			return err
+		}
+	}
+	return b.addBans(p)
+}
+
+// Vital returns the part of a that follows a person on the road, whatever they have withdrawn or restricted.
+func (a Addenda) Vital() Addenda {
+	isOfOtherTable := func(r revocation.Retraction) bool { return len(r.Rows) == 0 || !care.KindOf(r.Rows[0].Table).Vital }
+	return Addenda{Handoff: a.Handoff, Care: a.Care.Vital(), Retractions: slices.DeleteFunc(slices.Clone(a.Retractions), isOfOtherTable)}
+}
+
+// secrecy adds the groups that the other balai has given the case. They never fall away from afar.
+func (m *merger) secrecy(groups []casework.Secrecy) error {
+	all := union(m.c.Secrecy, groups)
+	if len(all) == len(m.c.Secrecy) {
+		return nil
+	}
+	slices.Sort(all)
+	m.c.Secrecy, m.added = all, true
+	m.c = m.c.WithSecrecy(m.c)
+	return m.record(m.tx, casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy, m.c)
+}
+
+// copyOf returns how current c is, if a transfer has brought it. A case that is being sent on is as current as it came.
+func copyOf(tx casework.Tx, c casework.Case) (referral.Copy, error) {
+	if c.From == "" || c.Handoff == "" {
+		return referral.Copy{}, nil
+	}
+	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	if err != nil || c.State != casework.OnOffer {
+		return h.CopyStatus(), err
+	}
+	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, c.ID)
+	if err != nil {
+		return referral.Copy{}, err
+	}
+	var brought HandoffLink
+	for _, l := range links {
+		if l.Stage == linkReceived && l.At.After(brought.At) {
+			brought = l
+		}
+	}
+	if brought.Handoff == "" {
+		return referral.Copy{}, nil
+	}
+	h, err = stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, brought.Handoff)
+	return h.CopyStatus(), err
+}
