@@ -72,6 +72,7 @@ bin/$(SUM)-$(SUM_VER):
 ## proof: every check, before a release; deploy/guide/development/testing.md describes the parts.
 ## PROOF=1 makes a test try all its cases instead of a sample.
 proof: prove-year prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
+	$(SUMMED) serasi/node/internal/medicines -- $(TESTFLAGS) -run RandomTransfers -args -transfers 200
 	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
 

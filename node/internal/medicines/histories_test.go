@@ -49,6 +49,10 @@ func clockOf(m chartcheck.Minute) string         { return (m + chartcheck.Day).T
 
 func (p *player) play(e chartcheck.Event) {
 	p.clock(e.Written.Time())
+	p.send(e)
+}
+
+func (p *player) send(e chartcheck.Event) {
 	alongside, day := []care.ID{}, dayOf(e.At+p.history.Offset)
 	for _, line := range e.Alongside {
 		alongside = append(alongside, p.lines[line])
@@ -113,15 +117,20 @@ func (p *player) check(now chartcheck.Minute) {
 			view.Doses = append(view.Doses, p.shown(row.Slots)...)
 		}
 	}
+	view.Lines = p.shownLines(chart)
+	if violations := chartcheck.Check(p.history, now, view).Violations; len(violations) > 0 {
+		p.t.Fatalf("at %v: %v", now.Time(), violations)
+	}
+}
+
+func (p *player) shownLines(chart medicines.MedicineChart) (lines []chartcheck.ShownLine) {
 	for _, l := range chart.Status.Lines {
-		view.Lines = append(view.Lines, chartcheck.ShownLine{
+		lines = append(lines, chartcheck.ShownLine{
 			Line: slices.Index(p.lines, l.Line), OfferedAsNeeded: l.AsNeeded != nil && l.AsNeeded.Offered,
 			LastGiven: chartcheck.MinuteOf(cmp.Or(l.Last.Given, &care.WrittenDose{}).GivenAt), Uncertain: chartcheck.MinuteOf(l.Last.Uncertain),
 		})
 	}
-	if violations := chartcheck.Check(p.history, now, view).Violations; len(violations) > 0 {
-		p.t.Fatalf("at %v: %v", now.Time(), violations)
-	}
+	return lines
 }
 
 func (p *player) shown(slots []care.Slot) (doses []chartcheck.ShownDose) {

@@ -139,6 +139,12 @@ func moveClock(file string, by time.Duration) error {
 	return files.WriteUnflushed(file, []byte(by.Round(time.Second).String()), 0o600)
 }
 
+// SetClocks makes the nodes that start from now on believe that it is another time.
+func (d *Cluster) SetClocks(now time.Time) error {
+	d.day = now
+	return d.moveClocks()
+}
+
 // moveClocks moves the clocks of nodes that are to believe it is another day.
 func (d *Cluster) moveClocks() error {
 	if d.day.IsZero() {
