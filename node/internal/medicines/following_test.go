@@ -15,7 +15,7 @@ import (
 	"serasi/node/waits"
 )
 
-const senderPhone = "0800-0000-0114"
+const dutyPhone = "0800-0000-0114"
 
 // An acceptedTransfer is a resident on amoxicillin and without allergies, whose file has reached the destination.
 type acceptedTransfer struct {
@@ -49,7 +49,7 @@ func acceptTransfer(t *testing.T, members ...string) acceptedTransfer {
 func (s acceptedTransfer) setPhone() {
 	var profile directory.Profile
 	s.sender.Must("head", http.MethodGet, "/directory/own", nil, &profile)
-	profile.Phone = senderPhone
+	profile.Phone = dutyPhone
 	s.sender.Must("head", http.MethodPut, "/directory/own", nodetest.At{Version: profile.Version, Body: profile}, nil)
 }
 
@@ -138,10 +138,10 @@ func TestBothEndsKnowWhatHasNotArrived(t *testing.T) {
 		s.sender.Note(s.sender.id, "progress", "ruam")
 		s.waitMissing(referral.ChangeMedicines, referral.ChangeNotes)
 		off := s.waitCopy(referral.CopyIncomplete, referral.CausePeerOff)
-		s.next.same(off.Phone, senderPhone)
+		s.next.same(off.Phone, dutyPhone)
 		s.next.same([]any{off.AsOf.IsZero(), s.next.chart("").Copy.Cause, s.next.allergicTo()}, "[false peer-off not known]")
-		s.next.wantOnPage("worker", "/rujukan/"+string(s.id), "Berkas mungkin belum lengkap", "mati atau tidak tersambung", senderPhone)
-		s.next.wantOnPage("worker", "/kasus/"+string(s.next.id)+"/obat", "Obat dan alergi mungkin belum lengkap", senderPhone)
+		s.next.wantOnPage("worker", "/rujukan/"+string(s.id), "Berkas mungkin belum lengkap", "mati atau tidak tersambung", dutyPhone)
+		s.next.wantOnPage("worker", "/kasus/"+string(s.next.id)+"/obat", "Obat dan alergi mungkin belum lengkap", dutyPhone)
 		s.sender.wantOnPage("head", "/rujukan/"+string(s.id)+"/berangkat", "Belum sampai di", "obat, pemberian obat atau alergi; catatan")
 
 		s.sender.Act(s.id, "depart", nil)
