@@ -23,7 +23,8 @@ import (
 // Conflict if the case is elsewhere, Stale (see casework.BothVersions) if somebody else
 // was quicker, Invalid with the fields at fault, Forbidden or NotFound. To say who has the case
 // (lead, unit) needs the right to assign and is possible while the case is on its way. Whoever
-// grants secrecy may put a case into a group. Nobody else may take it out, because more people
+// grants secrecy may put a case into a group, which is also possible once its transfer is accepted.
+// Nobody else may take it out, because more people
 // then find it; that needs a reason and nothing else in p. All else needs the right to write.
 // A closed case can be corrected, and stays closed.
 func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, p casework.Patch) (c casework.Case, err error) {
@@ -38,9 +39,15 @@ func (cs *Cases) Edit(ctx context.Context, by casework.Actor, id casework.CaseID
 			act, open, r.Line = casework.GrantSecrecy, cs.editableOrClosed, by.Did(casework.GrantSecrecy, ofSecrecy)
 		}
 		was, err := r.Case(act, id)
-		if err == nil {
-			c, err = cs.caseIn(r, was, by.User).changeAtVersion(version, open, func(f *caseTx) error { return f.edit(by, act, p) })
+		if err != nil {
+			return err
 		}
+		if follows, err := secrecyFollows(r, was, p); err != nil {
+			return err
+		} else if follows {
+			open = assignable
+		}
+		c, err = cs.caseIn(r, was, by.User).changeAtVersion(version, open, func(f *caseTx) error { return f.edit(by, act, p) })
 		return err
 	})
 	return stored.UnlessFailed(c, err)

@@ -99,3 +99,13 @@ func copyOf(tx casework.Tx, c casework.Case) (referral.Copy, error) {
 	h, err = stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, brought.Handoff)
 	return h.CopyStatus(), err
 }
+
+// secrecyFollows reports whether p only adds secrecy groups to a case whose transfer is accepted, so that they reach
+// the other balai. An offer that is still unanswered can be withdrawn instead.
+func secrecyFollows(tx casework.Tx, c casework.Case, p casework.Patch) (bool, error) {
+	if c.State != casework.OnOffer && c.State != casework.Arriving || !p.OnlySecrecy() || p.Loosens(c) {
+		return false, nil
+	}
+	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	return slices.Contains([]string{"accepted", "departed", "cancelling"}, h.Stage), err
+}

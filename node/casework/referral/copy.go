@@ -55,7 +55,8 @@ func (s Stored) CopyStatus() Copy {
 	}
 	heard := s.Sender
 	c := Copy{State: CopyIncomplete, From: s.From, AsOf: heard.AsOf, Phone: heard.Outage.Phone}
-	hasLast := heard.Last || s.Stage == "received" && s.Follow != AddendaWanted
+	// Until it has seen the handover, a sender that is cut off may be writing corrections.
+	hasLast := heard.Last && heard.Outage.Cause == "" || s.Stage == "received" && s.Follow != AddendaWanted
 	hasLeft := !s.Departed.IsZero() || !s.Arrived.IsZero() || !s.Ended.IsZero()
 	switch {
 	case hasLast && !heard.Partial && !heard.Pending:

@@ -205,8 +205,7 @@ func TestADeathOnTheRoadIsInTheFileAndCanBeTakenBack(t *testing.T) {
 func TestConfidentialityFollowsWithTheEntriesThatNeedIt(t *testing.T) {
 	withAcceptedTransfer(t, func(s acceptedTransfer) {
 		s.sender.GrantAllToHead()
-		before, _ := s.sender.Case(s.sender.id)
-		s.sender.Edit(before.Case, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+		s.sender.browser("head").open("/kasus/"+string(s.sender.id)+"/rahasia").send("secrecy", "HIV")
 		s.follows("the confidentiality", func() bool {
 			return s.next.Do("worker", http.MethodGet, s.next.path(""), nil, nil) != nil
 		})

@@ -216,6 +216,7 @@ func TestALateStopAndALateAllergyWin(t *testing.T) {
 
 		next.same([]any{next.chart("").Incomplete, next.chart("").Allergies}, "[true <nil>]")
 		next.wantOpen("2 07:00 [unreconciled], 2 06:45 [unreconciled]")
+		next.post("/doses/return", object{"changed": "no"}, nil)
 		next.step(kept, "/continue", nil)
 		next.step(stopped, "/continue", nil)
 		next.step(stopped, "", order("Amoksisilin", "2", "07:00"))

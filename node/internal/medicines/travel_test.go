@@ -200,6 +200,7 @@ func TestAComparisonLiftsNoStopAndNoAllergy(t *testing.T) {
 		report.Basis = next.chartOf(carer, "").Basis
 		next.Must(carer, http.MethodPost, path, report, nil)
 		next.wantOpen("2 07:00 [], 2 06:50 [], 2 06:40 [allergy]")
+		j.WaitFor("the doubt about a sender that is cut off", func() bool { return next.chart("").Incomplete })
 		j.Heal("TMG")
 		j.WaitFor("the last entries", func() bool { return !next.chart("").Incomplete })
 		next.wantOpen("2 06:50 [allergy], 2 06:40 [allergy]")

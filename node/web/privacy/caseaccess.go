@@ -106,6 +106,11 @@ func (v *visit) loosenPage() error {
 	return v.showLoosen(v.Form())
 }
 
+// isInTransfer reports whether the groups of c can only be added to, and not on the page of its other fields.
+func isInTransfer(c casework.Case) bool {
+	return c.State == casework.OnOffer || c.State == casework.Arriving
+}
+
 func (v *visit) showLoosen(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
@@ -114,6 +119,9 @@ func (v *visit) showLoosen(form *ui.Form) error {
 	if !form.Bad() {
 		form.SetVersion(f.Case.Version)
 		ui.Fill(form, f.Case, "secrecy")
+	}
+	if isInTransfer(f.Case) {
+		return v.Show(ui.PageProps{Title: v.T("privacy.makesecret"), Form: form}, tightenBody(v, form))
 	}
 	return v.Show(ui.PageProps{Title: v.T("loosen.title"), Form: form}, loosenBody(v, form, f.Case))
 }

@@ -69,7 +69,7 @@ func (svc *Service) outgoingTo(tx casework.Tx, rec record.Record, to casework.Ba
 		}
 	}
 	out.set.Journey = journey{Ended: rec.HasEnded()}
-	if !rec.HasEnded() && rec.Box == referral.Out {
+	if rec.Box == referral.Out && to == rec.To && !rec.HasFailed() {
 		out.set.Journey.Departed = rec.Departed
 	}
 	if !rec.HasEnded() {

@@ -113,7 +113,7 @@ func (w *watcher) catchUp(tx casework.Tx) error {
 
 func (w *watcher) keep(rec record.Record) {
 	switch t := w.open[rec.ID]; {
-	case !rec.SharesChanges() && (rec.Erased || !rec.HasEnded() || !rec.CopyStatus().MayLackEntries()):
+	case !rec.SharesChanges() && !awaitsSender(rec):
 		delete(w.open, rec.ID)
 	case t == nil && w.seen == 0: // at a start
 		w.open[rec.ID] = &watched{rec: rec}
@@ -122,6 +122,12 @@ func (w *watcher) keep(rec record.Record) {
 	default:
 		t.rec = rec
 	}
+}
+
+// awaitsSender reports whether a received case still lacks the last word of its sender.
+func awaitsSender(rec record.Record) bool {
+	status := rec.CopyStatus()
+	return !rec.Erased && rec.HasEnded() && status.State != "" && (rec.Follow == record.FollowWanted || status.MayLackEntries())
 }
 
 // stampOf is cheap, and differs whenever the changes of a transfer may differ.
@@ -235,7 +241,8 @@ func (w *watcher) askIfDue(ctx context.Context, t *watched) error {
 	return w.svc.cfg.Records.Update(ctx, t.rec.ID, func(tx casework.Tx, rec record.Record) error {
 		outage.Phone = w.svc.cfg.DutyPhone(rec.From)
 		if rec.Sender.Outage != outage {
-			rec.Sender.Outage = outage
+			hasReturned := rec.Sender.Outage.Cause != "" && outage.Cause == ""
+			rec.Sender.Outage, rec.Sender.Pending = outage, rec.Sender.Pending || hasReturned
 			if err := record.Put(tx, rec); err != nil {
 				return err
 			}
