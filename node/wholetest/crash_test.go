@@ -27,9 +27,10 @@ var parts = map[string][]string{
 	"sender": {
 		"offer.packed", "offer.queued", "outbox.before-store", "outbox.stored", "outbox.before-send", "outbox.after-send",
 		"act.queued", "pull.before", "pull.after", "wal.append", "fsm.before-flush", "fsm.after-flush", "document.sealed",
+		"changes.sealed",
 	},
 	"receiver": {
-		"document.unpacked", "document.stored",
+		"document.unpacked", "document.stored", "changes.stored",
 		"fetch.received", "fetch.committed", "fetch.unpacked", "fetch.adopted", "outbox.before-store", "outbox.stored",
 		"outbox.before-send", "outbox.after-send", "act.queued", "pull.before", "pull.after", "fsm.before-flush", "fsm.after-flush",
 	},
@@ -55,7 +56,7 @@ var isPoint = regexp.MustCompile(`(?:[pP]oint\(|g\.write\("[a-z ]+", )"([a-z]+\.
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
 	inCode := map[string]bool{}
-	for _, room := range []string{"handoff", "../replication", "store", "folder", "member", "backup", "."} {
+	for _, room := range []string{"handoff", "handoff/internal/*", "../replication", "store", "folder", "member", "backup", "."} {
 		files, err := filepath.Glob(filepath.Join("..", room, "*.go"))
 		if err != nil {
 			t.Fatal(err)

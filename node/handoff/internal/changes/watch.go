@@ -100,6 +100,9 @@ func (w *watcher) catchUp(tx casework.Tx) error {
 		})
 	}
 	for _, id := range written {
+		if id == "" { // it stands for the rows of an erased owner, which are never handoffs
+			continue
+		}
 		rec, found, err := record.Load(tx, id)
 		if err != nil {
 			return err
