@@ -2,7 +2,6 @@ package node
 
 import (
 	"serasi/node/api"
-	"serasi/node/casework"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/carers"
 	"serasi/node/internal/fieldwork"
@@ -14,7 +13,6 @@ import (
 	"serasi/node/web/field"
 	"serasi/node/web/houses"
 	"serasi/node/web/mergers"
-	"serasi/replication/ledger"
 )
 
 // openFeatures builds the features that no other one calls.
@@ -33,6 +31,7 @@ func (n *Node) openFeatures() error {
 
 	n.medicines = new(medicines.Over(n.cases))
 	n.doors.add(api.TravelSheetCalls(n.cases, &n.folder.Names))
+	n.carers = carers.New(n.folder.Base(), n.cases, n.courier, n.member.CustodianOf, 2*n.folder.Config.Tuning.GossipInterval)
 	n.changes = web.NewChanges()
 	n.folder.DB.Watch(n.changes.Wrote)
 	n.shifts = shift.New(n.folder.Base(), n.cases)
@@ -40,14 +39,6 @@ func (n *Node) openFeatures() error {
 
 	n.fieldwork = fieldwork.New(fieldwork.Config{Base: n.folder.Base(), Cases: n.cases, Forward: n.handoffs.ForwardEntry})
 	n.doors.add(api.FieldCalls(n.fieldwork), field.Pages(n.fieldwork, n.cases, n.lists))
-
-	n.carers = carers.New(carers.Config{
-		Base:      n.folder.Base(),
-		Cases:     n.cases,
-		Courier:   n.courier,
-		Custodian: n.custodianOf,
-		Poll:      2 * n.folder.Config.Tuning.GossipInterval,
-	})
 
 	n.mergers = merger.New(merger.Config{
 		Base:       n.folder.Base(),
@@ -61,18 +52,4 @@ func (n *Node) openFeatures() error {
 	})
 	n.doors.add(api.MergerCalls(n.mergers), mergers.Pages(n.mergers))
 	return nil
-}
-
-// custodianOf returns the balai that the ledger names for a case, or "".
-func (n *Node) custodianOf(handle string) (code casework.BalaiCode, _ error) {
-	id, err := ledger.ParseID(handle)
-	if err != nil {
-		return "", err
-	}
-	err = n.member.Ledger().View(func(v ledger.View) error {
-		custody, _ := v.Custody(id)
-		code = casework.BalaiCode(custody.Owner)
-		return nil
-	})
-	return code, err
 }

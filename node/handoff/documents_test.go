@@ -130,7 +130,11 @@ func (b *balai) movesRecord(id casework.CaseID, to *balai) (casework.HandoffID, 
 
 func (b *balai) mayErase(id casework.CaseID) error {
 	return store{b.disk, &life{}}.View(func(tx casework.Tx) error {
-		return room.KeepersOf(b.desk).MayErase(tx, must(casework.CaseOf(tx, id)))
+		owed, err := room.KeepersOf(b.post).OwedTo(tx, must(casework.CaseOf(tx, id)))
+		if len(owed) > 0 {
+			return casework.Conflict.Because("it is still owed to %v", owed)
+		}
+		return err
 	})
 }
 

@@ -23,7 +23,7 @@ var ownAnswers = []struct {
 		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Secrecy|Cleared|Assessed)\b`),
 		"len(c.Secrecy) > 0", "standing.Secret, or NeedsGrant and OpensTo of the case",
 		[]string{
-			"casework/intake.go", "web/casefile/duty.go", "web/privacy/caseaccess.templ", // they edit the groups
+			"casework/intake.go", "web/casefile/duty.go", "web/privacy/caseaccess.templ", "caseload/following.go", // they edit the groups
 			"caseload/sharedpersons.go", // a migration
 			"caseload/dropped.go",       // it lists the fields that an older release drops
 			// Forms, and what partners and visitors say before there is a case.

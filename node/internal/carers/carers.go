@@ -33,19 +33,19 @@ const (
 	maxAsked      = 1000            // carers in one message
 )
 
-// Config is what a Service needs.
-type Config struct {
+// A Custodian returns the balai that the ledger names for a handle, or "" if it names none.
+type Custodian func(handle string) (casework.BalaiCode, error)
+
+type config struct {
 	room.Base
-	Cases   *caseload.Cases
-	Courier *courier.Courier
-	// Custodian returns the balai that the ledger names for a handle, or "" if it names none.
-	Custodian func(handle string) (casework.BalaiCode, error)
-	Poll      time.Duration // 0: 15 s
+	Cases     *caseload.Cases
+	Custodian Custodian
+	Poll      time.Duration
 }
 
 // A Service asks other balai about carers, and answers them.
 type Service struct {
-	cfg  Config
+	cfg  config
 	post *courier.Post
 
 	// Only Run uses these.
@@ -67,10 +67,10 @@ type attempt struct {
 	proofs map[string]bool
 }
 
-// New returns the service. It asks nothing before Run.
-func New(cfg Config) *Service {
-	s := &Service{cfg: cfg, asked: map[casework.BalaiCode]attempt{}}
-	s.post = cfg.Courier.Join("carers", nothingOpen{})
+// New returns the service. It asks nothing before Run, which looks for due questions once per poll (0: 15 s).
+func New(base room.Base, cases *caseload.Cases, messages *courier.Courier, custodian Custodian, poll time.Duration) *Service {
+	s := &Service{cfg: config{base, cases, custodian, poll}, asked: map[casework.BalaiCode]attempt{}}
+	s.post = messages.Join("carers", nothingOpen{})
 	courier.Handle(s.post, kindQuestion, courier.Handler[question]{Receive: s.receiveQuestion})
 	courier.Handle(s.post, kindAnswer, courier.Handler[answer]{Receive: s.receiveAnswer})
 	return s

@@ -207,7 +207,7 @@ func TestConfidentialityFollowsWithTheEntriesThatNeedIt(t *testing.T) {
 		s.sender.GrantAllToHead()
 		s.sender.browser("head").open("/kasus/"+string(s.sender.id)+"/rahasia").send("secrecy", "HIV")
 		s.follows("the confidentiality", func() bool {
-			return s.next.Do("worker", http.MethodGet, s.next.path(""), nil, nil) != nil
+			return s.next.Do("head", http.MethodGet, s.next.path(""), nil, nil) != nil
 		})
 		s.next.GrantAllToHead()
 		there, err := s.next.Case(s.next.id)

@@ -19,7 +19,7 @@ var trailWords = map[string]*regexp.Regexp{
 func TestTheTrailIsInWords(t *testing.T) {
 	id, _ := catalogue(t, "id")
 	found := 0
-	for _, room := range []string{"*", "casework/*"} {
+	for _, room := range []string{"*", "casework/*", "handoff/internal/*"} {
 		files, err := filepath.Glob("../../" + room + "/*.go")
 		if err != nil || len(files) == 0 {
 			t.Fatal(room, err)

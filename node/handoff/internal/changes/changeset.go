@@ -24,7 +24,7 @@ const changesLine = "SERASI changes 1\n"
 type changeSet struct {
 	caseload.Addenda
 	Digest  string             `json:"digest"`
-	Secrecy []casework.Secrecy `json:"secrecy,omitempty"`
+	Groups  []casework.Secrecy `json:"secrecy,omitempty"`
 	Death   record.DeathClaim  `json:"death,omitzero"`
 	Journey journey            `json:"journey,omitzero"`
 	Partial bool               `json:"partial,omitempty"` // entries are held back, or awaited from the balai before
@@ -42,7 +42,7 @@ func (j journey) isLast() bool { return j.Ended || !j.Departed.IsZero() || !j.Ar
 
 // check returns what is wrong with s, which another balai made.
 func (s changeSet) check() error {
-	if !casework.IsID(s.Digest) || s.Death.Day != "" && !s.Death.Day.Valid() || len(s.Secrecy) > casework.MaxCodes {
+	if !casework.IsID(s.Digest) || s.Death.Day != "" && !s.Death.Day.Valid() || len(s.Groups) > casework.MaxCodes {
 		return packet.ErrMalformed
 	}
 	return casework.Faulty(s.Check()...)
@@ -162,7 +162,7 @@ func setOf(tx casework.Tx, rec record.Record, b caseload.Bundle, to casework.Bal
 		a.Letters = nil // one can still be revoked, and a copy of it could not
 	}
 	a.Documents = slices.DeleteFunc(a.Documents, func(d casework.Document) bool { return d.Sender == to && d.Awaited })
-	return changeSet{Addenda: a, Secrecy: b.Case.Groups()}, nil
+	return changeSet{Addenda: a, Groups: b.Case.Groups()}, nil
 }
 
 // within returns what of s may leave. Confidentiality always does, because it only protects.

@@ -25,7 +25,7 @@ func FuzzChangeSet(f *testing.F) {
 	}
 	set, err := readJSON(golden)
 	hasJourney := set.Journey.Ended && set.Journey.Arrived.After(set.Journey.Departed)
-	if err != nil || len(set.Notes) != 1 || len(set.Secrecy) != 1 || set.Death.Version != 1 || !set.Partial || !hasJourney {
+	if err != nil || len(set.Notes) != 1 || len(set.Groups) != 1 || set.Death.Version != 1 || !set.Partial || !hasJourney {
 		f.Fatalf("%+v: %v", set, err)
 	}
 	f.Add(golden)

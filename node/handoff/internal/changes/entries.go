@@ -43,7 +43,7 @@ func entriesOf(s changeSet, recipient casework.BalaiCode) entries {
 	for _, d := range s.Documents {
 		e.add(referral.ChangeDocuments, d.ID)
 	}
-	for _, group := range s.Secrecy {
+	for _, group := range s.Groups {
 		e.add(referral.ChangeSecrecy, group)
 	}
 	if s.Death.Version > 0 {

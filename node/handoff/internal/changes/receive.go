@@ -247,7 +247,7 @@ func takeFacts(tx casework.Tx, id casework.CaseID, state *record.ChangeState, se
 	if err != nil {
 		return err
 	}
-	for _, group := range set.Secrecy {
+	for _, group := range set.Groups {
 		if slices.Contains(casework.Secrecies, group) && !slices.Contains(state.Groups, group) {
 			state.Groups, set.NewGroups = append(state.Groups, group), append(set.NewGroups, group)
 		}
