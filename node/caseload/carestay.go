@@ -19,12 +19,13 @@ import (
 type BedUse care.BedUse
 
 // Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
-// Conflict if the bed is taken or closed or the person has one or has died, else those of Cases.Edit.
+// Conflict if the bed is taken or closed or the person has one or died before, else those of Cases.Edit.
 // During a transfer it is Frozen only at the destination, until the person has arrived.
 func (k *Care) Admit(ctx context.Context, by casework.Actor, id casework.CaseID, in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
 	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
-		if f.c.Died != "" {
+		// An admission from before the death can be entered late, but not for a person who died on the way here.
+		if f.c.Died != "" && (in.From > f.c.Died || f.c.State == casework.Arriving) {
 			return errDied
 		}
 		if now != nil {

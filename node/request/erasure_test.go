@@ -92,7 +92,8 @@ func TestARecallReachesTheOtherBalaiDespiteAnErasure(t *testing.T) {
 	b.passTo("GWA")
 	c := b.openCase(request.CaseFromRequest{})
 	b.erase(c.ID)
+	b.equal(b.gwa.list(desk)[0].Recalled, false)
 	b.pass(day)
-	b.equal(b.gwa.errands(desk), "[]")
+	b.equal(b.gwa.list(desk)[0].Recalled, true)
 	b.equal(b.store.Count(table.CourierQueue), 0)
 }

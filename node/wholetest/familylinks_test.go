@@ -104,7 +104,7 @@ func TestRelativesAreRelatedAgainAfterADetour(t *testing.T) {
 				}
 				baby = m.arrive(tmg, plu, h)
 				for _, path := range []string{"/rujukan/" + string(h.ID), "/kasus/" + string(baby) + "/orang"} {
-					if page := pageOf(m.T, plu, "head", path); !strings.Contains(page, "menurut kabar") || !strings.Contains(page, "dirawat inap") {
+					if page := pageOf(m.T, plu, "head", path); !strings.Contains(page, "menurut informasi") || !strings.Contains(page, "dirawat inap") {
 						m.Errorf("%s does not show the carer: %s", path, page)
 					}
 				}

@@ -154,7 +154,7 @@ func (s *Service) sendOrder(tx casework.Tx, release standing.Release, r provisio
 		Body:  m,
 		Gives: orderAt(r.Data.Order).Thing,
 
-		Expendable: true, // orderDone withdraws it then
+		Expendable: true, // Tidy withdraws the orders of an erased case
 	})
 }
 
@@ -214,12 +214,12 @@ func nodeLine() casework.Line {
 
 // orderDone notes an order that did not arrive. One that did is answered with progress.
 func (s *Service) orderDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
-	if outcome == courier.Delivered || m.Ref == "" {
+	if outcome == courier.Delivered || outcome == courier.Erased || m.Ref == "" {
 		return nil
 	}
 	r, err := orderedDevice(tx, m.To, m.Ref)
 	// The workshop may have the order all the same, so a withdrawal that expired is sent again too.
-	if outcome == courier.Expired || outcome == courier.Stopped || outcome == courier.Erased || r.Data.Order.State == Taken {
+	if outcome == courier.Expired || outcome == courier.Stopped || r.Data.Order.State == Taken {
 		if err := s.tellWithdrawn(tx, m.To, m.Ref); err != nil {
 			return err
 		}

@@ -30,7 +30,8 @@ func TestTheTrailIsInWords(t *testing.T) {
 				t.Fatal(err)
 			}
 			for prefix, say := range trailWords {
-				if strings.HasSuffix(file, "_test.go") {
+				// The parts of a packet are names on the wire, not words of the trail.
+				if strings.HasSuffix(file, "_test.go") || strings.HasSuffix(file, "packet/name.go") {
 					continue
 				}
 				for _, m := range say.FindAllStringSubmatch(string(src), -1) {
