@@ -136,40 +136,8 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 			return err
 		}
 		report = Reconciled{At: svc.records.Now(), AsOf: at.N}
-		for _, s := range astray {
-			if err := svc.resolveStray(tx, s); err != nil {
-				return err
-			}
-			report.Astray = append(report.Astray, s.id)
-		}
-		if err := svc.outbox.DropTakenBack(tx); err != nil {
+		if err := svc.reconcile(tx, theirs, astray, &report); err != nil {
 			return err
-		}
-		if err := svc.aligner.AlignAfterRestore(tx, theirs); err != nil {
-			return err
-		}
-		if err := svc.compareCases(tx, theirs, &report); err != nil {
-			return err
-		}
-		rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.State == outbox.Undecided })
-		if err != nil {
-			return err
-		}
-		for _, r := range rows {
-			if svc.parted() && svc.past.Gone && r.Handoff != "" { // it was for a member of the federation before
-				why := record.InWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))
-				if err := svc.outbox.Reject(tx, r, why); err != nil {
-					return err
-				}
-				continue
-			}
-			if r.Handoff == "" || r.Receipt { // nobody needs to decide these
-				if err := svc.outbox.Close(tx, r, outbox.Rejected, "this node was restored from a backup", 0); err != nil {
-					return err
-				}
-				continue
-			}
-			report.Undecided = append(report.Undecided, r.Handoff)
 		}
 		for _, over := range []string{restoredRow, pastRow} {
 			if err := tx.Delete(table.Settings, casework.NodeOwner, over); err != nil {
@@ -191,6 +159,51 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
 	svc.outbox.Kick()
 	loop.Ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
+	return nil
+}
+
+// reconcile brings the records and the cases in line with the custodies of the ledger.
+func (svc *Service) reconcile(tx casework.Tx, theirs map[string]ledger.Custody, astray []stray, report *Reconciled) error {
+	for _, s := range astray {
+		if err := svc.resolveStray(tx, s); err != nil {
+			return err
+		}
+		report.Astray = append(report.Astray, s.id)
+	}
+	if err := svc.outbox.DropTakenBack(tx); err != nil {
+		return err
+	}
+	if err := svc.aligner.AlignAfterRestore(tx, theirs); err != nil {
+		return err
+	}
+	if err := svc.compareCases(tx, theirs, report); err != nil {
+		return err
+	}
+	return svc.closeUndecided(tx, report)
+}
+
+// closeUndecided rejects the restored commands that nobody needs to decide, and reports the others.
+func (svc *Service) closeUndecided(tx casework.Tx, report *Reconciled) error {
+	rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.State == outbox.Undecided })
+	if err != nil {
+		return err
+	}
+	for _, r := range rows {
+		if svc.parted() && svc.past.Gone && r.Handoff != "" { // it was for a member of the federation before
+			why := record.InWords(casework.Conflict.Because("it was for a federation that is gone: offer again"))
+			if err := svc.outbox.Reject(tx, r, why); err != nil {
+				return err
+			}
+			continue
+		}
+		if r.Handoff == "" || r.Receipt { // nobody needs to decide these
+			if err := svc.outbox.Close(tx, r, outbox.Rejected, "this node was restored from a backup", 0); err != nil {
+				return err
+			}
+			continue
+		}
+		report.Undecided = append(report.Undecided, r.Handoff)
+	}
 	return nil
 }
 

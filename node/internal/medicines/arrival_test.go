@@ -166,7 +166,7 @@ func TestANightArrivalIsCaredForWithoutTheSenderOrAMajority(t *testing.T) {
 		next.same([]any{len(shift.Residents), next.file().State}, "[1 arriving]")
 
 		next.Act(x.id, "receive", object{"form": nodetest.Record})
-		time.Sleep(2 * time.Minute)
+		virtual.Sleep(2 * time.Minute)
 		x.Of("TMG").Start()
 		x.Of("MGL").Start()
 		next.WaitStage(x.id, "received")

@@ -72,7 +72,8 @@ func (s Service) Chart(ctx context.Context, by casework.Actor, id casework.CaseI
 
 // read opens a case to read its file if by may, and otherwise to assist.
 func (s Service) read(
-	ctx context.Context, by casework.Actor, id casework.CaseID, what string, do func(_ *casework.Reader, _ casework.Case, readsFile bool) error,
+	ctx context.Context, by casework.Actor, id casework.CaseID, what string,
+	do func(_ *casework.Reader, _ casework.Case, readsFile bool) error,
 ) error {
 	act := access.Assist
 	if (access.Gate{}).Ever(by, casework.ReadCase) {

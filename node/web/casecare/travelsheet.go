@@ -55,7 +55,7 @@ func (s sheetView) day(t time.Time) string {
 
 // here writes t in our zone, with its year only if that is far from the journey.
 func (s sheetView) here(t time.Time) string {
-	if t.Sub(s.At).Abs() > 90*24*time.Hour {
+	if t.Before(s.At.AddDate(0, 0, -90)) || t.After(s.At.AddDate(0, 0, 90)) {
 		return words.Time(s.v.Ctx, t)
 	}
 	t = t.In(s.v.Zone)

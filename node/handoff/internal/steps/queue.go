@@ -100,10 +100,8 @@ func (svc *Service) QueueActWith(
 			return err
 		}
 	}
-	if a == ledger.Depart {
-		if err := record.SetDeparture(tx, rec.ID, svc.cfg.Records.Now()); err != nil {
-			return err
-		}
+	if err := svc.noteDeparture(tx, rec.ID, a); err != nil {
+		return err
 	}
 	w, err := svc.messageOf(tx, by, rec, a, in, together)
 	if err != nil {
@@ -122,6 +120,14 @@ func (svc *Service) QueueActWith(
 		return err
 	}
 	return svc.cfg.Outbox.PutMessage(tx, row, w)
+}
+
+// noteDeparture keeps the time of a departure at once, because the step may wait days for a majority.
+func (svc *Service) noteDeparture(tx casework.Tx, id casework.HandoffID, a ledger.Act) error {
+	if a != ledger.Depart {
+		return nil
+	}
+	return record.SetDeparture(tx, id, svc.cfg.Records.Now())
 }
 
 // noteArrival takes a signed handover as the arrival, because it may wait days for a majority. A note of the arrival
