@@ -62,7 +62,8 @@ const walk = `(() => {
 	}, true);
 	document.body.tabIndex = -1; document.body.focus(); document.body.removeAttribute('tabindex'); // begin at the top
 	window.steps = [];
-	return window.stops.length;
+	// Tab stays in a native date field for its day, month, year and picker.
+	return window.stops.length + 3 * window.stops.filter(e => e.type === 'date').length;
 })()`
 
 // strayed is what is wrong with the way through the page.
