@@ -91,7 +91,7 @@ func (svc *Service) Fetch(ctx context.Context, a fetch.Request) error {
 		asked := svc.cfg.Records.Now()
 		set, isEmpty, err := svc.download(ctx, a, have)
 		switch {
-		case errors.Is(err, casework.NotFound):
+		case errors.Is(err, casework.NotFound), errors.Is(err, fetch.ErrNameRefused):
 			return svc.fetchFromOlder(ctx, a)
 		case err != nil:
 			return err

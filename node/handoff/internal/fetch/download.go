@@ -22,6 +22,10 @@ type Peers interface {
 	) (written int64, err error)
 }
 
+// ErrNameRefused means that the other node cannot read the name of a part. Release 0.4 and earlier take at most
+// 64 digits, and call a longer name invalid.
+var ErrNameRefused = errors.New("handoff: the other node does not take the name of this part")
+
 // IncomingPart is a sealed part that comes into a file here.
 type IncomingPart struct {
 	ID         casework.HandoffID // of the errand, for its progress
@@ -50,6 +54,9 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 	})
 	svc.cfg.Point("fetch.received")
 	if err != nil || part.Size() != w.of {
+		if errors.Is(err, casework.Invalid) && part.Size() == 0 {
+			err = errors.Join(ErrNameRefused, err)
+		}
 		err = errors.Join(err, part.Close())
 		if errors.Is(err, casework.Invalid) { // what is here is longer than the part
 			err = errors.Join(err, svc.cfg.Files.DropPacket(file))
