@@ -23,14 +23,14 @@ func (a caseCalls) paperRoutes() {
 		withParams(func(c call, q Paging) (casework.Page[casework.Note], error) {
 			return cases.Notes(c, c.by, c.caseID(), q.Cursor, q.Limit)
 		}))
-	r.post("/cases/{id}/consents", "addConsent", casework.WriteCase, or(casework.Offer), created).does("Add a consent (one tick of form F4)",
+	r.post("/cases/{id}/consents", "addConsent", casework.WriteCase, or(casework.Offer), created).does("Add a consent (one tick of form F4), or a refusal",
 		withBody(func(c call, b consentInput) (casework.Consent, error) {
 			return cases.AddConsent(c, c.by, c.caseID(), into[casework.Consent](b))
 		}))
 	r.get("/cases/{id}/consents", "listConsents", casework.ReadCase, or(casework.FollowUp)).does("All consents of a case, with those withdrawn",
 		passID(cases.Consents))
 	r.post("/cases/{id}/consents/{consent}/withdraw", "withdrawConsent", casework.WriteCase).does(
-		"End a consent now; possible in every state of a case",
+		"End a consent now, and all others about the same matter; possible in every state of a case",
 		noInput(func(c call) (casework.Consent, error) {
 			return cases.WithdrawConsent(c, c.by, c.caseID(), casework.ConsentID(c.param("consent")))
 		}))
@@ -125,6 +125,7 @@ type consentInput struct {
 	Why       string    `json:"why,omitempty" doc:"Why an officer gave it"`
 	At        time.Time `json:"at,omitzero" doc:"When it was given; without it: now"`
 	Until     time.Time `json:"until,omitzero" doc:"When it ends by itself; without it: when it is withdrawn"`
+	Refused   bool      `json:"refused,omitempty" doc:"The answer was no: earlier consents end. For sharing without a recipient, all of them"`
 }
 
 type archiveInBody struct {

@@ -243,7 +243,11 @@ func (c *cappedReader) Read(b []byte) (int, error) {
 // AddConsent adds one consent. While the case is on its way it counts as an
 // addendum. Whoever signs an offer may record the consent it rests on, that to
 // share the case with a balai. The errors are those of AddNote, but never Frozen.
-// A child's own consent is recorded as the child's opinion, and is returned with NeedsGuardian.
+// A child's own consent is recorded as the child's opinion, and is returned with NeedsGuardian. One that was given
+// before a known withdrawal is returned as withdrawn.
+//
+// With Refused, c is a refusal, which counts like a withdrawal at its time. One to share that names no recipient
+// is for all of them.
 func (cs *Cases) AddConsent(ctx context.Context, by casework.Actor, id casework.CaseID, c casework.Consent) (casework.Consent, error) {
 	return cs.addConsent(ctx, by, id, c, false)
 }
@@ -261,12 +265,18 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 	if c.At.IsZero() {
 		c.At = now
 	}
-	faults := append(c.Check(), futureTimeFaults(c.At, now)...)
-	if !c.Withdrawn.IsZero() {
+	faults := futureTimeFaults(c.At, now)
+	if !c.Withdrawn.IsZero() || c.InError {
 		faults = append(faults, casework.Fault{Field: "withdrawn", Words: "cannot be given along with the consent"})
 	}
-	if err := casework.Faulty(faults...); err != nil {
+	if c.Refused {
+		c = asRefusal(c)
+	}
+	if err := casework.Faulty(append(c.Check(), faults...)...); err != nil {
 		return casework.Consent{}, err
+	}
+	if c.Refused {
+		return addRefusal(ctx, cs, by, c)
 	}
 	err := cs.cfg.WriteVia(ctx, by, casework.WriteCase, ofConsents, func(r *casework.Reader) error {
 		act := casework.WriteCase
@@ -291,14 +301,34 @@ func (cs *Cases) addConsent(ctx context.Context, by casework.Actor, id casework.
 				return err
 			}
 		}
-		c.Handoff, f.newConsent = how.under, c.ID
-		if err := put(f.tx, table.Consents, id, string(c.ID), c); err != nil {
-			return err
-		}
-		c, err = f.withAge(c)
-		return cmp.Or(err, f.save(true))
+		c.Handoff = how.under
+		c, err = fileConsent(f, c)
+		return err
 	})
 	return stored.UnlessFailed(c, err)
+}
+
+// fileConsent stores a consent, and returns it as it counts. One that is entered after a later withdrawal is
+// stored as withdrawn, so that older nodes do not count it either.
+func fileConsent(f *caseTx, c casework.Consent) (casework.Consent, error) {
+	onFile, err := stored.Rows[casework.Consent](f.tx, table.Consents, f.c.ID)
+	if err != nil {
+		return c, err
+	}
+	c, f.newConsent = c.EndedBy(onFile), c.ID
+	if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), c); err != nil {
+		return c, err
+	}
+	if err := f.save(true); err != nil {
+		return c, err
+	}
+	counted, err := standing.Consents(f.tx, f.c)
+	if err != nil {
+		return c, err
+	}
+	same, _ := casework.First(counted, func(one casework.Consent) bool { return one.ID == c.ID })
+	c.Withdrawn = same.Withdrawn
+	return f.withAge(c)
 }
 
 // mayOnly reports whether by may not write a case, but could do act to it after a fresh proof. It
@@ -308,7 +338,8 @@ func (cs *Cases) mayOnly(tx casework.Tx, by casework.Actor, act casework.Action,
 	return err == nil && errors.Is(c.May(tx, cs.gate, by, casework.WriteCase), casework.Forbidden) && c.May(tx, cs.gate, withStepUp(by), act) == nil
 }
 
-// WithdrawConsent ends a consent now. It is possible in every state of a case, also after it was
+// WithdrawConsent ends a consent now, and all others about the same matter.
+// It is possible in every state of a case, also after it was
 // handed over; a second call changes nothing. Nothing more leaves under it, and an offer that
 // rests on it ends. Whoever holds data under it is told: see room.Wish.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id casework.CaseID, consent casework.ConsentID) (casework.Consent, error) {

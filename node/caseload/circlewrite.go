@@ -164,11 +164,16 @@ func (f *caseTx) stampConsent(c casework.Consent) casework.Consent {
 	return c
 }
 
-func (f *caseTx) withdrawAll(consents []casework.Consent) (err error) {
-	for _, c := range consents {
-		err = cmp.Or(err, f.withdraw(&c))
+func (f *caseTx) withdrawAll(consents []casework.Consent) error {
+	for i, c := range consents {
+		if slices.ContainsFunc(consents[:i], c.Concerns) { // it has ended with that one
+			continue
+		}
+		if err := f.withdraw(&c); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // changeCircle runs a change, and returns how the one whom it names stands afterwards.

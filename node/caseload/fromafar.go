@@ -12,15 +12,22 @@ import (
 // sure who says it, and has asked a person where a record changes. Each may be called twice.
 
 // TakeWithdrawal ends the copy of a consent, and returns it. It is zero if the file has no such consent.
-func (cs *Cases) TakeWithdrawal(tx casework.Tx, id casework.CaseID, consent casework.ConsentID) (c casework.Consent, err error) {
+// at is when the person withdrew it: a consent that was given here since then stands.
+func (cs *Cases) TakeWithdrawal(
+	tx casework.Tx, id casework.CaseID, consent casework.ConsentID, at time.Time,
+) (c casework.Consent, err error) {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return c, err
 	}
-	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || !c.Withdrawn.IsZero() {
+	// A consent that has ended here takes the later time, which ends those that were given in between.
+	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || c.Refused || !at.After(c.Withdrawn) {
 		return c, err
 	}
-	return c, cmp.Or(f.endConsent(&c), f.save(true), f.recordAsNode(ofConsents))
+	if err := f.endConsent(&c, at); err != nil {
+		return c, err
+	}
+	return c, cmp.Or(f.save(true), f.recordAsNode(ofConsents))
 }
 
 // TakeClaims adds those of the claims that the person lacks. The earlier ones stay, as always.

@@ -58,6 +58,8 @@ var dropped = map[string]string{
 
 	"consents.needsGuardian": "never stored",
 	"consents.lapses":        "never stored",
+	"consents.refused":       "it counts as withdrawn there, and its purpose says that it is a refusal",
+	"consents.inError":       "it counts as withdrawn there, and its purpose says that it was entered in error",
 
 	"keepsAlert":      "about the packet, not the person",
 	"notes.corrected": "never stored",

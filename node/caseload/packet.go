@@ -47,7 +47,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Documents, err = stored.Rows[casework.Document](tx, table.Documents, id); err != nil {
 		return b, err
 	}
-	if b.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, id); err != nil {
+	if b.Consents, err = standing.ConsentsToSend(tx, b.Case); err != nil {
 		return b, err
 	}
 	if b.Filled, err = filledForms(tx, id); err != nil {

@@ -205,11 +205,12 @@ func (r *removal) consent(id string) error {
 		return err
 	}
 	if c.Withdrawn.IsZero() {
-		err = r.endConsent(&c)
+		c.InError = true
+		err = r.endConsent(&c, r.now)
 		r.withdrawn = append(r.withdrawn, c)
 	}
 	after := c.Outline()
-	after.Purpose = retractedLabel
+	after.Purpose, after.InError = retractedLabel, c.InError || c.Refused
 	if after.Partner != "" {
 		after.Partner = retractedLabel
 	}

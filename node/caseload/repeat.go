@@ -20,7 +20,7 @@ func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent ca
 	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
 		return err
 	}
-	return errors.Join(f.endConsent(&c), f.noteWithdrawal(c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
+	return errors.Join(f.endConsent(&c, f.now), f.noteWithdrawal(c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
 }
 
 // CloseForErasure closes an open case that was erased in the lost time, so that its bed and its places

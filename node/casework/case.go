@@ -378,7 +378,9 @@ type Consent struct {
 	By        UserID    `json:"by"`
 	Balai     BalaiCode `json:"balai,omitempty"`   // where it was given
 	Handoff   HandoffID `json:"handoff,omitempty"` // the transfer under way when it was given, if any
-	Withdrawn time.Time `json:"withdrawn,omitzero"`
+	Withdrawn time.Time `json:"withdrawn,omitzero" doc:"When it was withdrawn, itself or by a later answer about the same sharing"`
+	Refused   bool      `json:"refused,omitempty" doc:"The answer was no. It counts as withdrawn from its own time on"`
+	InError   bool      `json:"inError,omitempty" doc:"It was entered in error, so its end says nothing about other consents"`
 
 	// Never stored: see Born.ApplyAge.
 	NeedsGuardian bool      `json:"needsGuardian,omitempty" doc:"A child gave it alone, so it allows nothing"`
@@ -402,6 +404,8 @@ func (c Consent) Outline() Consent {
 		Balai:     c.Balai,
 		Handoff:   c.Handoff,
 		Withdrawn: c.Withdrawn,
+		Refused:   c.Refused,
+		InError:   c.InError,
 
 		NeedsGuardian: c.NeedsGuardian, // but not Lapses, which tells the birth date
 	}

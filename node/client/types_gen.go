@@ -1400,6 +1400,7 @@ type ConfirmTimeInput struct {
 
 // Consent is the schema Consent of the OpenAPI document.
 type Consent struct {
+	Refused       bool
 	ID            string    `json:"id"`
 	Case          string    `json:"case"`
 	Scope         string    `json:"scope"`
@@ -1426,6 +1427,7 @@ type Consent struct {
 
 // ConsentInput is the schema ConsentInput of the OpenAPI document.
 type ConsentInput struct {
+	Refused   bool
 	At        time.Time `json:"at,omitzero"`        // When it was given; without it: now
 	GivenBy   string    `json:"givenBy,omitempty"`  // person, guardian, family or officer
 	How       string    `json:"how,omitempty"`      // written, spoken, signs, thumbprint, guardian or video

@@ -121,6 +121,7 @@ func (p fieldPhone) serveAll() {
 
 func (p fieldPhone) signConsent() {
 	p.begin("Persetujuan")
+	p.tick("answer-agrees")
 	p.fill("purpose", "Layanan di rumah")
 	p.tick("scope-processing", "givenBy-person", "how-written")
 	p.tap("Selesai dan simpan", "Minta tanda tangan")

@@ -137,9 +137,7 @@ func (p Details) checkTextsAndDays(f *casework.Checker) {
 }
 
 // IsPartner reports whether code is one that a balai gives to its partners.
-func IsPartner(code casework.BalaiCode) bool {
-	return len(code) == 6 && code[0] == 'M' && strings.Trim(string(code[1:]), "0123456789") == ""
-}
+func IsPartner(code casework.BalaiCode) bool { return casework.IsPartner(code) }
 
 // ConsentAt returns a consent as it counts at a balai. Each balai gives its own codes to partners,
 // so such a code in a consent from elsewhere names nobody here.

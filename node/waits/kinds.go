@@ -191,6 +191,7 @@ var kinds = map[string]Kind{
 	ToDecideBasis:           {Harm: HarmRights},
 	ToCloseForErasure:       {Harm: HarmRights},
 	ToCorrect:               {Harm: HarmRights, Acknowledged: true},
+	SentAfterWithdrawal:     {Harm: HarmRights, Acknowledged: true, ReturnsAfter: never},
 	AskGuardian:             {Harm: HarmRights},
 	AskAdult:                {Harm: HarmRights},
 	ToStop:                  {Harm: HarmRights},

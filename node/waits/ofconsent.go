@@ -1,10 +1,14 @@
 package waits
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -14,6 +18,49 @@ const (
 	AskGuardian = "ask guardian" // a child has agreed alone
 	AskAdult    = "ask adult"    // the consents are from before the 18th birthday
 )
+
+// SentAfterWithdrawal asks the data protection officer about a referral that rested on a consent which had ended.
+// Releases up to 0.5 sent such referrals, and a refusal may be entered late.
+const SentAfterWithdrawal = "sent after withdrawal"
+
+// never outlasts every case: what was sent stays sent, so the task's cause remains.
+const never = 100 * 365 * 24 * time.Hour
+
+func (r *reader) ofSentAfterWithdrawal(c casework.Case) (list []Wait, _ error) {
+	consents, err := stored.Rows[casework.Consent](r.tx, table.Consents, c.ID)
+	ended := func(c casework.Consent) bool { return c.Scope == casework.ForSharing && !c.Withdrawn.IsZero() }
+	if err != nil || !slices.ContainsFunc(consents, ended) {
+		return nil, err
+	}
+	check := func(to standing.Recipient, basis casework.Basis, sent time.Time) {
+		if cmp.Or(basis, casework.ByConsent) == casework.ByConsent && standing.WasWithdrawnAt(consents, to, sent) {
+			e := Errand{Kind: SentAfterWithdrawal, Number: c.Number, Path: "/privasi/insiden/baru", Since: sent}
+			list = append(list, Wait{Errand: e, For: r.staff.officerOrHead()})
+		}
+	}
+	letters, err := stored.Rows[referral.Outside](r.tx, table.Outsides, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range letters {
+		check(standing.Partner(r.cfg.Balai, o.Partner, o.Name, casework.ByConsent), o.Letter.Basis, o.At)
+	}
+	file := CaseFile{Case: c}
+	if err := r.addHandoffs(&file); err != nil {
+		return nil, err
+	}
+	for _, h := range file.Handoffs {
+		if h.Box == referral.Out && h.Summary != nil && h.Stage != "queued" && !h.Merger {
+			check(standing.Balai(h.To, casework.ByConsent), h.Summary.Basis, h.Created)
+		}
+	}
+	return list, nil
+}
+
+// officerOrHead is the data protection officer, or the head of a balai that has none.
+func (s Staff) officerOrHead() For {
+	return s.escalate(Errand{}, casework.KeepPrivacy, casework.DPO, guards, time.Time{})[0].For
+}
 
 func (n dayNumber) date() time.Time {
 	return time.Date(int(n/year), time.Month(n/100%100), int(n%100), 0, 0, 0, 0, time.UTC)

@@ -90,5 +90,5 @@ func (x *Index) AwaitingBasis(ctx context.Context) (ids []casework.CaseID, err e
 // isOversight reports whether w is the overseers' side of a task that a case lists already, or that is not its business.
 func (w Wait) isOversight() bool {
 	kind := strings.TrimPrefix(w.Kind, Overdue)
-	return kind == ToAnswerAsked || kind == ToDecideBasis && w.For.May != casework.ReadCase
+	return kind == ToAnswerAsked || kind == SentAfterWithdrawal || kind == ToDecideBasis && w.For.May != casework.ReadCase
 }

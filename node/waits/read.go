@@ -170,6 +170,23 @@ func (r *reader) knownSince(c casework.Case) (time.Time, error) {
 }
 
 func (r *reader) ofCaseSince(c casework.Case, since time.Time) (*entry, error) {
+	t, err := r.ofCasework(c, since)
+	if err != nil {
+		return nil, err
+	}
+	sent, err := r.ofSentAfterWithdrawal(c)
+	if err != nil || len(sent) == 0 {
+		return t, err
+	}
+	if t == nil {
+		t = &entry{isCase: true, on: subjectOf(c)}
+	}
+	t.waits = append(t.waits, sent...)
+	return t, nil
+}
+
+// ofCasework reads what waits for those who work on a case.
+func (r *reader) ofCasework(c casework.Case, since time.Time) (*entry, error) {
 	r.noteOpening(since)
 	var err error
 	if c.Assessed, err = forms.AssessedGroups(r.tx, c.ID); err != nil {

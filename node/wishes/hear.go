@@ -204,7 +204,7 @@ func (s *Service) protect(tx casework.Tx, r *row, from casework.BalaiCode, f fin
 	case table.Cases:
 		err = s.cfg.Cases.Hide(tx, f.Case.ID)
 	case table.Consents:
-		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, f.Case.ID, r.Consent)
+		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, f.Case.ID, r.Consent, r.At)
 	case table.Limits:
 		err = access.TakeRestriction(tx, f.Case.ID, from, s.now())
 	}

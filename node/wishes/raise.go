@@ -45,6 +45,9 @@ func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
 			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims, w.Before))
 		default:
 			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == casework.ForProcessing
+			if said := w.Consent.Withdrawn; said.Before(r.At) && said.Year() >= 2000 { // holders compare it with later consents
+				r.At = said.UTC()
+			}
 			err = errors.Join(err, s.begin(tx, r, occasion{c: c, consent: w.Consent}))
 		}
 	}

@@ -9,15 +9,79 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Consents returns the consents of a case as they count, given who gave them and the person's age.
-// Whoever asks whether a consent is valid reads it here.
+// Consents returns the consents of a case as they count, given who gave them, the person's age, and what
+// the person has withdrawn or refused since. Whoever asks whether a consent is valid reads it here.
 func Consents(tx casework.Tx, c casework.Case) ([]casework.Consent, error) {
+	list, err := consentsByAge(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	return withWithdrawals(tx, c, list)
+}
+
+// ConsentsToSend is Consents without what follows from the age. The next balai does not get the person's
+// other cases, so their withdrawals go with these.
+func ConsentsToSend(tx casework.Tx, c casework.Case) ([]casework.Consent, error) {
+	list, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
+	if err != nil {
+		return nil, err
+	}
+	return withWithdrawals(tx, c, list)
+}
+
+func consentsByAge(tx casework.Tx, c casework.Case) ([]casework.Consent, error) {
 	list, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
 	if err != nil || len(list) == 0 {
 		return list, err
 	}
 	born, err := BornOf(tx, c)
 	return born.ApplyAge(list), err
+}
+
+func withWithdrawals(tx casework.Tx, c casework.Case, list []casework.Consent) ([]casework.Consent, error) {
+	if !slices.ContainsFunc(list, func(c casework.Consent) bool { return c.Scope == casework.ForSharing && c.Withdrawn.IsZero() }) {
+		return list, nil // spares most cases the look at the person
+	}
+	s, err := Of(tx, c.ID)
+	return casework.ApplyWithdrawals(list, s.elsewhere), err
+}
+
+// Consents is the function Consents for the case of s.
+func (s Standing) Consents() []casework.Consent {
+	return casework.ApplyWithdrawals(s.consents, s.elsewhere)
+}
+
+// EndedElsewhere returns the consents to share in the person's other cases that a withdrawal or refusal ends,
+// each with its case. The caller must not show them.
+func (s Standing) EndedElsewhere(answer casework.Consent) (ended []CaseConsent) {
+	for _, c := range s.elsewhere {
+		if after := c.EndedBy([]casework.Consent{answer}); c.Scope == casework.ForSharing && after != c {
+			in, _ := casework.First(s.others, func(other casework.Case) bool { return other.ID == c.Case })
+			ended = append(ended, CaseConsent{in, after})
+		}
+	}
+	return ended
+}
+
+// A CaseConsent is a consent with the case that holds it.
+type CaseConsent struct {
+	Case    casework.Case
+	Consent casework.Consent
+}
+
+// WasWithdrawnAt reports whether, by the consents of one case, the person had said no to a recipient
+// before a time, and had not agreed again.
+func WasWithdrawnAt(consents []casework.Consent, to Recipient, at time.Time) bool {
+	var then Standing
+	for _, c := range consents {
+		if !c.Withdrawn.Before(at) {
+			c.Withdrawn = time.Time{}
+		}
+		if !c.At.After(at) && (!c.Refused || !c.Withdrawn.IsZero()) {
+			then.consents = append(then.consents, c)
+		}
+	}
+	return then.Withdrew(to, at)
 }
 
 // BornOf returns the birth date that counts in a case. It is zero if none is known.

@@ -13,7 +13,7 @@ import (
 func ofOneCase(tx casework.Tx, c casework.Case) (Standing, error) {
 	var limit Source
 	restricted, err1 := tx.Get(table.Limits, string(c.ID), string(c.ID), &limit)
-	consents, err2 := Consents(tx, c)
+	consents, err2 := consentsByAge(tx, c)
 	assessed, err3 := forms.AssessedGroups(tx, c.ID)
 	pending, err4 := revocation.PendingFor(tx, c.ID)
 	c.Assessed = assessed

@@ -145,25 +145,24 @@ func (s Standing) refusalFor(to Recipient, now time.Time) error {
 // Agreed reports whether a consent to share with a recipient holds. It releases nothing.
 func (s Standing) Agreed(to Recipient, now time.Time) bool { return s.consentTo(to, now) == 0 }
 
-// consentTo returns zero if a consent of this case holds, and the person has not said otherwise in
-// another case since. One that has only run out, or waits for a clock that was set back, is no stop.
+// consentTo returns zero if a consent of this case holds, and the person has not said otherwise since, in any
+// case. One that has only run out, or waits for a clock that was set back, is no stop.
 func (s Standing) consentTo(to Recipient, now time.Time) Obstacle {
-	about := func(c casework.Consent) bool { return c.Scope == casework.ForSharing && to.IsNamedIn(c) }
-	withdrawn := func(list []casework.Consent) (last time.Time) {
-		for _, c := range list {
-			if about(c) && c.Withdrawn.After(last) {
-				last = c.Withdrawn
-			}
-		}
-		return last
+	about := func(c casework.Consent) bool {
+		return c.Scope == casework.ForSharing && to.IsNamedIn(c) || c.RefusesAll()
 	}
-	here, elsewhere := withdrawn(s.consents), withdrawn(s.elsewhere)
-	stands := func(c casework.Consent) bool { return about(c) && c.Withdrawn.IsZero() && !elsewhere.After(c.At) }
+	ended := slices.DeleteFunc(slices.Concat(s.consents, s.elsewhere), func(c casework.Consent) bool {
+		return !about(c) || c.Withdrawn.IsZero()
+	})
+	// A consent may name the recipient by its code and a withdrawal by its name, which Consents cannot see.
+	standing := slices.DeleteFunc(s.Consents(), func(c casework.Consent) bool {
+		overruled := slices.ContainsFunc(ended, func(no casework.Consent) bool { return no.Overrules(c) })
+		return !about(c) || !c.Withdrawn.IsZero() || overruled
+	})
 	switch {
-	case slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && c.Valid(now) }):
+	case slices.ContainsFunc(standing, func(c casework.Consent) bool { return c.Valid(now) }):
 		return 0
-	case here.IsZero() && elsewhere.IsZero(),
-		slices.ContainsFunc(s.consents, func(c casework.Consent) bool { return stands(c) && !c.NeedsGuardian && c.At.After(here) }):
+	case len(ended) == 0, slices.ContainsFunc(standing, func(c casework.Consent) bool { return !c.NeedsGuardian }):
 		return NoConsent
 	}
 	return Withdrawn

@@ -50,6 +50,7 @@ type Standing struct {
 	secretElsewhere bool
 	consents        []casework.Consent // of this case
 	elsewhere       []casework.Consent // of the others
+	others          []casework.Case
 }
 
 // RestrictedByUs reports whether somebody at this balai has restricted a case of the person.
@@ -82,6 +83,7 @@ func Of(tx casework.Tx, id casework.CaseID) (Standing, error) {
 			s.Case, s.Secret, s.restrictedHere, s.consents = one.Case, one.Secret, one.Restricted, one.consents
 		} else {
 			s.secretElsewhere, s.elsewhere = s.secretElsewhere || one.Secret, slices.Concat(s.elsewhere, one.consents)
+			s.others = append(s.others, episode)
 		}
 	}
 	return s, nil

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -114,10 +115,10 @@ func (e FieldEntry) service(day casework.Day) (care.Service, error) {
 
 func (e FieldEntry) consent(at time.Time) casework.Consent {
 	one := e.Values.One
-	return casework.Consent{
+	return caseload.WithAnswer(one("answer"), casework.Consent{
 		At: at, Scope: one("scope"), Partner: one("partner"), Purpose: one("purpose"), How: one("how"),
 		GivenBy: one("givenBy"), Name: one("name"), Witness: one("witness"), Text: one("text"),
-	}
+	})
 }
 
 var typedClaims = []casework.ClaimKind{

@@ -1,6 +1,7 @@
 package field
 
 import (
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -47,10 +48,12 @@ func (v *visit) serviceQuestions() []forms.Field {
 
 func (v *visit) consentQuestions() []forms.Field {
 	giver, way := consentparts.Choices(v.Visit)
+	scope := choice("scope", v.T("consent.scope"), v.Options("consent.scope", casework.ConsentScopes...))
 	return []forms.Field{
-		required(choice("scope", v.T("consent.scope"), v.Options("consent.scope", casework.ConsentScopes...))),
+		required(choice("answer", v.T("consent.answer"), v.Options("consent.answer", caseload.ConsentAnswers...))),
+		onlyIf(required(scope), "answer", caseload.Agrees, caseload.Refuses),
 		onlyIf(required(text("partner", v.T("fieldwork.partner"))), "scope", casework.ForSharing),
-		required(text("purpose", v.T("consent.purpose"))),
+		onlyIf(required(text("purpose", v.T("consent.purpose"))), "answer", caseload.Agrees),
 		required(choice("givenBy", giver.Label, giver.Options)),
 		onlyIf(required(text("name", v.T("consent.name"))), "givenBy", "guardian", "family"),
 		text("witness", v.T("consent.witness")),

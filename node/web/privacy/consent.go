@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/caseload"
@@ -28,6 +29,7 @@ func (v *visit) consentPage() error {
 	if scope := v.Query("hal"); scope != "" {
 		form.Set("scope", scope)
 	}
+	form.Set("answer", caseload.Agrees)
 	form.Set("text", consentparts.Text)
 	if to := v.Query("untuk"); to != "" { // also over a draft: it was chosen just now
 		form.Values.Set("recipient", to)
@@ -51,21 +53,42 @@ func (v *visit) addConsent() error {
 	form := v.DraftForm("persetujuan", v.CaseID())
 	c := ui.Read[casework.Consent](form, "scope", "recipient", "partner", "purpose", "how", "givenBy",
 		"name", "witness", "text", "language", "means", "why")
+	c = caseload.WithAnswer(form.Value("answer"), c)
 	if c.Scope != casework.ForSharing {
 		c.Recipient, c.Partner = "", "" // the fields are there for sharing only
 	}
 	var err error
-	if c.At, err = v.Moment(form, "at"); err == nil {
+	if c.At, err = v.answeredAt(form, c.Refused); err == nil {
 		c.Until, err = v.dayAfter(form, "until")
 	}
 	if err == nil {
 		c, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	next := v.CasePath(paths.ConsentPlace)
-	if c.Scope == casework.ForProcessing { // the work on the case goes on from it
+	if c.Scope == casework.ForProcessing && !c.Refused { // the work on the case goes on from it
 		next = v.CasePath()
 	}
 	return v.Finish(form, err, v.showConsent, next, consentparts.Added(v.Visit, c))
+}
+
+// answeredAt reads the day of an answer, which has no hour. If a yes and a no share a day, the no counts as the later.
+func (v *visit) answeredAt(form *ui.Form, refused bool) (time.Time, error) {
+	at, err := v.Moment(form, "at")
+	if err != nil || at.IsZero() || at.After(v.Now()) {
+		return at, err
+	}
+	day := casework.DayOf(at.In(v.Zone))
+	switch {
+	case refused && day == v.Today():
+		return time.Time{}, nil
+	case refused:
+		return day.Plus(1).In(v.Zone).Add(-time.Second), nil
+	}
+	onFile, err := v.cases.Consents(v.Ctx, v.By, v.CaseID())
+	if slices.ContainsFunc(onFile, func(c casework.Consent) bool { return casework.DayOf(c.Withdrawn.In(v.Zone)) == day }) {
+		at = day.In(v.Zone)
+	}
+	return at, err
 }
 
 // dayAfter is the end of the day that stands in a field, or zero.
@@ -102,6 +125,8 @@ func (v *visit) balaiOptions() []ui.Option {
 // consentState is how a consent stands, and how that is shown.
 func (v *visit) consentState(c casework.Consent) (kind, text string) {
 	switch {
+	case c.Refused:
+		return ui.Bad, v.T("consent.is.refused")
 	case !c.Withdrawn.IsZero():
 		return ui.Bad, v.T("consent.is.withdrawn")
 	case c.NeedsGuardian:

@@ -93,7 +93,7 @@ function contentsOf(draft) {
   if (answers.length) contents.push({kind: 'form', form: draft.form?.ref, answers: Object.fromEntries(answers)});
   for (const picture of pictures) {
     const title = one(values, 'title') || titleOf(draft);
-    const ofSignature = `${t('signature')}: ${one(values, 'purpose')}`.slice(0, 200);
+    const ofSignature = `${t('signature')}: ${one(values, 'purpose') || titleOf(draft)}`.slice(0, 200);
     if (kind !== 'consent') contents.push({kind: 'photo', picture, values: {title: [title]}});
     else if (isSigned(draft)) contents.push({kind: 'signature', picture, values: {title: [ofSignature]}});
   }

@@ -22,6 +22,9 @@ func Words(v *web.Visit, partners *partner.Register, c casework.Consent) string 
 		parts = append(parts, c.Purpose)
 	}
 	parts = append(parts, v.Code("consent.way", caseload.WayOf(c)))
+	if c.Refused { // its purpose says so
+		return strings.Join(parts, " · ")
+	}
 	if !c.Withdrawn.IsZero() {
 		parts = append(parts, v.T("consent.withdrawn", "date", words.Date(v.Ctx, c.Withdrawn)))
 	} else if c.NeedsGuardian {

@@ -109,7 +109,12 @@ func ToRenew(v *web.Visit, isChild bool) Question {
 
 // Added says that a consent was recorded, and whether it counts.
 func Added(v *web.Visit, c casework.Consent) string {
-	if c.NeedsGuardian {
+	switch {
+	case c.Refused:
+		return v.T("consent.added.refusal")
+	case !c.Withdrawn.IsZero():
+		return v.T("consent.added.ended")
+	case c.NeedsGuardian:
 		return v.T("consent.added.child")
 	}
 	return v.T("consent.added")
