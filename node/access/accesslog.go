@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strconv"
 
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 )
 
 // Looks tells the person of a case who saw their file, day by day, newest first: roles and
@@ -15,20 +13,20 @@ import (
 func (p *Privacy) Looks(ctx context.Context, by casework.Actor, id casework.CaseID) ([]Look, error) {
 	times := map[Look]int{}
 	err := p.guard.ReadCase(ctx, by, casework.ReadAudit, "printout", id, func(tx *casework.Reader, _ casework.Case) error {
-		return tx.Each(table.AuditByCase, string(id), "", func(row string, _ func(any) error) (bool, error) {
-			seq, err := strconv.ParseUint(row, 16, 64)
+		numbers, err := LinesOfCase(tx, id)
+		if err != nil {
+			return err
+		}
+		for _, seq := range numbers {
+			line, err := LineOfCase(tx, id, seq)
 			if err != nil {
-				return false, err
-			}
-			line, err := getLine(tx, seq)
-			if err != nil {
-				return false, err
+				return err
 			}
 			if line.User != "" {
 				times[Look{Day: line.At.In(p.cfg.Zone).Format("2006-01-02"), Role: line.Role, What: purpose(line)}]++
 			}
-			return true, nil
-		})
+		}
+		return nil
 	})
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -116,17 +115,21 @@ func mayBeCarriedOut(tx casework.Tx, c casework.Case, kind string, since time.Ti
 }
 
 // trailShows reports whether the audit trail of a case has a successful act since a time that matches.
-func trailShows(tx casework.Tx, id casework.CaseID, since time.Time, matches func(casework.Line) bool) (found bool, err error) {
-	err = tx.Each(table.AuditByCase, string(id), "", func(row string, _ func(any) error) (bool, error) {
-		seq, err := strconv.ParseUint(row, 16, 64)
+func trailShows(tx casework.Tx, id casework.CaseID, since time.Time, matches func(casework.Line) bool) (bool, error) {
+	numbers, err := LinesOfCase(tx, id)
+	if err != nil {
+		return false, err
+	}
+	for _, seq := range numbers {
+		line, err := LineOfCase(tx, id, seq)
 		if err != nil {
 			return false, err
 		}
-		line, err := getLine(tx, seq)
-		found = line.Outcome == casework.Done && !line.At.Before(since) && matches(line)
-		return !found, err
-	})
-	return found, err
+		if line.Outcome == casework.Done && !line.At.Before(since) && matches(line) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // checkCarriedOut refuses the claim that r was carried out if the node knows that it was not.

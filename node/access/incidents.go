@@ -218,14 +218,14 @@ func (s incidentSearch) walk(store casework.Store, t Trail) error {
 				if next == 0 {
 					return nil
 				}
-				var line casework.Line
-				if _, err := tx.Get(table.Audit, casework.NodeOwner, lineID(next), &line); err != nil {
+				var row storedLine
+				if _, err := tx.Get(table.Audit, casework.NodeOwner, lineID(next), &row); err != nil {
 					return err
 				}
-				if next--; line.At.Before(s.i.From) {
+				if next--; row.At.Before(s.i.From) {
 					next = 0
 				}
-				s.take(line)
+				s.takeAll(row.line())
 			}
 			return nil
 		})
@@ -234,6 +234,14 @@ func (s incidentSearch) walk(store casework.Store, t Trail) error {
 		}
 	}
 	return nil
+}
+
+// takeAll also takes the cases that a line covers. A list gives out no document.
+func (s incidentSearch) takeAll(line casework.Line) {
+	s.take(line)
+	for _, id := range line.Cases.IDs() {
+		s.take(casework.Line{At: line.At, User: line.User, Token: line.Token, Case: id, Outcome: line.Outcome})
+	}
 }
 
 func (s incidentSearch) take(line casework.Line) {

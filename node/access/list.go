@@ -4,12 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -135,16 +133,12 @@ func (r *trailPage) down(tx casework.Tx, seq uint64) error {
 
 // ofCase reads the lines filed under a case, and no others.
 func (r *trailPage) ofCase(tx casework.Tx, before uint64) error {
-	ids, err := stored.IDs(tx, table.AuditByCase, string(r.f.Case))
-	ids = slices.DeleteFunc(ids, func(id string) bool { return id >= lineID(before) })
+	numbers, err := LinesOfCase(tx, r.f.Case)
 	if err != nil {
 		return err
 	}
-	for _, id := range slices.Backward(ids) {
-		seq, err := strconv.ParseUint(id, 16, 64)
-		if err != nil {
-			return fmt.Errorf("audit row of a case: %w", err)
-		}
+	older, _ := slices.BinarySearch(numbers, before)
+	for _, seq := range slices.Backward(numbers[:older]) {
 		if more, err := r.take(tx, seq); err != nil || !more {
 			return err
 		}
@@ -160,7 +154,7 @@ func (r *trailPage) take(tx casework.Tx, seq uint64) (more bool, err error) {
 		return false, nil
 	}
 	r.looked++
-	line, err := getLine(tx, seq)
+	line, err := r.read(tx, seq)
 	if err != nil {
 		return false, err
 	}
@@ -172,6 +166,16 @@ func (r *trailPage) take(tx casework.Tx, seq uint64) (more bool, err error) {
 		r.lines = append(r.lines, line)
 	}
 	return true, nil
+}
+
+// read never says which cases a line covers: with the kind of list, that would tell of their content.
+func (r *trailPage) read(tx casework.Tx, seq uint64) (casework.Line, error) {
+	if r.f.Case != "" {
+		return LineOfCase(tx, r.f.Case, seq)
+	}
+	line, err := getLine(tx, seq)
+	line.Cases = ""
+	return line, err
 }
 
 func (r *trailPage) matches(tx casework.Tx, line casework.Line) (bool, error) {

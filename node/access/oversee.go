@@ -31,6 +31,7 @@ func oversee[T any](
 				if err := prepare(r, c, &row); err != nil {
 					return err
 				}
+				r.Shows(id)
 				list = append(list, row)
 			}
 		}

@@ -23,6 +23,20 @@ import (
 // The trail says who did what to which id. It holds no content of a case.
 type Trail struct {
 	Clock func() time.Time // for lines without a time; nil: time.Now
+	Zone  *time.Location   // of the days by which reads in lists are folded; nil: UTC
+}
+
+// storedLine is a row of Audit.
+type storedLine struct {
+	casework.Line
+	Covers casework.CaseSet `json:"cases,omitempty"`
+}
+
+func storedAs(line casework.Line) storedLine { return storedLine{line, line.Cases} }
+
+func (s storedLine) line() casework.Line {
+	s.Cases = s.Covers
+	return s.Line
 }
 
 // trailHead is the row in Settings that says where the chain ends.
@@ -50,11 +64,14 @@ func (t Trail) Record(tx casework.Tx, line casework.Line) error {
 		return err
 	}
 	line.Hash = hash
-	if err := tx.Put(table.Audit, casework.NodeOwner, lineID(line.Seq), line); err != nil {
+	if err := tx.Put(table.Audit, casework.NodeOwner, lineID(line.Seq), storedAs(line)); err != nil {
 		return fmt.Errorf("audit line: %w", err)
 	}
 	if err := t.index(tx, line); err != nil {
 		return fmt.Errorf("audit line of a case: %w", err)
+	}
+	if err := t.indexListed(tx, line); err != nil {
+		return fmt.Errorf("audit line of a list: %w", err)
 	}
 	head = trailHead{Count: line.Seq, Hash: line.Hash}
 	return putRow(tx, table.Settings, trailHeadID, head)
@@ -116,7 +133,7 @@ func lineID(seq uint64) string {
 // omitempty, else old lines no longer add up.
 func digest(line casework.Line) (string, error) {
 	line.Hash = ""
-	b, err := json.Marshal(line)
+	b, err := json.Marshal(storedAs(line))
 	if err != nil {
 		return "", fmt.Errorf("encode audit line %d: %w", line.Seq, err)
 	}
@@ -142,5 +159,6 @@ func tidy(line casework.Line) casework.Line {
 
 // getLine reads line seq of the trail. The error is *Broken if it is missing.
 func getLine(tx casework.Tx, seq uint64) (casework.Line, error) {
-	return stored.Need[casework.Line](tx, table.Audit, casework.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
+	row, err := stored.Need[storedLine](tx, table.Audit, casework.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
+	return row.line(), err
 }

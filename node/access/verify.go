@@ -101,11 +101,11 @@ func (w *chainVerifier) begin(tx casework.Tx) error {
 // step checks at most verifyStep lines and returns how many it saw.
 func (w *chainVerifier) step(tx casework.Tx) (n int, err error) {
 	err = tx.Each(table.Audit, casework.NodeOwner, lineID(w.next), func(id string, decode func(any) error) (bool, error) {
-		var line casework.Line
-		if err := decode(&line); err != nil {
+		var row storedLine
+		if err := decode(&row); err != nil {
 			return false, fmt.Errorf("audit line %s: %w", id, err)
 		}
-		if err := w.check(id, line); err != nil {
+		if err := w.check(id, row.line()); err != nil {
 			return false, err
 		}
 		n++

@@ -77,7 +77,10 @@ func (b Bench) List(ctx context.Context, n int, postgres string) error {
 			return err
 		}
 		count, err := b.countList(ctx, indexes.Lists)
-		if err != nil || postgres == "" {
+		if err != nil {
+			return err
+		}
+		if err := b.pageLists(ctx, f.DB, indexes.Lists); err != nil || postgres == "" {
 			return err
 		}
 		return b.countInPostgres(ctx, postgres, postgresScript(people, casework.DayOf(f.Clock().In(f.Zone))), count)

@@ -302,6 +302,7 @@ func nameDues(r *casework.Reader, list []care.Due) error {
 		if err != nil {
 			return err
 		}
+		r.Shows(d.Case)
 		list[i].Name = p.Name()
 	}
 	return nil

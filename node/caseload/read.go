@@ -297,7 +297,7 @@ func (cs *Cases) WhoLooked(ctx context.Context, by casework.Actor, id casework.C
 		return page, err
 	}
 	err = cs.cfg.ReadCase(ctx, by, casework.ReadAudit, ofTrail, id, func(r *casework.Reader, _ casework.Case) error {
-		earlier, err := stored.IDs(r, table.AuditByCase, string(id))
+		earlier, err := access.LinesOfCase(r, id)
 		page.Total = len(earlier) + 1 // and this look
 		return err
 	})

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -98,9 +99,9 @@ func moveTargetInTrail(tx casework.Tx, row RetractionRow) (casework.CaseID, erro
 
 // retractionLine returns the audit line of a retraction, or the zero line.
 func retractionLine(tx casework.Tx, row RetractionRow) (found casework.Line, _ error) {
-	ids, err := stored.IDs(tx, table.AuditByCase, string(row.Case))
-	for _, id := range slices.Backward(ids) {
-		line, err := stored.Row[casework.Line](tx, table.Audit, casework.NodeOwner, id)
+	numbers, err := access.LinesOfCase(tx, row.Case)
+	for _, seq := range slices.Backward(numbers) {
+		line, err := access.LineOfCase(tx, row.Case, seq)
 		if err != nil || line.At.Before(row.At) {
 			return found, err
 		}

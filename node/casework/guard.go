@@ -66,6 +66,8 @@ func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
 		return g.refuse(ctx, r, err)
 	}
+	r.Line.Cases = r.Shown(ctx)
+	r.isFirstRead(ctx, r.Line.Case) // so that a list on the case's own page does not cover it again
 	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return g.recordAll(tx, r) })
 }
 
@@ -76,15 +78,23 @@ func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, 
 		if err := r.runWrite(ctx, tx, f); err != nil {
 			return err
 		}
+		r.Line.Cases = r.Shown(context.Background()) // the line does not wait for a batch
 		return g.recordAll(tx, r)
 	}))
 }
 
-// Peek is ReadVia that records only a refusal. It is for what is read before a write that has the
+// Peek is ReadVia that records only a refusal, and the cases of a list whose files were read. It is for what is read before a write that has the
 // line, and for lists that name nobody. A test lists its callers.
 func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
-	return g.refuse(ctx, r, g.Store.View(func(tx Tx) error { return r.run(tx, f) }))
+	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
+		return g.refuse(ctx, r, err)
+	}
+	line := by.Did(Find, what)
+	if line.Cases = r.Shown(ctx); line.Cases == "" {
+		return nil
+	}
+	return g.RecordApart(ctx, line)
 }
 
 // Ask records only a refusal. If by may do act to no case in particular, it runs f as Plain does.
@@ -143,7 +153,7 @@ func (g Guard) recordAll(tx Tx, r *Reader) error {
 	err := g.Record(tx, r.Line)
 	for _, l := range r.further {
 		line := r.Line
-		line.Act, line.Case, line.Person, line.Document = l.Act, l.Case, l.Person, ""
+		line.Act, line.Case, line.Person, line.Document, line.Cases = l.Act, l.Case, l.Person, "", ""
 		if l.Handoff != "" {
 			line.Handoff = l.Handoff
 		}
@@ -207,7 +217,7 @@ func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 // Refused records line as denied in a transaction of its own. It is durable before Refused
 // returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
 func (g Guard) Refused(ctx context.Context, line Line) error {
-	line.Outcome = Denied
+	line.Outcome, line.Cases = Denied, ""
 	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {
 		return fmt.Errorf("record a denial: %w", err)
 	}

@@ -22,6 +22,8 @@ type Reader struct {
 	by      Actor
 	open    map[string]bool  // by owner
 	found   map[string]*Case // opened only to Find, by owner
+	listed  map[string]bool  // opened for a list, by owner
+	shown   map[CaseID]bool  // see Shows
 	further []Line           // of the cases after the first
 	refused Line             // the case that was refused last
 	passed  bool             // the gate has said yes
@@ -106,7 +108,7 @@ func (r *Reader) judge(act Action, c *Case, missing error) error {
 }
 
 // Listed opens a case for a row of a list, if act may be done to it. The trail has one line for the
-// whole list. ok is false of every other case, and of one that is not there.
+// whole list, which covers the case if its file is read: see Shows. ok is false of every other case, and of one that is not there.
 func (r *Reader) Listed(act Action, id CaseID) (c Case, ok bool, err error) {
 	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
 		return Case{}, false, err
@@ -132,6 +134,10 @@ func (r *Reader) lists(act Action, c *Case) (bool, error) {
 	err := r.May(act, c)
 	if err == nil {
 		r.opensFor(act, string(c.ID), c)
+		if r.listed == nil {
+			r.listed = map[string]bool{}
+		}
+		r.listed[string(c.ID)] = true
 	} else if errors.Is(err, Forbidden) {
 		return false, nil
 	}
@@ -184,6 +190,7 @@ func (r *Reader) gives(t table.Name, owner string) error {
 	if d != nil && (d.Holds == table.TheCase && !r.open[owner] || d.Holds == table.Somebody && !r.passed) {
 		return fmt.Errorf("table %q was read without the gate", t)
 	}
+	r.noteRead(d, owner)
 	return nil
 }
 

@@ -107,8 +107,11 @@ type Line struct {
 	// Document is the one that was opened or added; lines of older programs do
 	// not name it.
 	Document DocumentID `json:"document,omitempty"`
-	Outcome  string     `json:"outcome"` // done, denied, refused
-	Why      string     `json:"why,omitempty"`
-	Prev     string     `json:"prev"` // hash of the line before, hex
-	Hash     string     `json:"hash"` // SHA-256 over Prev and this line without Hash
+	// Cases are the further cases that the answer showed. Only package access stores them, and no interface gives them out.
+	Cases CaseSet `json:"-"`
+
+	Outcome string `json:"outcome"` // done, denied, refused
+	Why     string `json:"why,omitempty"`
+	Prev    string `json:"prev"` // hash of the line before, hex
+	Hash    string `json:"hash"` // SHA-256 over Prev and this line without Hash
 }

@@ -113,7 +113,7 @@ func markRead(tx casework.Tx, id string) error {
 }
 
 // Heard returns what other balai ask, those without an answer first.
-func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInquiry, err error) {
+func (d *Directory) Heard(ctx context.Context, by casework.Actor) (list []HeardInquiry, err error) {
 	err = d.cfg.Plain(func(tx casework.Tx) (err error) {
 		if err := d.cfg.Gate.Check(tx, by, casework.PrepareAnswer, nil); err != nil {
 			return err
@@ -124,7 +124,10 @@ func (d *Directory) Heard(_ context.Context, by casework.Actor) (list []HeardInq
 	slices.SortStableFunc(list, func(a, b HeardInquiry) int {
 		return cmp.Or(compareBool(!a.Waits(), !b.Waits()), b.At.Compare(a.At))
 	})
-	return list, err
+	if err == nil && len(list) > 0 {
+		err = d.cfg.RecordApart(ctx, by.Did(casework.Find, "question without a name"))
+	}
+	return stored.UnlessFailed(list, err)
 }
 
 func heardInquiries(tx casework.Tx) ([]HeardInquiry, error) {

@@ -20,7 +20,7 @@ import (
 func (f *Folder) Gate() access.Gate { return access.Gate{Clock: f.Clock} }
 
 // Trail returns the audit trail.
-func (f *Folder) Trail() access.Trail { return access.Trail{Clock: f.Clock} }
+func (f *Folder) Trail() access.Trail { return access.Trail{Clock: f.Clock, Zone: f.Zone} }
 
 // Guard runs a use case with its permission check and its audit line.
 func (f *Folder) Guard() casework.Guard {

@@ -76,6 +76,8 @@ type answer struct {
 	status int
 	header http.Header
 	body   []byte
+
+	asked, answered time.Time
 }
 
 func (a answer) ok() bool { return a.status >= http.StatusOK && a.status < http.StatusMultipleChoices }
@@ -118,7 +120,7 @@ func (a *account) send(method, address string, header http.Header, body []byte) 
 	}
 	req.Header.Set("Accept-Encoding", "identity")
 	virtual.Sleep(2 * time.Millisecond) // lists are sorted by time
-	sender := a.browser
+	asked, sender := time.Now(), a.browser
 	if strings.HasPrefix(address, rest) {
 		if sender = a.program; a.token != "" {
 			req.Header.Set("Authorization", "Bearer "+a.token)
@@ -133,7 +135,7 @@ func (a *account) send(method, address string, header http.Header, body []byte) 
 		a.t.Errorf("%s %s by %s: %v", method, address, a.name, err)
 		return answer{}
 	}
-	return answer{resp.StatusCode, resp.Header, body}
+	return answer{resp.StatusCode, resp.Header, body, asked, time.Now()}
 }
 
 func (a *account) get(address string) answer { return a.send(http.MethodGet, address, nil, nil) }

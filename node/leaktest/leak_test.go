@@ -62,6 +62,7 @@ func testNoMarkerGetsOut(t *testing.T) {
 	mgl.Stop()
 	now.searchRows(srk)
 	now.searchRows(mgl)
+	report(t, w.unaudited(srk, mgl))
 
 	mgl.Start()
 	srk.RestoreSuspended(backup)

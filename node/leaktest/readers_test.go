@@ -56,9 +56,11 @@ func (r round) note(by *account, seen string, got answer) {
 	if strings.HasSuffix(by.name, "@public") && dangersIn(got.body) != nil {
 		r.w.t.Errorf("%s by %s tells of danger: %q", seen, by.name, dangersIn(got.body))
 	}
-	for _, m := range append(r.w.markers.in(got.body), r.w.markers.in(fmt.Append(nil, got.header))...) {
+	found := append(r.w.markers.in(got.body), r.w.markers.in(fmt.Append(nil, got.header))...)
+	for _, m := range found {
 		r.saw(by, seen, m)
 	}
+	r.w.disclosed.add(disclosure{by, seen, got.asked, got.answered, found})
 }
 
 func (r round) saw(by *account, seen string, m *marker) {

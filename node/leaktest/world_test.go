@@ -49,6 +49,7 @@ type world struct {
 	readerIDs map[string]bool       // of the readers' accounts, whose own pages are about no person
 	sights    hits                  // every marker that anybody saw, by the door and not the route
 	hits      hits                  // those that they should not have seen
+	disclosed disclosures           // the answers that had a marker, to compare with the audit trail
 	answered  sync.Map              // the routes that gave somebody an answer, by the path that was read
 	reads     atomic.Int64
 }

@@ -72,7 +72,16 @@ func (svc *Service) CardFor(tx casework.Tx, by casework.Actor, k Filing) (Card, 
 	if err != nil {
 		return Card{}, err
 	}
-	return Card{Filing: k, To: svc.addressee(f, by, casework.Find)}, nil
+	card := Card{Filing: k, To: svc.addressee(f, by, casework.Find)}
+	noteTold(tx, f, card.To)
+	return card, nil
+}
+
+// noteTold puts the case of a letter under the audit line of a list that names its addressee.
+func noteTold(tx casework.Tx, f *file, addressee string) {
+	if r, isAudited := tx.(*casework.Reader); isAudited && addressee != NotTold && f.c != nil {
+		r.Shows(f.c.ID)
+	}
 }
 
 // entryFor adds to a row of the register what by may know of its letter. Why that was revoked is
@@ -94,5 +103,6 @@ func (svc *Service) entryFor(tx casework.Tx, by casework.Actor, row issueRow) (R
 			e.Cancelled = f.l.RevokedWhy
 		}
 	}
+	noteTold(tx, f, e.To)
 	return e, nil
 }

@@ -23,7 +23,8 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 	if err := casework.Faulty(month.CheckPeriod()...); err != nil {
 		return out, err
 	}
-	err := svc.cfg.Read(ctx, by, casework.ReadReport, "list "+string(month)+" "+code, func(tx *casework.Reader) error {
+	// The line does not name the figure, which would tell the readers of the trail why its cases were counted.
+	err := svc.cfg.Read(ctx, by, casework.ReadReport, "list "+string(month), func(tx *casework.Reader) error {
 		l, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
@@ -57,6 +58,7 @@ func (svc *Service) cards(r *casework.Reader, l list, cursor string, out *Behind
 			out.Hidden++
 			continue
 		}
+		r.Shows(card.ID)
 		one := Counted{Card: *card}
 		if i < len(l.values) {
 			one.Value = new(l.values[i])

@@ -350,7 +350,7 @@ func TestReadersAndTheTrail(t *testing.T) {
 		})
 	})
 	w.must(err)
-	for _, line := range []string{"done read report 2026-01", "denied read report 2026-01", "done read report list 2026-01 in"} {
+	for _, line := range []string{"done read report 2026-01", "denied read report 2026-01", "done read report list 2026-01"} {
 		if acts[line] == 0 {
 			t.Errorf("no line %q: %v", line, acts)
 		}

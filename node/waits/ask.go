@@ -59,11 +59,10 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 	if err := x.Refresh(ctx); err != nil {
 		return page, err
 	}
-	private := false
-	err = x.look(ctx, by, func(tx *casework.Reader) error {
+	err = x.lookAtPeople(ctx, by, func(tx *casework.Reader) (bool, error) {
 		list, partial, err := x.selected(tx, by, q)
 		if err != nil {
-			return err
+			return false, err
 		}
 		page.Partial, page.Total = partial, len(list)
 		if q.From != "" {
@@ -72,19 +71,15 @@ func (x *Index) Errands(ctx context.Context, by casework.Actor, q ErrandQuery) (
 		}
 		cut, err := listing.Cut(list, candidate.sortKey, q.Cursor, limit)
 		if err != nil {
-			return err
+			return false, err
 		}
 		if page.Next = cut.Next; cut.Next != "" {
 			last := cut.Items[len(cut.Items)-1].at
 			page.More = len(list) - slices.IndexFunc(list, func(f candidate) bool { return f.at > last })
 		}
-		private = slices.ContainsFunc(cut.Items, candidate.isPrivate)
 		page.Items, err = x.withPersons(tx, by, cut.Items)
-		return err
+		return slices.ContainsFunc(cut.Items, candidate.isPrivate), err
 	})
-	if err == nil && private {
-		err = x.recordRead(ctx, by)
-	}
 	if err != nil {
 		return Errands{}, fmt.Errorf("what waits: %w", err)
 	}

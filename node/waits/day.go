@@ -75,25 +75,22 @@ func (x *Index) Day(ctx context.Context, by casework.Actor) (day Day, err error)
 	if err := x.Refresh(ctx); err != nil {
 		return day, err
 	}
-	var errands []candidate
-	err = x.look(ctx, by, func(tx *casework.Reader) error {
+	err = x.lookAtPeople(ctx, by, func(tx *casework.Reader) (_ bool, err error) {
+		var errands []candidate
 		if errands, day.Partial, err = x.selected(tx, by, ErrandQuery{}); err != nil {
-			return err
+			return false, err
 		}
 		if err := x.fillDay(tx, by, errands, &day); err != nil {
-			return err
+			return false, err
 		}
 		if isChief(by) && tx.May(casework.Find, nil) == nil {
 			if day.Workers, err = x.backlogs(tx, by); err != nil {
-				return err
+				return false, err
 			}
 			day.Beds, err = x.countBeds(tx)
 		}
-		return err
+		return len(day.News) > 0 || slices.ContainsFunc(errands, candidate.isPrivate), err
 	})
-	if err == nil && (len(day.News) > 0 || slices.ContainsFunc(errands, candidate.isPrivate)) {
-		err = x.recordRead(ctx, by)
-	}
 	if err != nil {
 		return Day{}, fmt.Errorf("read the day: %w", err)
 	}

@@ -13,19 +13,30 @@ import (
 
 var errLooked = errors.New("waits: the look is over")
 
-// look gives f a Reader, and records nothing. Everybody has a page of the day, even those for whom
-// nothing waits that the gate could be asked about, and pages leave out what is refused here. Whoever
-// shows a name calls recordRead.
-func (x *Index) look(ctx context.Context, by casework.Actor, f func(*casework.Reader) error) (err error) {
+// look gives f a Reader, and records the cases that it has shown. Everybody has a page of the day, even those for whom
+// nothing waits that the gate could be asked about, and pages leave out what is refused here.
+func (x *Index) look(ctx context.Context, by casework.Actor, f func(*casework.Reader) error) error {
+	return x.lookAtPeople(ctx, by, func(r *casework.Reader) (bool, error) { return false, f(r) })
+}
+
+// lookAtPeople is look for an f that reports whether it names somebody who may have no case here.
+func (x *Index) lookAtPeople(ctx context.Context, by casework.Actor, f func(*casework.Reader) (private bool, _ error)) (err error) {
+	line, private := by.Did(casework.Find, ofErrands), false
 	by.StepUp = true // as in shown
 	ended := x.cfg.Peek(ctx, by, casework.Find, ofErrands, func(r *casework.Reader) error {
-		err = f(r)
+		if private, err = f(r); err == nil {
+			r.Line.Case = "" // that line is not written
+			line.Cases = r.Shown(ctx)
+		}
 		return errLooked
 	})
 	if !errors.Is(ended, errLooked) {
 		return ended
 	}
-	return err
+	if err != nil || !private && line.Cases == "" {
+		return err
+	}
+	return x.cfg.RecordApart(ctx, line)
 }
 
 // shownToToken is shown, and reports whether the scopes of a token hide some of what waits
@@ -109,6 +120,7 @@ func (x *Index) may(tx casework.Tx, by casework.Actor, f candidate) error {
 
 // withPerson adds the case number and the name of the person, as far as by may know.
 func (x *Index) withPerson(tx *casework.Reader, by casework.Actor, f candidate) (Errand, error) {
+	tx.Shows(f.on.id, f.Case)
 	if f.on.id == "" {
 		return f.Errand, nil
 	}
@@ -171,11 +183,9 @@ func (x *Index) withPersons(tx *casework.Reader, by casework.Actor, list []candi
 }
 
 // isPrivate reports whether f is about a person, so that the audit trail must record the read.
-func (f candidate) isPrivate() bool { return f.on.id != "" || f.Handoff != "" }
+func (f candidate) isPrivate() bool {
+	return f.on.id != "" || f.Handoff != "" || f.For.May == access.Outreach
+}
 
 // ofErrands is a word of the audit trail.
 const ofErrands = "errands"
-
-func (x *Index) recordRead(ctx context.Context, by casework.Actor) error {
-	return x.cfg.RecordApart(ctx, by.Did(casework.Find, ofErrands))
-}

@@ -268,7 +268,11 @@ func (x *Index) Lines(ctx context.Context, by casework.Actor, cards []casework.C
 				continue
 			}
 			line := CaseLine{Card: card, Urgency: listedUrgency(c), Dangers: marks[c.ID]}
+			if len(line.Dangers) > 0 {
+				tx.Shows(c.ID)
+			}
 			if !card.Initials && x.allows(by, casework.ReadCase, subjectOf(c).kind()) {
+				tx.Shows(c.ID)
 				if line.Next = x.nextIn(c.ID); !standing.Secret(tx, c) {
 					line.Need = c.Need
 				} else if line.Next != nil { // a task may tell the secret, too

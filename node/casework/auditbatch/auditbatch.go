@@ -22,6 +22,7 @@ type Batch[Tx any] struct {
 	mu     sync.Mutex // guards all below
 	store  Store[Tx]
 	writes []func(Tx) error
+	seen   map[string]bool
 	closed bool
 }
 
@@ -31,6 +32,45 @@ type batchKey struct{}
 func Begin[Tx any](ctx context.Context) (context.Context, *Batch[Tx]) {
 	b := new(Batch[Tx])
 	return context.WithValue(ctx, batchKey{}, b), b
+}
+
+// Run runs f within the open batch of ctx. Without one, it begins a batch and commits it, also if f fails.
+func Run[Tx any](ctx context.Context, f func(context.Context) error) error {
+	if b, ok := ctx.Value(batchKey{}).(*Batch[Tx]); ok && b.isOpen() {
+		return f(ctx)
+	}
+	within, b := Begin[Tx](ctx)
+	failed := f(within)
+	if err := b.Commit(ctx); err != nil {
+		return err
+	}
+	return failed
+}
+
+func (b *Batch[Tx]) isOpen() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return !b.closed
+}
+
+// IsFirst reports whether the open batch of ctx has not been asked for key before. It is true without a batch.
+func IsFirst(ctx context.Context, key string) bool {
+	b, ok := ctx.Value(batchKey{}).(interface{ isFirst(string) bool })
+	return !ok || b.isFirst(key)
+}
+
+func (b *Batch[Tx]) isFirst(key string) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.closed {
+		return true
+	}
+	if b.seen == nil {
+		b.seen = map[string]bool{}
+	}
+	seen := b.seen[key]
+	b.seen[key] = true
+	return !seen
 }
 
 // Write adds write to the open batch of ctx. Without one, it commits write at once.

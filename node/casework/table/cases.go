@@ -54,8 +54,8 @@ var (
 	Limits       = ofCase("limits", "access.Restriction", "a restricted case does not leave", aboutPerson, revokes(Restriction)) // CaseID
 	Deaths       = ofCase("deaths", "caseload.deathRow", aboutThisBalai, aboutPerson, revokesNothing)                            // CaseID
 	Holds        = ofCase("holds", "access.Hold", aboutThisBalai, aboutCase, revokesNothing)                                     // CaseID
-	// That of the line in Audit.
-	AuditByCase = ofCase("audit by case", "struct{}", aboutThisBalai, aboutCase, revokesNothing)
+	// That of the line in Audit, for an empty row; or "l", the month and the UserID of a reader of lists.
+	AuditByCase = ofCase("audit by case", "access.listReads", aboutThisBalai, aboutCase, revokesNothing)
 	Inquiries   = ofCase("inquiries", "directory.Inquiry", aboutThisBalai, aboutCase, revokesNothing)
 	Outsides    = ofCase("outsides", "referral.Outside", aboutThisBalai, aboutCase, revokesNothing)
 	Nominees    = ofCase("nominees", "caseload.Nomination", aboutThisBalai, aboutCase, revokesNothing) // of the proposal

@@ -18,7 +18,7 @@ func (s *Service) Select(ctx context.Context, by casework.Actor, in Selection) (
 		f.Addf("cases", "give only one of cases, filter and from")
 		err = casework.Faulty(f...)
 	case in.Filter != nil:
-		ids, err = s.cfg.Matches(ctx, by, *in.Filter)
+		ids, err = s.cfg.Matches(ctx, by, *in.Filter, MaxCases)
 	default:
 		ids, err = s.casesOf(ctx, by, in.From)
 	}

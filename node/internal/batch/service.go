@@ -28,7 +28,7 @@ type Config struct {
 	Courses   *workshop.Service
 
 	// Matches returns all cases that a filter of the case list finds.
-	Matches func(ctx context.Context, by casework.Actor, filter string) ([]casework.CaseID, error)
+	Matches func(ctx context.Context, by casework.Actor, filter string, limit int) ([]casework.CaseID, error)
 	// ReferralObstacles returns what stands against any referral of a case.
 	ReferralObstacles func(casework.Case) ([]referral.Obstacle, error)
 	// Actor returns an account with its current roles and grants.

@@ -9,6 +9,7 @@ import (
 	"github.com/RoaringBitmap/roaring/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/auditbatch"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
 	"serasi/node/waits"
@@ -49,7 +50,15 @@ func (c CaseListCell) String() string {
 
 // List returns a page of the matches. Without q.Sort, open cases come first, the most urgent at the top.
 // The error is Forbidden or Invalid.
-func (s *Service) List(ctx context.Context, by casework.Actor, q Query, cursor string, lang casework.Language) (CaseList, error) {
+func (s *Service) List(ctx context.Context, by casework.Actor, q Query, cursor string, lang casework.Language) (list CaseList, _ error) {
+	err := auditbatch.Run[casework.Tx](ctx, func(ctx context.Context) (err error) {
+		list, err = s.page(ctx, by, q, cursor, lang)
+		return err
+	})
+	return stored.UnlessFailed(list, err)
+}
+
+func (s *Service) page(ctx context.Context, by casework.Actor, q Query, cursor string, lang casework.Language) (CaseList, error) {
 	if name, is := q.plainWorklist(); is {
 		return s.worklist(ctx, by, name, cursor, lang)
 	}
@@ -78,6 +87,7 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query, cursor s
 		}
 		matches.cases = roaring.BitmapOf(page.Items...)
 		ids, cells = matches.idsOf(page.Items), matches.cells(columns)
+		matches.show(q, page.Items)
 		return nil
 	})
 	if err != nil {
@@ -92,6 +102,21 @@ func (s *Service) List(ctx context.Context, by casework.Actor, q Query, cursor s
 		list.Items = append(list.Items, CaseListRow{line, cells[line.Card.ID]})
 	}
 	return stored.UnlessFailed(list, err)
+}
+
+// show puts cases under the audit line if a filter, the order or a column of q goes beyond their cards.
+func (req *request) show(q Query, positions []uint32) {
+	names := append([]string{strings.TrimPrefix(q.Sort, "-")}, q.Columns...)
+	for _, c := range q.Conditions {
+		names = append(names, c.Attribute)
+	}
+	beyondCard := func(name string) bool {
+		a := fixedAttribute(name)
+		return name != "" && name != ByName && (a == nil || a.level != onCard)
+	}
+	if slices.ContainsFunc(names, beyondCard) {
+		req.reader.Shows(req.idsOf(positions)...)
+	}
 }
 
 // plainWorklist recognises the lists that staff open most. The task index keeps them sorted.
@@ -120,15 +145,18 @@ func (s *Service) worklist(ctx context.Context, by casework.Actor, name, cursor 
 	return stored.UnlessFailed(list, err)
 }
 
-// Matches returns all cases that a query in its text form finds, in the order of the list.
-func (s *Service) Matches(ctx context.Context, by casework.Actor, filter string) (ids []casework.CaseID, err error) {
+// Matches returns all cases that a query in its text form finds, in the order of the list. If there are more
+// than limit, the caller must give out none of them, because the audit trail does not have them.
+func (s *Service) Matches(ctx context.Context, by casework.Actor, filter string, limit int) (ids []casework.CaseID, err error) {
 	q, err := Parse(filter)
 	if err != nil {
 		return nil, err
 	}
 	err = s.ask(ctx, by, q, casework.Indonesian, "list", func(matches selection) error {
 		all, err := matches.sorted(q.Sort)
-		ids = matches.idsOf(all)
+		if ids = matches.idsOf(all); len(all) <= limit {
+			matches.show(q, all)
+		}
 		return err
 	})
 	return stored.UnlessFailed(ids, err)

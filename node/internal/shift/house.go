@@ -91,12 +91,13 @@ func (r request) occupants(house care.House, only casework.CaseID) (list []occup
 		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, casework.NodeOwner, bed.ID)
 		var o *occupant
 		if err == nil && (only == "" || only == use.Case) {
-			o, err = r.occupant(house, use.Case)
+			o, err = r.findOccupant(house, use.Case)
 		}
 		if err != nil {
 			return nil, err
 		}
 		if o != nil && o.bed.ID == bed.ID {
+			r.tx.Shows(use.Case)
 			list = append(list, *o)
 		}
 	}

@@ -71,7 +71,7 @@ func (v *visit) choosePeople() error {
 	ids := ui.Chosen[casework.CaseID](f, "kasus")
 	rule, err := v.field.Rule(v.Ctx, v.By)
 	if err == nil && f.Value("semua") == "1" {
-		ids, err = v.lists.Matches(v.Ctx, v.By, f.Value("saring"))
+		ids, err = v.lists.Matches(v.Ctx, v.By, f.Value("saring"), fieldwork.MaxPeople)
 	}
 	if err != nil {
 		return err

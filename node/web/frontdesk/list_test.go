@@ -190,7 +190,7 @@ func (w villagers) everyAnswer(by casework.Actor) (answers []string) {
 	all = slices.CompactFunc(all, func(a, b caselist.CaseAttribute) bool { return a.Section != "" && a.Section == b.Section })
 	for _, a := range all {
 		count, err1 := w.Lists.Count(ctx, by, caselist.Query{By: []string{a.Name}}, casework.English)
-		ids, err2 := w.Lists.Matches(ctx, by, url.Values{"sort": {a.Name}, a.Name: {caselist.Any, caselist.Hidden}}.Encode())
+		ids, err2 := w.Lists.Matches(ctx, by, url.Values{"sort": {a.Name}, a.Name: {caselist.Any, caselist.Hidden}}.Encode(), len(w.cases))
 		w.OK(errors.Join(err1, err2))
 		answers = append(answers, fmt.Sprint(count, ids))
 	}
