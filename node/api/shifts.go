@@ -35,7 +35,8 @@ func workplaceRoutes(r chapter, cases *caseload.Cases, accounts *access.Accounts
 func houseShiftRoutes(r chapter, shifts *shift.Service) {
 	r.get("/houses/{id}/shift", "getShift", access.Assist).does("The residents whom you help, their doses, and what has happened",
 		withParams(func(c call, q shiftQuery) (shift.HouseShift, error) {
-			query := shift.Query{Case: casework.CaseID(q.Case), Day: casework.Day(q.Day), Days: q.Days, Notes: q.With != ""}
+			query := shift.Query{Case: casework.CaseID(q.Case), Day: casework.Day(q.Day), Days: q.Days, Notes: q.With == "notes"}
+			query.Paper = q.With == "paper"
 			return shifts.House(c, c.by, care.ID(c.id()), query)
 		}))
 	r.get("/houses/{id}/dose-charts", "getDoseCharts", access.Assist).does("The doses of a month",
@@ -80,7 +81,7 @@ type shiftQuery struct {
 	Case hexID  `query:"case" doc:"Only this resident"`
 	Day  string `query:"day" maxLength:"10" doc:"All doses of this day, at most seven days ago"`
 	Days int    `query:"days" minimum:"1" maximum:"7" doc:"How far back the events go; without it: one day"`
-	With string `query:"with" enum:"notes" doc:"Also the notes of the last 24 hours"`
+	With string `query:"with" enum:"notes,paper" doc:"notes: also those of the last 24 hours. paper: also who is printed alone"`
 }
 
 type doseChartsQuery struct {

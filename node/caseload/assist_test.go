@@ -229,6 +229,7 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 
 func TestALateVisitIsNotLost(t *testing.T) {
 	w := newCareTeam(t)
+	ok(t, w.Rebuild(ctx, nil))
 	a, by, lead := w.Assistance(), w.staff[access.Companion], w.staff[casework.Worker]
 	rule := surely(a.AllowOffline(ctx, teamHead, true))
 	w.change(t, func(c *casework.Case) { c.State, c.Ended = casework.Closed, start })

@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -61,7 +63,45 @@ func (a Assistance) OverdueVisits(ctx context.Context, by casework.Actor) ([]Ove
 	return stored.UnlessFailed(list, err)
 }
 
+// A Matcher returns the protection that the cases of this balai give to data about the person whom claims describe.
+type Matcher func(claims []casework.Claim) standing.Protection
+
+// Match is the Matcher of the balai. It counts every case that a search for duplicates finds, whoever asks.
+// While the search index is being built, any case may match, so the data needs every grant.
+func (a Assistance) Match(claims []casework.Claim) (p standing.Protection) {
+	if len(claims) == 0 {
+		return p
+	}
+	if !a.cs.isReady() {
+		return standing.Protection{Groups: slices.Clone(casework.Secrecies)}
+	}
+	claims, _ = casework.ResolveRegions(claims)
+	for _, m := range a.cs.cfg.Index.Doubles(casework.Person{Claims: claims}, 4*maxDoubles) {
+		p.Cases = append(p.Cases, m.Case)
+	}
+	return p
+}
+
+// checkRecipient refuses a colleague who may not know of every case that a visit may be about.
+func (a Assistance) checkRecipient(tx casework.Tx, visit Draft, to casework.User) error {
+	who := strings.TrimSpace(strings.Join(visit.Fields["who"], " "))
+	p := a.Match([]casework.Claim{{Kind: casework.ClaimName, Value: who, Standing: casework.Stated}})
+	if strings.ContainsFunc(who, unicode.IsDigit) { // a case number or a NIK
+		p.Cases = append(p.Cases, a.cs.cfg.Index.Find(casework.Query{Text: who, Limit: maxLimit})...)
+	}
+	grants, err := access.GroupsGranted(tx, to.ID, a.cs.now())
+	if err != nil {
+		return err
+	}
+	opens, err := p.OpensTo(tx, a.cs.gate, casework.Actor{User: to.ID, Roles: to.Roles, Unit: to.Unit, Grants: grants})
+	if err != nil || opens {
+		return err
+	}
+	return casework.Faulty(casework.Fault{Field: "to", Words: "may not read this visit: choose somebody with the grant"})
+}
+
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.
+// They must pass the protection of its person.
 // The error is Invalid with the field "to", NotFound or Forbidden.
 func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string, to casework.UserID) error {
 	return a.cs.cfg.Write(ctx, by, access.AllowOffline, ofNotes, func(tx *casework.Reader) error {
@@ -82,6 +122,9 @@ func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string,
 			return casework.NotFound.Because("there is no such record")
 		}
 		was := visits[i]
+		if err := a.checkRecipient(tx, was, colleague); err != nil {
+			return err
+		}
 		holder, err := accountOf(tx, was.By)
 		passed := Draft{Form: was.Form, By: to, At: a.cs.now(), Fields: map[string][]string{
 			"who":  was.Fields["who"],

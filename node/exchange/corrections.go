@@ -66,8 +66,10 @@ func (svc *Service) Corrections(ctx context.Context, by casework.Actor, id Impor
 		rows, _, err = svc.rows(tx, id, 0, allRows, func(r ImportRow) bool {
 			return len(r.Cells) > 0 && (r.State == RowBad || r.State == RowDouble || r.is(RowsMarked))
 		})
-		svc.hideClosedRows(tx, by, u, rows)
-		return err
+		if err != nil {
+			return err
+		}
+		return svc.hideClosedRows(tx, by, u, rows)
 	})
 	if err != nil {
 		return report.File{}, err

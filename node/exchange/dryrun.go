@@ -193,7 +193,7 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 		}
 	}
 	if d.reader.OfPeople() {
-		r.Twins, err = d.visibleTwins(tx, read.person())
+		r.Twins, err = d.svc.visibleTwins(tx, d.by, read.person())
 	}
 	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
 		r.State = RowDouble
@@ -207,13 +207,13 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 }
 
 // visibleTwins leaves out the cases that the importer may not find, and must not learn of.
-func (d *dryRun) visibleTwins(tx casework.Tx, p casework.Person) (out []casework.CaseID, err error) {
-	for _, m := range d.svc.cfg.Doubles(p, 5) {
-		c, err := casework.CaseOf(tx, m.Case)
+func (svc *Service) visibleTwins(tx casework.Tx, by casework.Actor, p casework.Person) (out []casework.CaseID, err error) {
+	for _, m := range svc.cfg.Doubles(p, 5) {
+		c, err := casework.UnopenedCase(tx, m.Case)
 		if err != nil && !errors.Is(err, casework.NotFound) {
 			return nil, err
 		}
-		if err == nil && d.svc.cfg.Gate.Check(tx, d.by, casework.Find, &c) == nil {
+		if err == nil && c.May(tx, svc.cfg.Gate, by, casework.Find) == nil {
 			out = append(out, m.Case)
 		}
 	}

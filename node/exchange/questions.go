@@ -310,7 +310,9 @@ func (svc *Service) showExamples(tx casework.Tx, by casework.Actor, u *Upload) e
 			}
 			rows = append(rows, one...)
 		}
-		svc.hideClosedRows(tx, by, *u, rows)
+		if err := svc.hideClosedRows(tx, by, *u, rows); err != nil {
+			return err
+		}
 		if q.About != AskWhich {
 			q.Examples = examplesOf(rows, append(slices.Clip(q.Columns), -1)[0])
 			if q.IsAboutValue() {

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/standing"
 )
 
 // may reports whether by may do act with a case. A case that cannot be read allows nothing.
@@ -22,32 +23,65 @@ func (svc *Service) workerOf(tx casework.Tx, u Upload) (by casework.Actor, err e
 	return by, err
 }
 
-// hideClosedRows empties the rows of a colleague's upload that by may not read: those of a secret
-// category without its grant, and those for or like a case that is closed to by.
-func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, rows []ImportRow) {
+// hideClosedRows empties the rows of a colleague's upload whose protection by does not pass, and those for a case that by may not read.
+func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, rows []ImportRow) error {
 	if u.By == by.User {
-		return
+		return nil
 	}
-	reader := svc.reader(u)
-	lacksGrant := func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) }
-	hidden := func(id casework.CaseID) bool { return !svc.may(tx, by, casework.Find, id) }
+	grants, err := access.GroupsGranted(tx, u.By, u.Changed)
+	if err != nil {
+		return err
+	}
+	reader, uploader := svc.reader(u), casework.Actor{User: u.By, Roles: by.Roles, Grants: grants}
 	for i, r := range rows {
 		if r.Aside != "" && r.Aside != AsideSheet {
 			continue
 		}
-		secret := slices.ContainsFunc(reader.read(r).legacy.Intake.Case().Secrecy, lacksGrant) ||
-			r.Case != "" && slices.ContainsFunc(r.Signs, func(s string) bool { return lacksGrant(casework.Secrecy(s)) })
-		if secret || slices.ContainsFunc(r.Twins, hidden) || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
+		read := reader.read(r)
+		p := protectionOf(r, read)
+		if u.OfPeople() && lacksAny(by, grants) { // the dry run may be older than a case, or still to come
+			twins, err := svc.visibleTwins(tx, uploader, read.person())
+			if err != nil {
+				return err
+			}
+			p.Cases = append(p.Cases, twins...)
+		}
+		opens, err := p.OpensTo(tx, svc.cfg.Gate, by)
+		if err != nil {
+			return err
+		}
+		if !opens || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
 			closed := CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"}
 			rows[i] = ImportRow{No: r.No, State: r.State, Faults: []CellFault{closed}}
 		}
 	}
+	return nil
+}
+
+// protectionOf counts only the matches that the uploader may know of. Colleagues often have the file too,
+// and a row that closed for any other match would tell them both who has a confidential case.
+func protectionOf(r ImportRow, read *rowReader) standing.Protection {
+	p := standing.Protection{Groups: slices.Clone(read.legacy.Intake.Case().Secrecy), Cases: slices.Clone(r.Twins)}
+	if r.Case == "" {
+		return p
+	}
+	for _, sign := range r.Signs {
+		p.Groups = append(p.Groups, casework.Secrecy(sign))
+	}
+	if r.State == RowOpened || r.State == RowKept {
+		p.Cases = append(p.Cases, r.Case)
+	}
+	return p
+}
+
+func lacksAny(by casework.Actor, groups []casework.Secrecy) bool {
+	return !(casework.Case{Secrecy: groups}).OpensTo(by.Grants)
 }
 
 // mayOpenSecrets keeps a colleague from making rows ordinary, and so readable, that are closed to them.
 func mayOpenSecrets(by casework.Actor, u Upload, after []ImportQuestion) error {
 	for i, q := range after {
-		lacksGrant := slices.ContainsFunc(q.Groups, func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) })
+		lacksGrant := lacksAny(by, q.Groups)
 		was := u.Questions[i].Answer
 		opens := q.Answer == answerNo && was != answerNo && lacksGrant ||
 			q.About == AskRemarks && q.Answer != was && namesSecrecy(was) && !slices.Contains(by.Grants, casework.Secrecy(was))
@@ -58,14 +92,14 @@ func mayOpenSecrets(by casework.Actor, u Upload, after []ImportQuestion) error {
 	return nil
 }
 
-// mayCheckAgain keeps a colleague with fewer grants from repeating the uploader's dry run. The rows that
-// then open would be those of the people who are secret here.
-func (svc *Service) mayCheckAgain(tx casework.Tx, by casework.Actor, u Upload) error {
-	if u.By == by.User || u.State != ImportChecked {
+// mayReplaceUploader keeps a colleague with fewer grants from mapping the columns, and from importing possible duplicates.
+// The rows or cases that then open would be those of the people who are secret here.
+func (svc *Service) mayReplaceUploader(tx casework.Tx, by casework.Actor, u Upload) error {
+	if u.By == by.User {
 		return nil
 	}
 	groups, err := access.GroupsGranted(tx, u.By, u.Changed)
-	if slices.ContainsFunc(groups, func(g casework.Secrecy) bool { return !slices.Contains(by.Grants, g) }) {
+	if lacksAny(by, groups) {
 		return casework.Forbidden.Because("this file was checked with a grant that you do not have; upload it yourself")
 	}
 	return err

@@ -65,3 +65,44 @@ func TestSecretDoublesAreShownWithTheGrantOnly(t *testing.T) {
 		t.Errorf("a second dry run would open the closed row: %v", err)
 	}
 }
+
+func TestARowHasTheProtectionOfItsMatchBeforeTheDryRun(t *testing.T) {
+	w := newWorld(t)
+	w.secretSiti()
+	w.put(table.Grants, "", string(chief.User), access.Grant{User: chief.User, Group: casework.SecretHIV, Until: w.now.AddDate(0, 0, 1)})
+	u, err := w.desk.Upload(t.Context(), chief, "", "daftar", strings.NewReader("Nama\nSiti\nAndi\n"))
+	w.must(err)
+	granted := head
+	granted.Grants = []casework.Secrecy{casework.SecretHIV}
+	for _, by := range []casework.Actor{head, granted} {
+		page, err := w.desk.Rows(t.Context(), by, u.ID, "", "", 10)
+		w.must(err)
+		if text := fmt.Sprint(page); strings.Contains(text, "Siti") != (by.Grants != nil) || !strings.Contains(text, "Andi") {
+			t.Errorf("with grants %v the head reads %s", by.Grants, text)
+		}
+	}
+	_, err = w.desk.Map(t.Context(), head, u.ID, u.Version, exchange.Mapping{Targets: u.Targets, Defaults: u.Defaults})
+	if !isKind(err, casework.Forbidden) {
+		t.Errorf("other columns could open the closed row: %v", err)
+	}
+	u = w.dryRun(u, nil)
+	if _, err := w.desk.Start(t.Context(), head, u.ID, u.Version, exchange.RunChoice{Doubles: true}); !isKind(err, casework.Forbidden) {
+		t.Errorf("the closed row would become a case that the head reads: %v", err)
+	}
+	if u = w.finished(w.desk.Start(t.Context(), granted, u.ID, u.Version, exchange.RunChoice{Doubles: true})); u.Opened != 2 {
+		t.Errorf("with the grant, %d rows were imported", u.Opened)
+	}
+}
+
+func TestAnImportedRowFollowsItsCase(t *testing.T) {
+	w := newWorld(t)
+	u := w.importNow("", "Nama\nSiti\n")
+	c := w.file(w.rows(u, "")[0].Case).Case
+	c.Secrecy = []casework.Secrecy{casework.SecretHIV}
+	w.put(table.Cases, c.ID, string(c.ID), c)
+	page, err := w.desk.Rows(t.Context(), head, u.ID, "", "", 10)
+	w.must(err)
+	if text := fmt.Sprint(page); strings.Contains(text, c.Number) {
+		t.Errorf("the head reads %s", text)
+	}
+}

@@ -303,7 +303,9 @@ func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, st
 		if len(rows) > limit {
 			rows, page.Next = rows[:limit], listing.CursorAt(uint64(rows[limit].No))
 		}
-		svc.hideClosedRows(tx, by, u, rows)
+		if err := svc.hideClosedRows(tx, by, u, rows); err != nil {
+			return err
+		}
 		reader := svc.reader(u)
 		for i, r := range rows {
 			if len(r.Cells) > 0 && r.Aside == "" {
@@ -356,7 +358,7 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 		if err := casework.Faulty(m.Check(*u, casework.Listed(svc.cfg.Now()))...); err != nil {
 			return err
 		}
-		if err := cmp.Or(svc.mayCheckAgain(tx, by, *u), mayOpenSecrets(by, *u, questions)); err != nil {
+		if err := cmp.Or(svc.mayReplaceUploader(tx, by, *u), mayOpenSecrets(by, *u, questions)); err != nil {
 			return err
 		}
 		had := u.Targets
@@ -380,10 +382,14 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 // Start imports the good rows, or those that c chooses. It goes on by itself, also after a
 // restart. The errors are those of Map.
 func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, c RunChoice) (Upload, error) {
-	return svc.startWork(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, func(_ casework.Tx, u *Upload) error {
+	start := func(tx casework.Tx, u *Upload) error {
 		u.State, u.Also, u.OnlyReady = ImportRunning, c.Doubles, c.OnlyReady
+		if c.Doubles && u.Doubles > 0 && u.OfPeople() {
+			return svc.mayReplaceUploader(tx, by, *u)
+		}
 		return nil
-	})
+	}
+	return svc.startWork(ctx, by, casework.Import, "run import", id, version, []string{ImportChecked}, start)
 }
 
 // Undo takes back the cases of an import that nobody has touched since; the

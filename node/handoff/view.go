@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/handoff/internal/permission"
 	"serasi/node/handoff/internal/record"
@@ -25,9 +26,18 @@ func (svc *Service) writeAndShow(
 			return err
 		}
 		h, err = svc.views.View(r, by, id)
+		h.OwnSheet = needsOwnSheet(r, h)
 		return err
 	})
 	return stored.UnlessFailed(h, err)
+}
+
+// needsOwnSheet also goes by what the sender has said, because the case may not be here yet.
+func needsOwnSheet(tx casework.Tx, h referral.Handoff) bool {
+	if !h.Stopped.IsZero() || h.Summary != nil && standing.LooksSecret(casework.Case{Secrecy: h.Summary.Groups(), PPKS: h.Summary.PPKS}) {
+		return true
+	}
+	return h.Case != "" && standing.OwnSheet(tx, h.Case)
 }
 
 // AddNote writes a note on a handoff and queues it for the other balai. It needs no network.

@@ -100,7 +100,7 @@ func (s *Service) nominateAll(tx *casework.Reader, by casework.Actor, in NewProp
 			return nil, err
 		}
 		b, found := casework.First(batches, hasRoom)
-		if person.Secret || !found {
+		if !found || standing.OwnSheet(tx, id) {
 			b = &Batch{
 				ID:        s.cfg.NewID(),
 				Programme: in.Programme,

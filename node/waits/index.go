@@ -32,6 +32,8 @@ type Config struct {
 	Progress func(casework.Tx, casework.CaseID, caseload.Outsider) (caseload.Progress, error)
 	// Unasked lists who waits for news of a case while the person has not been asked. nil: nobody.
 	Unasked func(casework.Tx, casework.Case) ([]caseload.Around, error)
+	// Match finds the cases that protect an entry from a phone.
+	Match caseload.Matcher
 	// Shares runs f on several cores, each with a view and a share of the owners
 	// of its own. nil: one view has all.
 	Shares func(f func(tx casework.Tx, mine func(owner string) bool) error) error
@@ -155,7 +157,7 @@ func Over(cases *caseload.Cases) *Index {
 		Guard: casework.Guard{Store: s.Store, Gate: s.Gate, Trail: s.Trail},
 		Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
 		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
-		Unasked: cases.Unasked,
+		Unasked: cases.Unasked, Match: cases.Assistance().Match,
 	}
 	return x
 }

@@ -1,6 +1,9 @@
 package waits
 
 import (
+	"slices"
+	"strings"
+
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/internal/fieldwork"
@@ -12,13 +15,15 @@ const (
 	FieldDangerWaits = "field danger" // the person has no risk mark until it is filed
 )
 
+const fieldEntryPath = "/lapangan/isian/"
+
 // ofFieldCard asks the lead of the case, or else the writer. Supervisors are asked too: at once for danger, else after a week.
 func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
 	c, err := r.about(t, card.Case)
 	if err != nil || card.Reason == fieldwork.PersonWaits && !card.Danger {
 		return nil, err
 	}
-	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].Name, Path: "/lapangan/isian/" + card.ID, Since: card.Received}
+	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].Name, Path: fieldEntryPath + card.ID, Since: card.Received}
 	escalates := card.Received.AddDate(0, 0, caseload.UnfiledDays)
 	if card.Danger {
 		e.Kind = FieldDangerWaits
@@ -27,13 +32,51 @@ func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
 	if c != nil {
 		e.Case, e.Number = c.ID, c.Number
 		first.Users, first.May = r.staff.active(c.Lead), casework.WriteCase
-	} else if len(card.Groups) > 0 {
-		t.on = subject{lead: card.Writer, secrecy: card.Groups, state: casework.Open}
 	}
 	all := first
 	all.Roles = []casework.Role{casework.Supervisor}
+	if c == nil {
+		all.Roles = chiefs // see protectFieldTasks
+	}
 	if card.Danger || len(first.Users) == 0 {
 		return []Wait{{Errand: e, For: all}}, nil
 	}
 	return []Wait{{Errand: e, For: first, Until: escalates}, {Errand: e, For: all, From: escalates}}, nil
+}
+
+func (f candidate) isFieldTask() bool { return f.Kind == FieldEntryWaits || f.Kind == FieldDangerWaits }
+
+// protectFieldTasks leaves out the tasks of the entries that are closed to by. It decides at each read, because no stored row
+// says which cases match an entry. The head files no entry, and is only told that one without a case needs a grant.
+func (x *Index) protectFieldTasks(tx casework.Tx, by casework.Actor, list []candidate) ([]candidate, error) {
+	if !slices.ContainsFunc(list, candidate.isFieldTask) {
+		return list, nil
+	}
+	queue, err := fieldwork.ReadQueue(tx, x.cfg.Gate, x.cfg.Match)
+	if err != nil {
+		return nil, err
+	}
+	out := list[:0]
+	for _, f := range list {
+		if !f.isFieldTask() || f.on.lead == by.User {
+			out = append(out, f)
+			continue
+		}
+		hasCase, reader := f.on.id != "", by
+		isAsked := hasCase || slices.Contains(by.Roles, casework.Supervisor) || slices.Contains(f.For.Users, by.User)
+		if !isAsked {
+			reader.Grants = nil // the head's own grants file nothing
+		}
+		opens, err := queue.OpensTo(reader, strings.TrimPrefix(f.Path, fieldEntryPath))
+		switch {
+		case err != nil:
+			return nil, err
+		case opens && isAsked:
+			out = append(out, f)
+		case !opens && !hasCase && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
+			f.Errand = Errand{Kind: f.Kind, Since: f.Since, Secret: true, Path: "/izin"}
+			out = append(out, f)
+		}
+	}
+	return out, nil
 }

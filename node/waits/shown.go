@@ -51,6 +51,9 @@ func (x *Index) shownToToken(tx casework.Tx, by casework.Actor, list []candidate
 func (x *Index) shown(tx casework.Tx, by casework.Actor, list []candidate) (out []candidate, err error) {
 	by.StepUp = true                 // one more proof is asked for when it is done
 	list = x.withMarks(tx, by, list) // a copy
+	if list, err = x.protectFieldTasks(casework.AsNode(tx), by, list); err != nil {
+		return nil, err
+	}
 	out = list[:0]
 	for _, f := range list {
 		if f.due != nil && x.cfg.Shows != nil {

@@ -66,11 +66,7 @@ func (list *ReceiptList) add(r *casework.Reader, it item, alone bool) error {
 	if err != nil || record.ID == "" { // it was entered in error
 		return err
 	}
-	protection, err := standing.Of(r, c.ID)
-	if err != nil {
-		return err
-	}
-	if !alone && (protection.Secret || protection.Restricted) {
+	if !alone && standing.OwnSheet(r, c.ID) {
 		list.Separate = append(list.Separate, c.ID)
 		return nil
 	}

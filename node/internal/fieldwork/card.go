@@ -28,7 +28,7 @@ const (
 	UnknownCase  Reason = "unknown case"
 	NoAccess     Reason = "no access"
 	Refused      Reason = "refused"
-	Ready        Reason = "ready" // its person is registered now
+	Ready        Reason = "ready" // its person is registered now, or its reader may not know what else it waits for
 )
 
 // IsAboutPhone reports whether r usually holds for all entries of a phone, so that a person decides about them together.

@@ -21,7 +21,7 @@ type FieldDecision struct {
 func (s *Service) File(ctx context.Context, by casework.Actor, id string, in FieldDecision) (FieldReceipt, error) {
 	a := &attempt{Service: s, by: by}
 	err := s.cfg.ReadVia(ctx, by, casework.AddToCase, ofEntry, func(r *casework.Reader) error {
-		card, err := openCard(r, by, id)
+		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func (a *attempt) apply(r *casework.Reader, in FieldDecision) error {
 // Discard deletes a waiting entry for good. A new person takes the entries about them along.
 func (s *Service) Discard(ctx context.Context, by casework.Actor, id string) error {
 	return s.cfg.WriteVia(ctx, by, casework.AddToCase, ofDiscarded, func(r *casework.Reader) error {
-		card, err := openCard(r, by, id)
+		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err
 		}

@@ -182,7 +182,8 @@ func TestEntriesOfAWorkerWhoHasLeft(t *testing.T) {
 		b.wantStatus(http.StatusNotFound, "worker", http.MethodPost, at+"/discard", nil)
 		b.accept("supervisor", fieldwork.WriterLeft)
 		b.wantIn(b.part(id, "notes"), "oleh Uji sutini")
-		b.wantIn(b.read("supervisor", "/day"), "field entry") // but is told that something waits
+		b.wantNoTrace(nil)
+		b.wantIn(b.read("head", "/errands?kind=field+entry"), `"/izin"`) // the head is told that a grant is needed
 	})
 }
 

@@ -185,7 +185,7 @@ func (s *Service) Status(ctx context.Context, by casework.Actor, packID string) 
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
-		cards, err1 := visibleCards(r, by)
+		cards, err1 := s.visibleCards(r, by)
 		pack, valid, err2 := s.validPack(r, packID)
 		status.Waiting, status.Revoked = len(cards), !valid
 		if err := errors.Join(err1, err2); err != nil || !valid || pack.User != by.User {

@@ -151,7 +151,7 @@ func formOf(r *casework.Reader, id casework.CaseID, ref forms.Ref) (forms.Form, 
 }
 
 func (c *Card) addGroups(groups ...casework.Secrecy) {
-	c.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Groups, groups))))
+	c.Groups = joinGroups(c.Groups, groups)
 }
 
 // locate finds the case of the entry. gone means that its person was erased, or that their registration was discarded.
@@ -162,7 +162,6 @@ func (a *attempt) locate(tx casework.Tx) (gone bool, err error) {
 		arrived, err1 := tx.Get(table.FieldReceipts, casework.NodeOwner, card.Parent, &receipt)
 		parent, err2 := readCard(tx, card.Parent)
 		card.Case = receipt.Case
-		card.addGroups(parent.Groups...)
 		a.parentWaits = parent.Kind == KindPerson
 		if err := errors.Join(err1, err2); err != nil || card.Case == "" {
 			return arrived && parent.ID == "", err

@@ -3,7 +3,7 @@
 // A pack is what a phone gets (pack.go), and the node remembers who was in it (phones.go). The phone only adds entries,
 // each sealed to the node (entry.go). An entry is one write of an ordinary use case, and its receipt is saved in the same
 // transaction, so sending it again changes nothing (receive.go, file.go). An entry that cannot be filed waits for a
-// person's decision (waiting.go, decide.go).
+// person's decision (waiting.go, decide.go), under the protection of its person (protection.go).
 package fieldwork
 
 import (

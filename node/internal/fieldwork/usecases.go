@@ -73,31 +73,48 @@ func (e FieldEntry) personInWords() string {
 // register opens a case. If somebody has said that the person is known, it adds to their case or opens a new episode.
 func (a *attempt) register(ctx context.Context) error {
 	in := a.entry.intake(a.card.At)
-	if a.card.Case != "" {
-		continues, err := a.knownCaseContinues(ctx)
-		if err != nil {
-			return err
-		}
-		if continues {
-			return a.addToCase(writehook.With(ctx, a.aroundAddition))
-		}
-		in.Again = a.card.Case
-	} else if err := a.checkNoDuplicate(ctx, in.Claims); err != nil {
+	known, groups, err := a.knownCaseAndGroups(ctx)
+	if err != nil {
 		return err
 	}
+	if a.card.Case == "" {
+		if err := a.checkNoDuplicate(ctx, in.Claims); err != nil {
+			return err
+		}
+	} else if a.continues(known) {
+		return a.addToCase(writehook.With(ctx, a.aroundAddition))
+	}
+	in.Again, in.Secrecy = a.card.Case, groups
 	registration := caseload.Registration{Intake: in, People: []caseload.Newcomer{{}}}
-	_, err := a.cfg.Cases.Forms().RegisterWith(ctx, a.by, registration, a.afterRegistration)
+	_, err = a.cfg.Cases.Forms().RegisterWith(ctx, a.by, registration, a.afterRegistration)
 	return err
 }
 
-// knownCaseContinues reports whether the person's case is still open here, and is as confidential as the entry.
-func (a *attempt) knownCaseContinues(ctx context.Context) (continues bool, err error) {
-	err = a.cfg.ReadCase(ctx, a.by, casework.Find, ofEntry, a.card.Case, func(_ *casework.Reader, c casework.Case) error {
-		ended := slices.Contains([]casework.State{casework.Closed, casework.HandedOver}, c.State)
-		continues = !ended && c.Covers(casework.Case{Secrecy: a.card.Groups})
-		return nil
+// knownCaseAndGroups returns the case that somebody has said is the person's, and the groups in which a new case must open:
+// those of that case, and of all entries about the person. A mere match adds none, because the new case would reveal it.
+func (a *attempt) knownCaseAndGroups(ctx context.Context) (known casework.Case, groups []casework.Secrecy, err error) {
+	var children []Card
+	err = a.cfg.ReadVia(ctx, a.by, casework.Find, ofEntry, func(r *casework.Reader) (err error) {
+		if err := mayEver(r, a.by); err != nil {
+			return err
+		}
+		if children, err = childrenOf(r, a.card.ID); err != nil || a.card.Case == "" {
+			return err
+		}
+		known, err = r.Case(casework.Find, a.card.Case)
+		return err
 	})
-	return continues, err
+	groups = joinGroups(a.card.Groups, known.Groups())
+	for _, child := range children {
+		groups = joinGroups(groups, child.Groups)
+	}
+	return known, groups, err
+}
+
+// continues reports whether the person's case is still open here, and is as confidential as the entry.
+func (a *attempt) continues(known casework.Case) bool {
+	ended := slices.Contains([]casework.State{casework.Closed, casework.HandedOver}, known.State)
+	return !ended && known.Covers(casework.Case{Secrecy: a.card.Groups})
 }
 
 func (a *attempt) checkNoDuplicate(ctx context.Context, claims []casework.Claim) error {

@@ -40,49 +40,52 @@ type WaitingContent struct {
 	Dependants int               `json:"dependants,omitempty" doc:"Entries that are filed or discarded with this new person"`
 }
 
-// decides reports whether by may read and decide about an entry: as its writer, as the lead of its case, or as a supervisor.
-func decides(r *casework.Reader, by casework.Actor, card Card) (bool, error) {
-	isWriter := card.Writer == by.User
-	act := casework.WriteCase
-	if isWriter {
-		act = casework.AddToCase
-	}
-	content := casework.Case{Secrecy: card.Groups}
-	if card.Case == "" {
-		return isWriter || supervises(by) && content.OpensTo(by.Grants), nil
-	}
-	c, ok, err := r.Listed(act, card.Case)
-	return ok && (isWriter || c.Lead == by.User || content.OpensTo(by.Grants)), err
-}
-
 func supervises(by casework.Actor) bool { return slices.Contains(by.Roles, casework.Supervisor) }
 
-func visibleCards(r *casework.Reader, by casework.Actor) (visible []Card, _ error) {
-	cards, err := stored.Rows[Card](r, table.FieldCards, casework.NodeOwner)
-	for _, card := range cards {
-		ok, failed := decides(r, by, card)
-		if ok {
-			visible = append(visible, card)
-		}
-		err = cmp.Or(err, failed)
+func (s *Service) queue(r *casework.Reader) (*Queue, error) {
+	return ReadQueue(r, s.cfg.Gate, s.cfg.Cases.Assistance().Match)
+}
+
+func (s *Service) visibleCards(r *casework.Reader, by casework.Actor) (visible []Card, _ error) {
+	q, err := s.queue(r)
+	if err != nil {
+		return nil, err
 	}
-	return visible, err
+	for _, card := range q.cards {
+		ok, err := q.decides(r, by, card)
+		if err != nil {
+			return nil, err
+		}
+		if !ok {
+			continue
+		}
+		card, err = q.shown(r, card)
+		if err != nil {
+			return nil, err
+		}
+		visible = append(visible, card)
+	}
+	return visible, nil
 }
 
 // openCard returns a card that by decides about, and names its case in the audit trail.
-func openCard(r *casework.Reader, by casework.Actor, id string) (Card, error) {
-	if err := mayEver(r, by); err != nil || !casework.IsID(id) {
-		return Card{}, cmp.Or(err, errNoRecord)
+func (s *Service) openCard(r *casework.Reader, by casework.Actor, id string) (Card, error) {
+	if err := mayEver(r, by); err != nil {
+		return Card{}, err
 	}
-	card, err := readCard(r, id)
-	if err != nil || card.ID == "" {
-		return Card{}, cmp.Or(err, errNoRecord)
+	q, err := s.queue(r)
+	if err != nil {
+		return Card{}, err
 	}
-	if ok, err := decides(r, by, card); !ok {
+	card, waits := q.byID[id]
+	if !waits {
+		return Card{}, errNoRecord
+	}
+	if ok, err := q.decides(r, by, card); !ok {
 		return Card{}, cmp.Or(err, errNoRecord)
 	}
 	r.AlsoAbout(card.Case)
-	return card, nil
+	return q.shown(r, card)
 }
 
 func describe(r *casework.Reader, card Card) (WaitingEntry, error) {
@@ -119,7 +122,7 @@ func (s *Service) Waiting(ctx context.Context, by casework.Actor, cursor string,
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
-		all, err := visibleCards(r, by)
+		all, err := s.visibleCards(r, by)
 		if err != nil {
 			return err
 		}
@@ -138,7 +141,7 @@ func (s *Service) Waiting(ctx context.Context, by casework.Actor, cursor string,
 // Content returns a waiting entry. The error is NotFound unless by can decide about it.
 func (s *Service) Content(ctx context.Context, by casework.Actor, id string) (out WaitingContent, err error) {
 	err = s.cfg.ForReading().ReadVia(ctx, by, casework.ReadCase, ofEntry, func(r *casework.Reader) error {
-		card, err := openCard(r, by, id)
+		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -19,6 +20,7 @@ type Query struct {
 	Day   casework.Day    // all doses of that day, in place of those around now
 	Days  int             // how far back the events go; 0: one day
 	Notes bool
+	Paper bool // say who needs a sheet of their own
 }
 
 // A HouseShift is a house as one member of staff sees it.
@@ -38,6 +40,7 @@ type Resident struct {
 	Bed       string               `json:"bed"`
 	ReadsFile bool                 `json:"readsFile,omitempty" doc:"You may open the whole case"`
 	Portrait  bool                 `json:"portrait,omitempty" doc:"getPortrait has a picture"`
+	OwnSheet  bool                 `json:"ownSheet,omitempty" doc:"In dose charts, and with paper: never print this person with others"`
 	Medicines *ResidentMedicines   `json:"medicines,omitempty" doc:"Only for the nurses, the lead, and carers who give doses"`
 	Notes     []caseload.BriefNote `json:"notes,omitempty" doc:"Those written in the last 24 hours that you may read, oldest first"`
 }
@@ -127,6 +130,8 @@ func (s *Service) House(ctx context.Context, by casework.Actor, id care.ID, q Qu
 	return stored.UnlessFailed(out, err)
 }
 
+func (r request) ownSheet(o occupant) bool { return standing.OwnSheet(r.tx, o.ID()) }
+
 func (s *Service) checkQuery(q Query) error {
 	var faults casework.Checker
 	if q.Days < 0 || q.Days > PaperDays {
@@ -147,6 +152,7 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	}
 	person.Away = o.stay.Data.NowAway()
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
+	row.OwnSheet = q.Paper && r.ownSheet(o)
 	events = append(events, arrivals(*o.stay, to.Since)...)
 	if chart != nil {
 		midnight := casework.DayOf(now).Plus(1).In(r.base.Zone)

@@ -31,10 +31,24 @@ func lines(texts ...string) string {
 	return strings.Join(sliceutil.Filter(texts, func(s string) bool { return s != "" }), "\n")
 }
 
+// onOneSheet leaves out the residents who need their own sheet, unless the page was asked for one resident.
+func onOneSheet[T any](v *visit, all []T, resident func(T) shift.Resident) (shared []T, separate []shift.Resident) {
+	for _, one := range all {
+		if r := resident(one); r.OwnSheet && v.Query("pm") == "" {
+			separate = append(separate, r)
+		} else {
+			shared = append(shared, one)
+		}
+	}
+	return shared, separate
+}
+
 func (v *visit) paperListPage() error {
-	h, err := v.readHouse(shift.Query{Day: v.Today()})
+	h, err := v.readHouse(shift.Query{Day: v.Today(), Case: casework.CaseID(v.Query("pm")), Paper: true})
+	var separate []shift.Resident
+	h.Residents, separate = onOneSheet(v, h.Residents, func(r shift.Resident) shift.Resident { return r })
 	props := ui.PageProps{Title: words.Dotted(h.Name, v.T("house.print")), Head: h.Name}
-	return v.Present(err, props, paperList(v, h))
+	return v.Present(err, props, paperList(v, h, separate))
 }
 
 // listGrid returns the arguments of ui.PaperGrid.
@@ -122,8 +136,10 @@ func (v *visit) chartsPage() error {
 	if err != nil {
 		return err
 	}
+	var separate []shift.Resident
+	charts.Charts, separate = onOneSheet(v, charts.Charts, func(c shift.DoseChart) shift.Resident { return c.Resident })
 	first, err := time.ParseInLocation(shift.MonthLayout, charts.Month, v.Zone)
-	return v.Present(err, ui.PageProps{Title: words.Dotted(charts.Name, v.T("house.chart"))}, chartList(v, charts, first))
+	return v.Present(err, ui.PageProps{Title: words.Dotted(charts.Name, v.T("house.chart"))}, chartList(v, charts, separate, first))
 }
 
 func (v *visit) monthName(first time.Time) string {

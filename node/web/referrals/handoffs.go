@@ -82,15 +82,20 @@ func (v *visit) handoffsPrint() error {
 	if !v.May(casework.PrepareAnswer) {
 		return casework.Forbidden.Because("your role may not do this")
 	}
-	var list []referral.Handoff
-	for _, id := range sliceutil.Take(v.Request.URL.Query()["h"], web.PerPage) {
+	var list, separate []referral.Handoff
+	ids := sliceutil.Take(v.Request.URL.Query()["h"], web.PerPage)
+	for _, id := range ids {
 		h, err := v.handoffs.Get(v.Ctx, v.By, casework.HandoffID(id))
 		if err != nil {
 			return err
 		}
-		list = append(list, h)
+		if h.OwnSheet && len(ids) > 1 {
+			separate = append(separate, h)
+		} else {
+			list = append(list, h)
+		}
 	}
-	return v.Show(ui.PageProps{Title: v.T("handoff.print.title"), Print: true}, handoffsPrintBody(v, list))
+	return v.Show(ui.PageProps{Title: v.T("handoff.print.title"), Print: true}, handoffsPrintBody(v, list, separate))
 }
 
 // groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
