@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -122,13 +121,19 @@ func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
 	for _, w := range warnings {
 		add(p.own().Handle+w.Text, forms.AllergiesIn(w.Text), AllergyMention{})
 	}
+	mayPrefill := func(group casework.Secrecy) bool { return copies.MayPrefill(p.own(), group) }
 	for _, c := range p.Known() {
-		err := eachLatestAnswer(p.Rows, c.ID, func(form forms.Form, section forms.Section, a forms.Answer) {
-			m := AllergyMention{since: a.At}
-			if group := cmp.Or(section.Secrecy, a.Secrecy); !copies.MayPrefill(p.own(), group) {
-				m.Secrecy = group
-			}
-			add(string(a.Sheet)+a.Section, form.Allergies(section, a.Values), m)
+		filled, err := filledForms(p.Rows, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		err = eachLatestAnswer(p.Rows, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.Answer) {
+			_, open := form.Open(section, a, mayPrefill)
+			named := form.Allergies(section, open.Values)
+			add(string(a.Sheet)+a.Section, named, AllergyMention{since: a.At})
+			closed := slices.DeleteFunc(form.Allergies(section, a.Values), func(item string) bool { return slices.Contains(named, item) })
+			group, _ := casework.First(form.SectionProtection(section, a).Groups, func(g casework.Secrecy) bool { return !mayPrefill(g) })
+			add(string(a.Sheet)+a.Section, closed, AllergyMention{since: a.At, Secrecy: group})
 		})
 		if err != nil {
 			return nil, err
@@ -137,13 +142,12 @@ func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
 	return mentions, nil
 }
 
-func eachLatestAnswer(tx casework.Tx, id casework.CaseID, visit func(forms.Form, forms.Section, forms.Answer)) error {
-	filled, err := filledForms(tx, id)
-	if err != nil {
-		return err
-	}
+// eachLatestAnswer visits closed answers too.
+func eachLatestAnswer(
+	tx casework.Tx, id casework.CaseID, filled forms.FilledForms, visit func(forms.Classified, forms.Section, forms.Answer),
+) error {
 	for _, sheet := range filled.Sheets {
-		form, err := forms.OfCase(tx, id, sheet.Form)
+		form, err := forms.ClassifiedOfCase(tx, id, sheet.Form)
 		if err != nil {
 			return err
 		}

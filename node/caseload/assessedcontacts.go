@@ -6,12 +6,13 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 	"serasi/node/room"
 )
 
 // addAssessed adds the contacts that the rapid assessment names. That answer is free text, so it leaves out
 // whoever resembles somebody who is barred or stays unnamed.
-func (people *intakePeople) addAssessed(tx casework.Tx, c casework.Case, rows []care.Record[care.Someone], sees sectionFilter) error {
+func (people *intakePeople) addAssessed(tx casework.Tx, c casework.Case, rows []care.Record[care.Someone], sees forms.Sight) error {
 	filled, err := answersFor(tx, c, sees)
 	listed := slices.Concat(people.shown, people.barred)
 	for _, r := range rows {

@@ -20,12 +20,10 @@ type ContactBan struct {
 	unnamed bool   // a reporter whose name must not be shown
 }
 
-func needsNoGrant(s forms.Section, a forms.Answer) bool { return s.Secrecy == "" && a.Secrecy == "" }
-
 // bansOf returns those whom one case bars, in its list of people or in its intake form.
 func (p personFile) bansOf(c casework.Case) (bans []ContactBan, _ error) {
 	rows, err1 := records[care.Someone](p.Rows, table.Circle, c.ID)
-	intake, err2 := intakePeopleOf(p.Rows, c, casework.Indonesian, needsNoGrant)
+	intake, err2 := intakePeopleOf(p.Rows, c, casework.Indonesian, forms.WithoutGrants)
 	people := intake.with(c, rows)
 	if err := cmp.Or(err1, err2, obeyPendingBans(p.Rows, c, people)); err != nil {
 		return nil, err

@@ -113,12 +113,17 @@ func (cs *Cases) Circle(ctx context.Context, by casework.Actor, id casework.Case
 }
 
 func (cs *Cases) circleFor(tx casework.Tx, by casework.Actor, c casework.Case, lang casework.Language) (Circle, error) {
+	return cs.circleIn(tx, by, c, lang, cs.sightOf(tx, by, c))
+}
+
+// circleIn takes people from those answers that sees allows.
+func (cs *Cases) circleIn(tx casework.Tx, by casework.Actor, c casework.Case, lang casework.Language, sees forms.Sight) (Circle, error) {
 	if err := cs.gate.MaySee(tx, by, c, casework.Specific, ""); errors.Is(err, casework.Forbidden) {
 		return Circle{People: []Around{}, Hidden: true}, nil
 	} else if err != nil {
 		return Circle{}, err
 	}
-	circle, err := cs.circleOf(tx, c, lang, func(s forms.Section, a forms.Answer) bool { return cs.Forms().maySee(tx, by, c, s, a) == nil })
+	circle, err := cs.circleOf(tx, c, lang, sees)
 	for i := range circle.People {
 		err = cmp.Or(err, cs.lookAtDoors(tx, &circle.People[i]))
 	}
@@ -126,8 +131,10 @@ func (cs *Cases) circleFor(tx casework.Tx, by casework.Actor, c casework.Case, l
 }
 
 // contacts are those around the person who have a name and may be contacted.
-func (cs *Cases) contacts(tx casework.Tx, by casework.Actor, c casework.Case, lang casework.Language) (list []Contact, _ error) {
-	circle, err := cs.circleFor(tx, by, c, lang)
+func (cs *Cases) contacts(
+	tx casework.Tx, by casework.Actor, c casework.Case, lang casework.Language, sees forms.Sight,
+) (list []Contact, _ error) {
+	circle, err := cs.circleIn(tx, by, c, lang, sees)
 	for _, a := range circle.People {
 		if a.Name != "" && !a.Barred && !a.Removed {
 			reporter := a.Reporter || !a.Asked.IsZero() && !a.Guardian
@@ -137,10 +144,10 @@ func (cs *Cases) contacts(tx casework.Tx, by casework.Actor, c casework.Case, la
 	return list, err
 }
 
-func seesAll(forms.Section, forms.Answer) bool { return true }
+func seesAll(casework.Secrecy) bool { return true }
 
 func (cs *Cases) circleOf(
-	tx casework.Tx, c casework.Case, lang casework.Language, sees func(forms.Section, forms.Answer) bool,
+	tx casework.Tx, c casework.Case, lang casework.Language, sees forms.Sight,
 ) (Circle, error) {
 	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
 	consents, err2 := standing.Consents(tx, c)

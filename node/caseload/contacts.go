@@ -35,9 +35,9 @@ type intakePeople struct {
 	unnamed Contact   // the reporter, if they asked for that
 }
 
-// intakePeopleOf shows the people of those sections for which sees is true.
+// intakePeopleOf shows the people of the sections that are wholly open. A name must not appear without a ban beside it.
 func intakePeopleOf(
-	tx casework.Tx, c casework.Case, lang casework.Language, sees func(forms.Section, forms.Answer) bool,
+	tx casework.Tx, c casework.Case, lang casework.Language, sees forms.Sight,
 ) (people intakePeople, _ error) {
 	sheet, err := (&caseTx{tx: tx, c: c}).lastSheet(forms.Intake)
 	if err != nil || sheet.ID == "" {
@@ -47,16 +47,16 @@ func intakePeopleOf(
 	answers, err2 := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	latest := forms.Latest(answers, sheet.ID)
 	section, _ := form.Section(sectionFamily)
-	family := mergeContacts(familyContacts(form, section, latest[sectionFamily].Values, lang))
+	family := mergeContacts(familyContacts(form.Form, section, latest[sectionFamily].Values, lang))
 	people.barred = slices.DeleteFunc(slices.Clone(family), func(c Contact) bool { return !c.Barred })
-	if sees(section, latest[sectionFamily]) {
+	if form.SectionProtection(section, latest[sectionFamily]).OpenTo(sees) {
 		people.shown = family
 	}
 	section, _ = form.Section(sectionReporter)
 	switch a := latest[sectionReporter]; {
 	case a.Values.One(fieldUnnamed) == forms.Yes:
 		people.unnamed = reporterIn(a.Values)
-	case a.Values.One("hubungan") != "sendiri" && sees(section, a):
+	case a.Values.One("hubungan") != "sendiri" && form.SectionProtection(section, a).OpenTo(sees):
 		people.shown = mergeContacts(append(people.shown, reporterIn(a.Values)))
 	}
 	return people, cmp.Or(err1, err2)

@@ -194,11 +194,12 @@ func (d DangerFile) planFacts(lang casework.Language) (facts []BriefFact) {
 	}
 	for _, section := range plan.form.Sections {
 		versions := plan.answers[section.Key]
-		if versions == nil || section.Secrecy != "" || versions[len(versions)-1].Secrecy != "" {
+		if versions == nil {
 			continue
 		}
-		for _, field := range section.Fields {
-			if text := plan.form.Read(field, versions[len(versions)-1].Values, lang); text != "" {
+		open, answer := plan.form.Open(section, versions[len(versions)-1], forms.WithoutGrants)
+		for _, field := range open.Fields {
+			if text := plan.form.Read(field, answer.Values, lang); text != "" {
 				facts = append(facts, BriefFact{Label: field.Label.In(lang), Value: text})
 			}
 		}

@@ -103,8 +103,10 @@ func (f *caseTx) signsOfDraft(by casework.Actor, d Draft) (signs []danger.Sign, 
 	for _, s := range all {
 		key, ours := strings.CutPrefix(d.Form, SectionDraft(string(s.ID), ""))
 		section, _ := s.form.Section(key)
-		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || f.Forms().writable(f.c, s.Sheet) != nil ||
-			f.Forms().maySee(f.tx, by, f.c, section, forms.Answer{}) != nil {
+		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || f.Forms().writable(f.c, s.Sheet) != nil {
+			continue
+		}
+		if section, _ = s.form.Open(section, forms.Answer{}, f.sightOf(f.tx, by, f.c)); len(section.Fields) == 0 {
 			continue
 		}
 		saved := s.answers[key]

@@ -93,7 +93,7 @@ func (d *DangerFile) read(tx casework.Tx, e episodeSigns) error {
 	e.signs, e.entries, e.sheets = signsOfSheets(sheets), entries, sheets
 	for _, r := range entries {
 		if s := r.Data.Raised; s != nil && !slices.ContainsFunc(e.signs, func(has danger.Sign) bool { return has.ID == s.ID }) {
-			e.signs = append(e.signs, *s)
+			e.signs = append(e.signs, e.classified(*s))
 		}
 	}
 	d.episodes = append(d.episodes, e)

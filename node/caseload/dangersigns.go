@@ -18,7 +18,7 @@ import (
 // A watchedSheet is a sheet whose form names dangerous answers, or a safety plan.
 type watchedSheet struct {
 	forms.Sheet
-	form    forms.Form
+	form    forms.Classified
 	rules   map[string]forms.DangerRules
 	answers map[string][]forms.Answer // by section, oldest first
 }
@@ -33,11 +33,14 @@ func watchedSheets(tx casework.Tx, id casework.CaseID) (list []watchedSheet, err
 	}
 	for _, sheet := range sheets {
 		s := watchedSheet{Sheet: sheet, answers: map[string][]forms.Answer{}}
-		if s.form, err = forms.OfCase(tx, id, sheet.Form); err != nil {
+		if s.form.Form, err = forms.OfCase(tx, id, sheet.Form); err != nil {
 			return nil, err
 		}
 		if s.rules = s.form.DangerRules(); len(s.rules) == 0 && !s.isSafetyPlan() {
 			continue
+		}
+		if s.form.History, err = forms.HistoryOf(tx, s.form.Code); err != nil {
+			return nil, err
 		}
 		prefix := string(s.ID) + "."
 		err := tx.Each(table.FormAnswers, string(id), prefix, func(row string, decode func(any) error) (bool, error) {
@@ -89,12 +92,35 @@ func (s watchedSheet) signsIn(section string, versions []forms.Answer, all []wat
 			times[d]++
 			signs = append(signs, danger.Sign{
 				ID: signID(s.ID, section, d.Question, d.Kind, times[d]), Kind: d.Kind, Since: a.At, By: a.By, Balai: a.Balai,
-				Form: s.form.Title, Sheet: string(s.ID), Section: section, Secrecy: a.Secrecy,
+				Form: s.form.Title, Sheet: string(s.ID), Section: section, Secrecy: s.groupOf(section, d.Question, a),
 			})
 		}
 		before = now
 	}
 	return signs
+}
+
+// groupOf returns the group of a sign. If key names no question, as that of a score, the whole section decides.
+func (s watchedSheet) groupOf(sectionKey, key string, a forms.Answer) casework.Secrecy {
+	section, _ := s.form.Section(sectionKey)
+	if question, asked := section.Field(key); asked {
+		return s.form.Protection(section, question, a).Group()
+	}
+	return s.form.SectionProtection(section, a).Group()
+}
+
+// classified gives a stored sign, which a draft has raised, the group that its question has now.
+func (e episodeSigns) classified(sign danger.Sign) danger.Sign {
+	sheet, watched := casework.First(e.sheets, func(s watchedSheet) bool { return string(s.ID) == sign.Sheet })
+	if !watched || sign.Secrecy != "" {
+		return sign
+	}
+	saved, found := casework.First(e.signs, func(s danger.Sign) bool { return typedID(s.ID) == sign.ID })
+	sign.Secrecy = saved.Secrecy
+	if !found {
+		sign.Secrecy = sheet.groupOf(sign.Section, "", forms.Answer{})
+	}
+	return sign
 }
 
 func (s watchedSheet) carriedOver(a forms.Answer, all []watchedSheet) bool {

@@ -102,28 +102,28 @@ func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
 		section, _ := form.Section(a.Section)
 		e := &list[len(list)-1]
 		e.Text, e.rows = form.Title.ID+": "+section.Title.ID, union(e.rows, []revocation.RowRef{row})
-		e.include(section, a)
+		e.include(form, section, a)
 	}
 	return list, nil
 }
 
-func (e *FileEntry) include(section forms.Section, a forms.Answer) {
+func (e *FileEntry) include(form forms.Classified, section forms.Section, a forms.Answer) {
 	e.hasOthers = e.hasOthers || a.By != e.By
-	if cmp.Or(section.Class, casework.Common) != casework.Common || a.Secrecy != "" {
-		e.visibility.needs(section.Secrecy, a.Secrecy)
+	if p := form.SectionProtection(section, a); p.Specific {
+		e.visibility.needs(p.Groups...)
 	}
 }
 
 func sheetEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	answers, failed := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	list, err := entriesOf(f, t, func(s forms.Sheet, e *FileEntry) bool {
-		form, err := forms.OfCase(f.tx, f.c.ID, s.Form)
+		form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
 		failed = cmp.Or(failed, err)
 		e.Text = form.Title.ID
 		for _, a := range answers {
 			if a.Sheet == s.ID && len(a.Values) > 0 {
 				section, _ := form.Section(a.Section)
-				e.include(section, a)
+				e.include(form, section, a)
 			}
 		}
 		return true

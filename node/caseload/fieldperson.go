@@ -23,7 +23,7 @@ type FieldFacts struct {
 // FieldFacts is for a caller who has checked that by may read the case. It leaves out all that needs a grant, even if by has it.
 func (cs *Cases) FieldFacts(r *casework.Reader, by casework.Actor, c casework.Case, lang casework.Language) (FieldFacts, error) {
 	protection, err1 := cs.protectionFor(r, by, c)
-	contacts, err2 := cs.contacts(r, by, c, lang)
+	contacts, err2 := cs.contacts(r, by, c, lang, forms.WithoutGrants)
 	file, err3 := DangersOf(r, c, cs.cfg.Balai)
 	all, err4 := cs.libraryFor(r, c)
 	if err := errors.Join(err1, err2, err3, err4); err != nil {

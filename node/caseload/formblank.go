@@ -45,6 +45,10 @@ func (fs *Forms) newest(ctx context.Context, by casework.Actor, id casework.Case
 		if err != nil {
 			return forms.SheetView{}, err
 		}
-		return fs.viewWith(r, by, c, blank, form, answers)
+		classified, err := forms.Classify(r, form)
+		if err != nil {
+			return forms.SheetView{}, err
+		}
+		return fs.viewWith(r, by, c, blank, classified, answers)
 	})
 }

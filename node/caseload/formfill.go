@@ -31,7 +31,7 @@ var (
 // Fill is Begin and a Save of each section in one transaction, on the day on which the answers were given.
 func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID, in Filling) error {
 	return fs.cs.write(ctx, by, casework.AddToCase, ofAnswers, id, func(f *caseTx) error {
-		form, err := forms.OfCase(f.tx, id, in.Form)
+		form, err := forms.ClassifiedOfCase(f.tx, id, in.Form)
 		if err := cmp.Or(fs.cs.checkInCare(f.c), err); err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID
 			return err
 		}
 		f.at = in.At
-		sheet, err := f.sheetFor(form, in)
+		sheet, err := f.sheetFor(form.Form, in)
 		if err != nil {
 			return err
 		}
@@ -48,17 +48,18 @@ func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID
 	})
 }
 
-func (fs *Forms) addAnswers(f *caseTx, by casework.Actor, sheet forms.Sheet, form forms.Form, in Filling) error {
+func (fs *Forms) addAnswers(f *caseTx, by casework.Actor, sheet forms.Sheet, form forms.Classified, in Filling) error {
 	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return err
 	}
 	latest := forms.Latest(all, sheet.ID)
 	for _, section := range form.Sections {
-		was, added := latest[section.Key], section.Clean(in.Answers[section.Key])
+		added := section.Clean(in.Answers[section.Key])
 		if len(added) == 0 {
 			continue
 		}
+		_, was := form.Open(section, latest[section.Key], fs.cs.sightOf(f.tx, by, f.c))
 		if was.At.After(in.At) && !in.OverNewer {
 			return ErrNewerAnswers
 		}

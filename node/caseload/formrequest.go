@@ -75,14 +75,14 @@ func (fs *Forms) AskForSection(
 }
 
 // continued returns the open sheet of a form, and begins one if there is none.
-func (fs *Forms) continued(f *caseTx, form forms.Form) (forms.Sheet, forms.Form, error) {
+func (fs *Forms) continued(f *caseTx, form forms.Classified) (forms.Sheet, forms.Classified, error) {
 	s, err := f.lastSheet(form.Code)
 	if err = cmp.Or(err, fs.cs.checkInCare(f.c)); err == nil && fs.stillOpen(f.c, s) != nil {
 		all, failed := fs.cs.libraryFor(f.tx, f.c)
 		if now, found := forms.Current(all, form.Code, f.now.In(f.cfg.Zone)); found {
-			form = now
+			form.Form = now
 		}
-		s, err = f.beginSheet(form, s)
+		s, err = f.beginSheet(form.Form, s)
 		err = cmp.Or(failed, err)
 	}
 	if err != nil {
@@ -98,7 +98,7 @@ func (fs *Forms) stillOpen(c casework.Case, s forms.Sheet) error {
 	return fs.writable(c, s)
 }
 
-func (f *caseTx) newRequest(s forms.Sheet, form forms.Form, in NewSectionRequest) (forms.Request, error) {
+func (f *caseTx) newRequest(s forms.Sheet, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
 	calendar, err := CalendarOf(f.tx)
 	if err != nil {
 		return forms.Request{}, err
@@ -121,12 +121,13 @@ func (f *caseTx) newRequest(s forms.Sheet, form forms.Form, in NewSectionRequest
 }
 
 // letIn opens the case to the colleague of r, if both she and by may see its section.
-func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.Form, r forms.Request) (casework.Role, error) {
+func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.Classified, r forms.Request) (casework.Role, error) {
 	section, _ := form.Section(r.Section)
 	answer, err1 := latestAnswer(f.tx, s, r.Section)
 	u, err2 := accountOf(f.tx, r.To)
 	grants, err3 := stored.Rows[access.Grant](f.tx, table.Grants, casework.NodeOwner)
-	if err := cmp.Or(err1, err2, err3, fs.maySee(f.tx, by, f.c, section, answer)); err != nil {
+	_, _, refusal := fs.openSection(f.tx, by, f.c, form, section, answer)
+	if err := cmp.Or(err1, err2, err3, refusal); err != nil {
 		return "", err
 	}
 	as, err := access.JoinAsGuest(f.tx, f.c.ID, u, by.User, f.now)
@@ -139,10 +140,11 @@ func (fs *Forms) letIn(f *caseTx, by casework.Actor, s forms.Sheet, form forms.F
 			her.Grants = append(her.Grants, g.Group)
 		}
 	}
+	open, _ := form.Open(section, answer, fs.cs.sightOf(f.tx, her, f.c))
 	switch {
 	case f.gate.Check(f.tx, her, access.Assist, &f.c) != nil:
 		err = casework.Faulty(casework.Fault{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
-	case fs.maySee(f.tx, her, f.c, section, answer) != nil:
+	case len(open.Fields) == 0:
 		err = casework.Faulty(casework.Fault{Field: "to",
 			Words: "may not see this section: it is confidential, or for those who work with health"})
 	}
@@ -200,8 +202,8 @@ func (fs *Forms) WithdrawRequest(ctx context.Context, by casework.Actor, id case
 type asked struct {
 	forms.Request
 	sheet   forms.Sheet
-	form    forms.Form
-	section forms.Section
+	form    forms.Classified
+	section forms.Section // without the questions that are closed to the colleague, as is answer
 	answer  forms.Answer
 }
 
@@ -220,8 +222,9 @@ func (fs *Forms) askedOfHer(tx casework.Tx, by casework.Actor, c casework.Case, 
 	a.section, _ = a.form.Section(a.Section)
 	p, failed := casework.PersonOf(tx, c)
 	a.answer, err = latestAnswer(tx, a.sheet, a.Section)
-	a.section = a.section.Asking(forms.TraitsOf(c, p, fs.cs.cfg.Now()), a.answer.Values)
-	return a, cmp.Or(failed, err, fs.stillOpen(c, a.sheet), fs.maySee(tx, by, c, a.section, a.answer))
+	open, answer, refusal := fs.openSection(tx, by, c, a.form, a.section, a.answer)
+	a.section, a.answer = open.Asking(forms.TraitsOf(c, p, fs.cs.cfg.Now()), answer.Values), answer
+	return a, cmp.Or(failed, err, fs.stillOpen(c, a.sheet), refusal)
 }
 
 // AskedSection returns the section that by is asked for. The error is NotFound, Forbidden, Frozen or Conflict.
@@ -232,8 +235,9 @@ func (fs *Forms) AskedSection(ctx context.Context, by casework.Actor, id casewor
 			return err
 		}
 		asker, err := accountOf(tx, a.By)
-		v = AskedSection{Request: a.Request, Asker: asker.Name, Form: a.form, Section: sectionView(a.form, a.section, a.answer, a.answer.Version > 0)}
-		v.Form.Sections, v.Form.Scores = []forms.Section{a.section}, nil
+		v = AskedSection{Request: a.Request, Asker: asker.Name, Form: a.form.Form}
+		v.Section = sectionView(a.form, a.section, a.answer, fs.cs.sightOf(tx, by, c))
+		v.Form.Sections, v.Form.Scores = []forms.Section{a.form.Marked(a.section, a.answer)}, nil
 		if err == nil {
 			v.Known, err = knownToAsked(tx, c, a)
 		}

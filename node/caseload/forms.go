@@ -83,10 +83,15 @@ func (fs *Forms) PutFormIn(tx casework.Tx, by casework.Actor, form *forms.Form) 
 		return err
 	}
 	was, _ := forms.Current(all, form.Code, fs.cs.cfg.Now())
-	if len(form.Weakens(was)) > 0 && !slices.Contains(by.Roles, casework.Head) {
+	history, err := forms.HistoryOf(tx, form.Code)
+	if err != nil {
+		return err
+	}
+	isHead := slices.Contains(by.Roles, casework.Head)
+	if len(history.Weakenings(was, *form)) > 0 && !isHead {
 		return casework.Forbidden.Because("this weakens a built-in danger rule or the confidentiality of a section; only the head may publish it")
 	}
-	return put(tx, table.Forms, casework.NodeOwner, string(form.Ref()), *form)
+	return forms.PutVersion(tx, *form, isHead)
 }
 
 // Preview returns what PutForm would change today, and refuses what it would

@@ -1,8 +1,8 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -14,8 +14,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Sheet returns a form as it was filled in, with the sections that are asked of the case. A
-// section that needs a grant that by lacks comes without its answers.
+// Sheet returns a form as it was filled in, with the sections that are asked of the case. A section
+// that is closed to by comes without its answers, and looks the same whatever they are.
 //
 // The error is NotFound or Forbidden.
 func (fs *Forms) Sheet(ctx context.Context, by casework.Actor, id casework.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
@@ -35,7 +35,7 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	return fs.viewOf(tx, by, c, s, form)
 }
 
-func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Form) (forms.SheetView, error) {
+func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Classified) (forms.SheetView, error) {
 	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return forms.SheetView{}, err
@@ -44,45 +44,80 @@ func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s fo
 }
 
 func (fs *Forms) viewWith(
-	tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Form, all []forms.Answer,
+	tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Classified, all []forms.Answer,
 ) (forms.SheetView, error) {
 	var v forms.SheetView
 	p, err := casework.PersonOf(tx, c)
 	if err != nil {
 		return v, err
 	}
-	latest := forms.Latest(all, s.ID)
-	v = forms.SheetView{Sheet: s, Form: form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil}
-	v.Form.Sections = askedOf(form, c, p, fs.cs.cfg.Now(), latest)
-	v.Domains = v.Form.DomainsOf(latest)
+	sees := fs.cs.sightOf(tx, by, c)
+	v = forms.SheetView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Ready: true}
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
 			v.Team++
 		}
 	}
-	v.Ready = true
-	for _, section := range v.Form.Sections {
-		a, answered := latest[section.Key]
-		one := sectionView(form, section, a, answered)
-		v.Ready = v.Ready && len(one.Missing) == 0
-		if err := fs.maySee(tx, by, c, section, a); errors.Is(err, casework.Forbidden) {
-			one = forms.SectionView{Key: section.Key, State: one.State, Hidden: true}
-		} else if err != nil {
-			return v, err
+	v.Form.Sections = nil
+	open := map[string]forms.Answer{}
+	for _, section := range sectionsFor(form, c, p, fs.cs.cfg.Now(), forms.Latest(all, s.ID), sees) {
+		one := forms.SectionView{Key: section.Key, State: forms.Untouched, Hidden: true}
+		if !section.hidden {
+			one = sectionView(form, section.Section, section.answer, sees)
 		}
+		v.Ready = v.Ready && len(one.Missing) == 0 && !section.hidesRequired
 		v.Sections = append(v.Sections, one)
+		v.Form.Sections = append(v.Form.Sections, section.Section)
+		open[section.Key] = section.answer
 	}
+	v.Domains = v.Form.DomainsOf(open)
 	v.Requests, err = requestsOn(tx, v)
 	return v, err
 }
 
-func sectionView(form forms.Form, section forms.Section, a forms.Answer, answered bool) forms.SectionView {
+// A shownSection is a section as one reader gets it.
+type shownSection struct {
+	forms.Section              // without its closed questions, unless all are closed
+	answer        forms.Answer // without the answers to them
+	hidden        bool         // all questions are closed
+	hidesRequired bool
+}
+
+// sectionsFor removes the closed answers of a sheet before it chooses the sections and questions, because an answer keeps
+// its question on the sheet.
+func sectionsFor(
+	form forms.Classified, c casework.Case, p casework.Person, at time.Time, latest map[string]forms.Answer, sees forms.Sight,
+) (list []shownSection) {
+	answers := map[string]forms.Answer{}
+	for _, section := range form.Sections {
+		if _, a := form.Open(section, latest[section.Key], sees); a.Version > 0 {
+			answers[section.Key] = a
+		}
+	}
+	for _, section := range askedOf(form.Form, c, p, at, answers) {
+		open, _ := form.Open(section, latest[section.Key], sees)
+		shown := shownSection{answer: answers[section.Key], hidden: len(open.Fields) == 0}
+		shown.hidesRequired = slices.ContainsFunc(section.Fields, func(question forms.Field) bool {
+			_, isOpen := open.Field(question.Key)
+			return question.Required && !isOpen
+		})
+		if shown.hidden {
+			open = section
+		}
+		shown.Section = form.Marked(open, shown.answer)
+		list = append(list, shown)
+	}
+	return list
+}
+
+// sectionView takes a section and an answer from which the closed questions were removed.
+func sectionView(form forms.Classified, section forms.Section, a forms.Answer, sees forms.Sight) forms.SectionView {
 	v := forms.SectionView{
 		Key:    section.Key,
 		State:  section.Completion(a.Values),
-		Scores: form.ScoresOf(section.Key, a.Values),
+		Scores: form.OpenScores(a, section.Key, sees),
 	}
-	if answered {
+	if a.Version > 0 {
 		v.Answer = &a
 	}
 	for _, f := range section.Missing(a.Values) {
@@ -106,14 +141,34 @@ func askedOf(form forms.Form, c casework.Case, p casework.Person, at time.Time, 
 	return sections
 }
 
-// maySee returns nil if by may see a section, by its definition or as its
-// answer was written.
-func (fs *Forms) maySee(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Section, a forms.Answer) error {
-	class, group := s.Class, s.Secrecy
-	if group == "" && a.Secrecy != "" {
-		class, group = casework.Secret, a.Secrecy
+// sightOf says which answers by may see in a case that they may read. If that cannot be decided, they see none.
+func (cs *Cases) sightOf(tx casework.Tx, by casework.Actor, c casework.Case) forms.Sight {
+	return func(group casework.Secrecy) bool { return cs.maySeeGroup(tx, by, c, group) == nil }
+}
+
+func (cs *Cases) maySeeGroup(tx casework.Tx, by casework.Actor, c casework.Case, group casework.Secrecy) error {
+	if group == "" {
+		return cs.gate.MaySee(tx, by, c, casework.Specific, "")
 	}
-	return fs.cs.gate.MaySee(tx, by, c, class, group)
+	return cs.gate.MaySee(tx, by, c, casework.Secret, group)
+}
+
+// openSection is Classified.Open for by. If all questions are closed, it returns the refusal of the access check.
+func (fs *Forms) openSection(
+	tx casework.Tx, by casework.Actor, c casework.Case, form forms.Classified, s forms.Section, a forms.Answer,
+) (forms.Section, forms.Answer, error) {
+	var refusal error
+	s, a = form.Open(s, a, func(group casework.Secrecy) bool {
+		err := fs.cs.maySeeGroup(tx, by, c, group)
+		if err != nil {
+			refusal = err
+		}
+		return err == nil
+	})
+	if len(s.Fields) == 0 {
+		return s, a, refusal
+	}
+	return s, a, nil
 }
 
 // writable returns nil if s may be written on: during a transfer only what was begun here since the offer.
@@ -124,12 +179,12 @@ func (fs *Forms) writable(c casework.Case, s forms.Sheet) error {
 	return fs.cs.checkInCare(c)
 }
 
-func sheetOf(tx casework.Tx, id casework.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Form, error) {
+func sheetOf(tx casework.Tx, id casework.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Classified, error) {
 	s, err := stored.Need[forms.Sheet](tx, table.FormSheets, id, sheet, casework.NotFound.Because("there is no such form of this case"))
 	if err != nil {
-		return s, forms.Form{}, err
+		return s, forms.Classified{}, err
 	}
-	form, err := forms.OfCase(tx, id, s.Form)
+	form, err := forms.ClassifiedOfCase(tx, id, s.Form)
 	return s, form, err
 }
 
@@ -166,17 +221,18 @@ func (fs *Forms) Save(
 }
 
 func (fs *Forms) answer(
-	f *caseTx, by casework.Actor, s forms.Sheet, form forms.Form, part forms.Section, version uint64, values forms.Values,
+	f *caseTx, by casework.Actor, s forms.Sheet, form forms.Classified, part forms.Section, version uint64, values forms.Values,
 ) (forms.Answer, error) {
 	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
 	if err != nil {
 		return forms.Answer{}, err
 	}
-	was := forms.Latest(all, s.ID)[part.Key]
-	if err := fs.maySee(f.tx, by, f.c, part, was); err != nil {
+	whole := forms.Latest(all, s.ID)[part.Key]
+	open, was, err := fs.openSection(f.tx, by, f.c, form, part, whole)
+	if err != nil {
 		return was, err
 	}
-	faults := form.CheckAnswer(part, values, was.Values, f.eventTime().In(f.cfg.Zone))
+	faults := form.CheckAnswer(open, values, was.Values, f.eventTime().In(f.cfg.Zone))
 	if err := casework.Faulty(faults...); err != nil {
 		return was, err
 	}
@@ -185,8 +241,8 @@ func (fs *Forms) answer(
 		Case:    f.c.ID,
 		Section: part.Key,
 		Version: was.Version + 1,
-		Values:  part.Clean(values),
-		Secrecy: part.Secrecy,
+		Values:  open.Clean(values),
+		Secrecy: cmp.Or(part.Secrecy, was.Secrecy),
 		At:      f.eventTime(),
 		By:      f.by,
 		Balai:   f.cfg.Balai,
@@ -197,7 +253,16 @@ func (fs *Forms) answer(
 	case version != was.Version:
 		return was, casework.Stale(was, a)
 	}
-	if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, part.Key, a.Values), f.notePlanned(s)); err != nil {
+	section, _ := form.Section(part.Key) // part has fewer questions if a colleague was asked
+	saved := a
+	saved.Values = section.Clean(withClosed(open, a.Values, whole.Values))
+	if err := putAnswer(f.tx, saved); err != nil {
+		return a, err
+	}
+	if err := f.recordAnswers(form, a); err != nil {
+		return a, err
+	}
+	if err := f.notePlanned(s); err != nil {
 		return a, err
 	}
 	if form.Code == forms.Assessment {
@@ -206,8 +271,19 @@ func (fs *Forms) answer(
 	return a, f.save(true)
 }
 
+// withClosed adds to what somebody typed the stored answers to the questions that they were not shown.
+func withClosed(open forms.Section, typed, before forms.Values) forms.Values {
+	all := maps.Clone(typed)
+	for key, values := range before {
+		if _, shown := open.At(key); !shown {
+			all[key] = values
+		}
+	}
+	return all
+}
+
 // Sign puts a signature under a sheet. That of the social worker ends it, and
-// is refused while an answer is missing; members of the team may sign before
+// is refused while an answer is missing, or if a required question is closed to by. Members of the team may sign before
 // and after. The same profession by the same name signs once.
 //
 // The error is Invalid with the fields, Conflict with what is missing as
@@ -226,7 +302,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 		return s, err
 	}
 	err := fs.cs.write(ctx, by, act, ofSignature, id, func(f *caseTx) error {
-		var form forms.Form
+		var form forms.Classified
 		var err error
 		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {
 			err = fs.writable(f.c, s)
@@ -240,7 +316,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 			return nil
 		}
 		if g.Profession == forms.SocialWorker {
-			if err := f.checkComplete(s, form); err != nil {
+			if err := f.checkComplete(s, form, fs.cs.sightOf(f.tx, by, f.c)); err != nil {
 				return err
 			}
 			if err := f.endRequests(func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
@@ -258,7 +334,7 @@ func (fs *Forms) Sign(ctx context.Context, by casework.Actor, id casework.CaseID
 
 // checkComplete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
-func (f *caseTx) checkComplete(s forms.Sheet, form forms.Form) error {
+func (f *caseTx) checkComplete(s forms.Sheet, form forms.Classified, sees forms.Sight) error {
 	p, err := casework.PersonOf(f.tx, f.c)
 	if err != nil {
 		return err
@@ -267,10 +343,15 @@ func (f *caseTx) checkComplete(s forms.Sheet, form forms.Form) error {
 	if err != nil {
 		return err
 	}
-	latest := forms.Latest(all, s.ID)
 	var faults []casework.Fault
-	for _, section := range askedOf(form, f.c, p, f.now.In(f.cfg.Zone), latest) {
-		for _, field := range section.Missing(latest[section.Key].Values) {
+	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), forms.Latest(all, s.ID), sees) {
+		if section.hidesRequired {
+			return casework.Forbidden.Because("this form has required questions that you may not see; ask the lead of the case to sign it")
+		}
+		if section.hidden {
+			continue
+		}
+		for _, field := range section.Missing(section.answer.Values) {
 			faults = append(faults, casework.Fault{Field: section.Key + "." + field.Key, Words: "is missing"})
 		}
 	}

@@ -32,6 +32,26 @@ func filledForms(tx casework.Tx, id casework.CaseID) (forms.FilledForms, error) 
 	return out, nil
 }
 
+// formsToSend is filledForms for a copy that leaves the balai. Each answer names the group that it needs here.
+func formsToSend(tx casework.Tx, id casework.CaseID) (forms.FilledForms, error) {
+	out, err := filledForms(tx, id)
+	if err != nil {
+		return out, err
+	}
+	for _, sheet := range out.Sheets {
+		form, err := forms.ClassifiedOfCase(tx, id, sheet.Form)
+		if err != nil {
+			return out, err
+		}
+		for i, a := range out.Answers {
+			if a.Sheet == sheet.ID {
+				out.Answers[i] = form.Stamped(a)
+			}
+		}
+	}
+	return out, nil
+}
+
 // filled adds the forms that came with a case. A sheet that came back gets the
 // signatures it was given elsewhere; answers are only ever added.
 func (m *merger) filled(in forms.FilledForms) error {

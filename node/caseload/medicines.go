@@ -111,7 +111,7 @@ func withoutListed(named []forms.NamedMedicine, list []*medchart.Line) []forms.N
 func (a Assistance) UnlistedMedicines(
 	tx casework.Tx, by casework.Actor, c casework.Case, may MedicineAccess, list []*medchart.Line,
 ) ([]forms.NamedMedicine, error) {
-	filled, err := answersFor(tx, c, a.cs.seenBy(tx, by, c))
+	filled, err := answersFor(tx, c, a.cs.sightOf(tx, by, c))
 	return slices.DeleteFunc(withoutListed(filled.Medicines(), list), func(m forms.NamedMedicine) bool {
 		group := care.SecrecyOfMedicine(m.String())
 		return group != "" && may.Closed(group)

@@ -83,8 +83,7 @@ var needsToKnow = map[casework.Role]needToKnow{
 	},
 }
 
-// findings reads the named answers from the newest sheet of each form. A section that is secret
-// by its definition, or was when it was answered, gives none.
+// findings reads the named answers from the newest sheet of each form. It leaves out those that need a grant.
 func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Language) (list []BriefFact, err error) {
 	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
@@ -105,9 +104,7 @@ func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Lang
 			return nil, err
 		}
 		section, _ := form.Section(names[1])
-		if section.Class == casework.Secret || answer.Secrecy != "" {
-			continue
-		}
+		section, answer = form.Open(section, answer, forms.WithoutGrants)
 		for _, field := range section.Fields {
 			if text := form.Read(field, answer.Values, lang); text != "" && slices.Contains(names[2:], field.Key) {
 				list = append(list, BriefFact{Label: field.Label.In(lang), Value: text})

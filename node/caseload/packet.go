@@ -50,7 +50,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, id); err != nil {
 		return b, err
 	}
-	if b.Filled, err = filledForms(tx, id); err != nil {
+	if b.Filled, err = formsToSend(tx, id); err != nil {
 		return b, err
 	}
 	if b.Care, err = care.Read(tx, id, table.OfRecords()...); err != nil {

@@ -5,6 +5,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/internal/copies"
 )
 
 const (
@@ -13,11 +14,14 @@ const (
 )
 
 // recordAnswers turns answers of form F1 into records, so that nobody has to ask again.
-func (f *caseTx) recordAnswers(form forms.Form, section string, answers forms.Values) error {
-	if papers, found := form.Section(section); found && form.Code == forms.Intake && section == sectionPapers {
-		return f.trackPapers(papers, answers)
+// It copies no answer that is more confidential than the case.
+func (f *caseTx) recordAnswers(form forms.Classified, a forms.Answer) error {
+	section, _ := form.Section(a.Section)
+	section, a = form.Open(section, a, func(group casework.Secrecy) bool { return copies.MayPrefill(f.c, group) })
+	if form.Code == forms.Intake && section.Key == sectionPapers {
+		return f.trackPapers(section, a.Values)
 	}
-	return f.programmes(form, section, answers)
+	return f.programmes(form.Form, section.Key, a.Values)
 }
 
 // trackPapers gives each paper that is to follow a task, and ends that task when the answer changes.

@@ -8,7 +8,6 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -73,29 +72,23 @@ func safetyGoals(signs []danger.Sign) (goals []forms.ProposedGoal) {
 }
 
 func (fs *Forms) proposals(tx casework.Tx, by casework.Actor, c casework.Case) (all []forms.ProposedGoal, err error) {
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
+	filled, err := answersFor(tx, c, fs.cs.sightOf(tx, by, c))
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(sheets, forms.CompareSheets)
+	slices.SortFunc(filled.Sheets, forms.CompareSheets)
 	seen := map[string]bool{}
-	for _, s := range sheets {
+	for _, s := range filled.Sheets {
 		code, _, _, _ := s.Form.Split()
 		if seen[code] {
 			continue
 		}
 		seen[code] = true
-		view, err := fs.view(tx, by, c, s.ID)
+		form, err := forms.OfCase(tx, c.ID, s.Form)
 		if err != nil {
 			return nil, err
 		}
-		readable := map[string]forms.Answer{}
-		for _, section := range view.Sections {
-			if section.Answer != nil {
-				readable[section.Key] = *section.Answer
-			}
-		}
-		all = append(all, view.Form.ProposedGoals(readable)...)
+		all = append(all, form.ProposedGoals(forms.Latest(filled.Answers, s.ID))...)
 	}
 	return all, nil
 }

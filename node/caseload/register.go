@@ -252,6 +252,10 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 	if err != nil {
 		return err
 	}
+	classified, err := forms.Classify(f.tx, form)
+	if err != nil {
+		return err
+	}
 	for _, section := range form.Sections {
 		values := section.Clean(answers[section.Key])
 		if len(values) == 0 {
@@ -268,7 +272,10 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 			By:      f.by,
 			Balai:   f.cfg.Balai,
 		}
-		if err := errors.Join(putAnswer(f.tx, a), f.recordAnswers(form, section.Key, values)); err != nil {
+		if err := putAnswer(f.tx, a); err != nil {
+			return err
+		}
+		if err := f.recordAnswers(classified, a); err != nil {
 			return err
 		}
 	}

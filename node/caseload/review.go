@@ -222,6 +222,6 @@ func (f *caseTx) returnSheet(s *SentBack) error {
 	if err != nil || last.Ended().IsZero() { // the next one is begun already
 		return err
 	}
-	_, err = f.beginSheet(form, last)
+	_, err = f.beginSheet(form.Form, last)
 	return err
 }

@@ -44,6 +44,28 @@ func clearedCopy[T any](list []T, clear func(*T)) []T {
 	return list
 }
 
+// WithOpenAnswers returns b without the answers that are closed to a reader. tx has opened the case.
+func (b Bundle) WithOpenAnswers(tx casework.Tx, sees forms.Sight) (Bundle, error) {
+	var open []forms.Answer
+	for _, sheet := range b.Filled.Sheets {
+		form, err := forms.ClassifiedOfCase(tx, b.Case.ID, sheet.Form)
+		if err != nil {
+			return Bundle{}, err
+		}
+		for _, a := range b.Filled.Answers {
+			if a.Sheet != sheet.ID {
+				continue
+			}
+			section, _ := form.Section(a.Section)
+			if _, a = form.Open(section, a, sees); a.Version > 0 {
+				open = append(open, a)
+			}
+		}
+	}
+	b.Filled.Answers = open
+	return b, nil
+}
+
 // WithVisibleLetters returns b without what its letters copy from parts of the case that by may not see.
 func (b Bundle) WithVisibleLetters(tx casework.Tx, gate casework.Gate, by casework.Actor) (_ Bundle, err error) {
 	b.Letters = slices.Clone(b.Letters)

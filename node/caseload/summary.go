@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/copies"
 )
@@ -39,9 +40,10 @@ func (cs *Cases) Summary(ctx context.Context, by casework.Actor, id casework.Cas
 
 // SummaryIn is Summary for a caller who has checked that by may read the case.
 func (cs *Cases) SummaryIn(r *casework.Reader, by casework.Actor, c casework.Case, lang casework.Language) (Summary, error) {
-	filled, err1 := answersFor(r, c, cs.seenBy(r, by, c))
+	sees := cs.sightOf(r, by, c)
+	filled, err1 := answersFor(r, c, sees)
 	person, err2 := casework.PersonFor(r, cs.gate, by, c)
-	contacts, err3 := cs.contacts(r, by, c, lang)
+	contacts, err3 := cs.contacts(r, by, c, lang, sees)
 	stays, err4 := records[care.Stay](r, table.Stays, c.ID)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return Summary{}, err
@@ -101,31 +103,21 @@ func (s *Summary) addHealth(tx casework.Tx, filled forms.FilledForms, now time.T
 	return nil
 }
 
-// A sectionFilter reports whether somebody may see an answer.
-type sectionFilter = func(forms.Section, forms.Answer) bool
-
-func (cs *Cases) seenBy(tx casework.Tx, by casework.Actor, c casework.Case) sectionFilter {
-	return func(s forms.Section, a forms.Answer) bool { return cs.Forms().maySee(tx, by, c, s, a) == nil }
-}
-
-// answersFor returns the forms of a case with the newest answers that pass a filter.
-func answersFor(tx casework.Tx, c casework.Case, sees sectionFilter) (forms.FilledForms, error) {
+// answersFor returns the forms of a case with the newest answers that a reader may see. They go into summaries and drafts,
+// so what needs a grant is left out for everybody. Its emptied section stays, or an outdated answer would take its place.
+func answersFor(tx casework.Tx, c casework.Case, sees forms.Sight) (forms.FilledForms, error) {
 	filled, err := filledForms(tx, c.ID)
 	if err != nil {
 		return filled, err
 	}
 	var seen []forms.Answer
-	for _, sheet := range filled.Sheets {
-		form, err := forms.OfCase(tx, c.ID, sheet.Form)
-		if err != nil {
-			return forms.FilledForms{}, err
+	err = eachLatestAnswer(tx, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.Answer) {
+		if section, a = form.Open(section, a, sees); a.Version > 0 {
+			_, copied := form.Open(section, a, forms.WithoutGrants)
+			a.Values = copied.Values
+			seen = append(seen, a)
 		}
-		for key, answer := range forms.Latest(filled.Answers, sheet.ID) {
-			if section, _ := form.Section(key); sees(section, answer) {
-				seen = append(seen, answer)
-			}
-		}
-	}
+	})
 	filled.Answers = seen
-	return filled, nil
+	return stored.UnlessFailed(filled, err)
 }

@@ -16,7 +16,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
-	"serasi/node/casework/forms"
 )
 
 // The kinds of an Archive.
@@ -50,6 +49,10 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		return Archive{}, casework.Faulty(casework.Fault{Field: "kind", Words: "must be whole or subject"})
 	}
 	var b caseload.Bundle
+	// What is of a secrecy group needs its grant, also where the case as a whole does not.
+	closed := func(g casework.Secrecy) bool {
+		return g != "" && !slices.Contains(by.Grants, g) && b.Case.Lead != by.User
+	}
 	err := svc.cfg.ReadVia(ctx, by, casework.Export, "archive "+kind, func(r *casework.Reader) error {
 		if err := openToTake(r, by, id, kind); err != nil {
 			return err
@@ -61,16 +64,14 @@ func (svc *Service) Archive(ctx context.Context, by casework.Actor, id casework.
 		if err == nil {
 			b, err = b.WithVisibleLetters(r, svc.cfg.Gate, by)
 		}
+		if err == nil {
+			b, err = b.WithOpenAnswers(r, func(g casework.Secrecy) bool { return !closed(g) })
+		}
 		return err
 	})
 	if err != nil {
 		return Archive{}, err
 	}
-	// What is of a secrecy group needs its grant, also where the case as a whole does not.
-	closed := func(g casework.Secrecy) bool {
-		return g != "" && !slices.Contains(by.Grants, g) && b.Case.Lead != by.User
-	}
-	b.Filled.Answers = slices.DeleteFunc(b.Filled.Answers, func(a forms.Answer) bool { return closed(a.Secrecy) })
 	b.Care = b.Care.WithoutMedicines(closed).WithoutDangers(func(e danger.Entry) bool { return closed(e.Group()) })
 	b = b.WithoutAwaitedDocuments()
 	if kind == SubjectCopy {

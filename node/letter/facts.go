@@ -379,15 +379,13 @@ func (svc *Service) ofReport(tx casework.Tx, c *casework.Case, f facts) error {
 	if err != nil {
 		return err
 	}
-	form, err := forms.OfCase(tx, c.ID, last.Form)
+	form, err := forms.ClassifiedOfCase(tx, c.ID, last.Form)
 	if err != nil {
 		return err
 	}
 	for key, a := range forms.Latest(answers, last.ID) {
-		section, asked := form.Section(key)
-		if !asked || !copies.MayPrefill(*c, cmp.Or(section.Secrecy, a.Secrecy)) {
-			continue
-		}
+		section, _ := form.Section(key)
+		section, a = form.Open(section, a, func(group casework.Secrecy) bool { return copies.MayPrefill(*c, group) })
 		for _, field := range section.Fields {
 			f.set("f9."+field.Key, form.Read(field, a.Values, casework.Indonesian))
 		}

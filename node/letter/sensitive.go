@@ -62,17 +62,16 @@ func closedAnswers(viewer copies.Viewer, kind Kind) (map[string]string, error) {
 		if !strings.HasPrefix(string(sheet.Form), reportForm) {
 			continue
 		}
-		form, err := forms.OfCase(viewer.Tx, viewer.Case.ID, sheet.Form)
+		form, err := forms.ClassifiedOfCase(viewer.Tx, viewer.Case.ID, sheet.Form)
 		if err != nil {
 			return nil, err
 		}
 		section, _ := form.Section(a.Section)
-		group := cmp.Or(section.Secrecy, a.Secrecy)
-		if group == "" && cmp.Or(section.Class, casework.Common) == casework.Common || viewer.Sees(group) {
-			continue
-		}
+		open, _ := form.Open(section, a, viewer.Sees)
 		for _, field := range section.Fields {
-			closed["f9."+field.Key] += form.Read(field, a.Values, casework.Indonesian) + "\n"
+			if _, shown := open.Field(field.Key); !shown {
+				closed["f9."+field.Key] += form.Read(field, a.Values, casework.Indonesian) + "\n"
+			}
 		}
 	}
 	return closed, cmp.Or(err1, err2)

@@ -204,13 +204,13 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 		x.mu.Unlock()
 	}
 	_, byItself := standaloneTables[t]
-	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises
+	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms
 	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
 		return
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if concernsAll { // any case may wait for a bed now, or have another deadline
+	if concernsAll { // any case may wait for a bed now, have another deadline, or have a sign that needs a grant
 		x.known = false
 		return
 	}

@@ -62,7 +62,7 @@ func (f FilledForms) newest(code, key string) answered {
 			continue
 		}
 		section, _ := form.Section(key)
-		if answer.Secrecy != "" || section.Class == casework.Secret {
+		if !(Classified{Form: form}).SectionProtection(section, answer).OpenTo(WithoutGrants) {
 			break
 		}
 		return answered{answer, s, form, section}

@@ -24,7 +24,10 @@ func Publish(tx casework.Tx, f Form, now time.Time) error {
 		return err
 	}
 	arrived[f.Ref()] = now
-	return errors.Join(tx.Put(table.Forms, casework.NodeOwner, string(f.Ref()), f), tx.Put(table.Settings, casework.NodeOwner, arrivalsRow, arrived))
+	if err := PutVersion(tx, f, false); err != nil {
+		return err
+	}
+	return tx.Put(table.Settings, casework.NodeOwner, arrivalsRow, arrived)
 }
 
 // KeptBy returns those forms of all among which Current chooses for a case. Of what the officers published these

@@ -14,47 +14,60 @@ type Weakening struct {
 	Field   casework.Label // zero: the whole section
 }
 
-// Weakens returns where f protects people less than was, the version in use.
-func (f Form) Weakens(was Form) (list []Weakening) {
-	for _, section := range was.Sections {
-		now, stays := f.Section(section.Key)
-		if stays && now.isLessConfidential(section) {
+// Weakens returns where f protects people less than was, the version in use. History.Weakenings also counts earlier versions.
+func (f Form) Weakens(was Form) []Weakening { return NewHistory(was).Weakenings(was, f) }
+
+// Weakenings returns where f protects people less than was, the version in use, and which of its questions
+// it would make less confidential than they are now.
+func (h History) Weakenings(was, f Form) (list []Weakening) {
+	h = h.with(f)
+	for _, section := range f.Sections {
+		if before, _ := was.Section(section.Key); !section.protection().covers(before.protection()) {
 			list = append(list, Weakening{Section: section.Title})
+			continue
 		}
 		for _, field := range section.Fields {
-			if f.exposes(was, section, field) {
+			if !section.protection().covers(h.protectionAt(section.Key, field.Key)) {
 				list = append(list, Weakening{Section: section.Title, Field: field.Label})
 			}
-			if f.dropsBuiltInDanger(was, section, field) {
-				list = append(list, Weakening{Danger: true, Section: section.Title, Field: field.Label})
-			}
+		}
+	}
+	for section, field := range was.questions {
+		if f.dropsChildSecrecy(was, section, field) {
+			list = append(list, Weakening{Section: section.Title, Field: field.Label})
+		}
+		if f.dropsBuiltInDanger(was, section, field) {
+			list = append(list, Weakening{Danger: true, Section: section.Title, Field: field.Label})
 		}
 	}
 	return list
 }
 
-func (s Section) isLessConfidential(was Section) bool {
-	rank := map[casework.Class]int{casework.Specific: 1, casework.Secret: 2}
-	return rank[s.Class] < rank[was.Class] || was.Secrecy != "" && s.Secrecy != was.Secrecy
-}
-
-// exposes reports whether a question has moved to a less confidential section, or no longer makes a child's case confidential.
-func (f Form) exposes(was Form, section Section, field Field) bool {
-	if section.Key == childSection && field.Key == protectionField {
-		for code := range childSecrecy {
-			if _, offered := was.option(field, code); offered && !f.stillOffers(was, section, field, code) {
-				return true
-			}
+// Tightenings returns the sections of f that make a question more confidential than it is now.
+func (h History) Tightenings(f Form) (list []Section) {
+	next := h.with(f)
+	for _, section := range f.Sections {
+		if slices.ContainsFunc(section.Fields, func(field Field) bool {
+			before, known := h.Questions[next.ID(section.Key, field.Key)]
+			return known && !before.Protection.covers(section.protection())
+		}) {
+			list = append(list, section)
 		}
 	}
-	isSame := func(other Field) bool { return other.Key == field.Key || other.Label.ID == field.Label.ID }
-	if now, _ := f.Section(section.Key); slices.ContainsFunc(now.Fields, isSame) {
+	return list
+}
+
+// dropsChildSecrecy reports whether a question no longer makes a child's case confidential.
+func (f Form) dropsChildSecrecy(was Form, section Section, field Field) bool {
+	if section.Key != childSection || field.Key != protectionField {
 		return false
 	}
-	return slices.ContainsFunc(f.Sections, func(now Section) bool {
-		before, _ := was.Section(now.Key)
-		return now.isLessConfidential(section) && slices.ContainsFunc(now.Fields, isSame) && !slices.ContainsFunc(before.Fields, isSame)
-	})
+	for code := range childSecrecy {
+		if _, offered := was.option(field, code); offered && !f.stillOffers(was, section, field, code) {
+			return true
+		}
+	}
+	return false
 }
 
 // dropsBuiltInDanger reports whether an answer that a built-in rule names signals danger in was, and may not in f.

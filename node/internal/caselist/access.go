@@ -1,6 +1,7 @@
 package caselist
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -24,16 +25,20 @@ const (
 	specific level = "specific" // a form section of the class casework.Specific
 )
 
-func levelOf(s forms.Section, a forms.Answer) level {
+// levelOf joins several secrecy groups with commas.
+func levelOf(p forms.Protection) level {
 	switch {
-	case s.Secrecy != "":
-		return level(s.Secrecy)
-	case a.Secrecy != "":
-		return level(a.Secrecy)
-	case s.Class == "" || s.Class == casework.Common:
-		return inFile
+	case len(p.Groups) > 0:
+		return level(strings.Join(casework.StringsOf(p.Groups...), ","))
+	case p.Specific:
+		return specific
 	}
-	return specific
+	return inFile
+}
+
+// sightOf is for somebody who has these levels in a case.
+func sightOf(levels []level) forms.Sight {
+	return func(group casework.Secrecy) bool { return slices.Contains(levels, cmp.Or(level(group), specific)) }
 }
 
 // An accessKey is all that roles and grants depend on. The gate is asked once for all cases with the same key.
@@ -79,6 +84,9 @@ func (k accessKey) seenBy(user casework.UserID) accessKey {
 type visibility map[level]*roaring.Bitmap
 
 func (v visibility) at(l level) *roaring.Bitmap {
+	if first, rest, several := strings.Cut(string(l), ","); several {
+		return roaring.And(v.at(level(first)), v.at(level(rest)))
+	}
 	if v[l] == nil {
 		v[l] = roaring.New()
 	}

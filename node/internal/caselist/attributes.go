@@ -43,6 +43,7 @@ type attribute struct {
 	ofText  func(string) value // of a Text attribute
 	form    casework.Label     // the title of the form that asks it
 	section casework.Label
+	aliases []string // of a question: its names by each section and key that it has had
 
 	indexed   func(*report.CaseFacts) []value // called when a case changes
 	computed  func(*selection, *row) value    // called for each request

@@ -97,7 +97,9 @@ func changedSince(tx casework.Tx, moment follow.Moment) (changed map[casework.Ca
 		complete = complete && known
 	}
 	delete(changed, casework.NodeOwner)
-	return changed, complete
+	published := false // a new version of a form can change the level of answers in any case
+	known := moment.Written(tx, table.Forms, func(_, _ string) { published = true })
+	return changed, complete && known && !published
 }
 
 func (x *index) relatedTo(ids map[casework.CaseID]bool) map[casework.CaseID]bool {

@@ -69,7 +69,7 @@ func (c *catalogue) attribute(name string) (a *attribute, err error) {
 			return nil, err
 		}
 	}
-	a, found := casework.First(c.questions, func(a *attribute) bool { return a.name == name })
+	a, found := casework.First(c.questions, func(a *attribute) bool { return a.name == name || slices.Contains(a.aliases, name) })
 	if !found {
 		return nil, errAttribute
 	}

@@ -180,9 +180,7 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 	w.addServices(c, person, given)
 	sections, err := readAnswers(r, c.ID)
 	for _, section := range sections {
-		if slices.Contains(levels, section.level) {
-			w.addAnswers(c, person, section)
-		}
+		w.addAnswers(c, person, section, sightOf(levels))
 	}
 	if len(w.services.Rows)+len(w.answers.Rows) > maxExportedRows {
 		return errExportTooLarge
@@ -216,7 +214,7 @@ func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.
 	}
 }
 
-func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSection) {
+func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSection, sees forms.Sight) {
 	begun := dayOf(s.sheet.At.In(w.cfg.Zone))
 	if !w.matches.inPeriod(begun.value()) {
 		return
@@ -225,17 +223,20 @@ func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSect
 	add := func(question casework.Label, answer report.Cell) {
 		w.answers.Rows = append(w.answers.Rows, slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
 	}
-	for _, field := range s.section.Fields {
-		given := s.values[field.Key]
+	open, answer := s.form.Open(s.section, s.answer, sees)
+	for _, field := range open.Fields {
+		given := answer.Values[field.Key]
 		if values := answerValues(field, given); len(values) == 1 && values[0].code == "" {
 			add(field.Label, report.NumberCell(values[0].low))
 		} else if field.Kind == forms.FieldDate && len(given) == 1 && casework.Day(given[0]).Valid() {
 			add(field.Label, report.TextCell(given[0]))
-		} else if text := s.form.Read(field, s.values, w.lang); text != "" {
+		} else if text := s.form.Read(field, answer.Values, w.lang); text != "" {
 			add(field.Label, report.TextCell(text))
 		}
 	}
 	for _, score := range s.scores() {
-		add(score.Title, report.NumberCell(score.Value))
+		if s.form.ScoreProtection(score.Key, s.answer).OpenTo(sees) {
+			add(score.Title, report.NumberCell(score.Value))
+		}
 	}
 }

@@ -20,8 +20,9 @@ const (
 	ChangePrefix = "change."
 )
 
-func answerName(f forms.Form, s forms.Section, field forms.Field) string {
-	return answerPrefix + f.Code + "." + s.Key + "." + field.Key
+// answerName stays the same when a question moves.
+func answerName(f forms.Classified, s forms.Section, field forms.Field) string {
+	return answerPrefix + f.Code + "." + f.History.ID(s.Key, field.Key)
 }
 
 // questionKinds are the closed and the numeric questions.
@@ -33,9 +34,19 @@ var questionKinds = map[forms.FieldKind]AttributeKind{
 // questionAttributes covers all versions of the forms, so that a retired question or choice can still be counted.
 func questionAttributes(tx casework.Tx) (list []*attribute, err error) {
 	all, err := forms.Available(tx)
+	if err != nil {
+		return nil, err
+	}
 	slices.SortStableFunc(all, func(a, b forms.Form) int { return cmp.Or(cmp.Compare(a.Code, b.Code), cmp.Compare(a.From, b.From)) })
 	byName := map[string]*attribute{}
-	for _, form := range all {
+	var form forms.Classified
+	for _, version := range all {
+		if version.Code != form.Code {
+			if form, err = forms.Classify(tx, version); err != nil {
+				return nil, err
+			}
+		}
+		form.Form = version
 		for _, a := range attributesOfForm(form) {
 			earlier := byName[a.name]
 			if earlier == nil {
@@ -45,29 +56,33 @@ func questionAttributes(tx casework.Tx) (list []*attribute, err error) {
 			}
 			retired := slices.DeleteFunc(earlier.choices.fixed, func(c choice) bool { return a.choices.position(c.code) >= 0 })
 			a.choices.fixed = append(a.choices.fixed, retired...)
+			a.aliases = append(a.aliases, earlier.aliases...)
 			*earlier = *a
 		}
 	}
-	return list, err
+	return list, nil
 }
 
-func attributesOfForm(form forms.Form) (list []*attribute) {
+func attributesOfForm(form forms.Classified) (list []*attribute) {
 	for _, section := range form.Sections {
-		add := func(name string, l casework.Label, kind AttributeKind, c choices) {
-			a := &attribute{name: name, label: l, kind: kind, choices: c, form: form.Title, section: section.Title}
-			a.level = levelOf(section, forms.Answer{})
+		add := func(name string, l casework.Label, kind AttributeKind, p forms.Protection) *attribute {
+			a := &attribute{name: name, label: l, kind: kind, level: levelOf(p), form: form.Title, section: section.Title}
 			list = append(list, a)
+			return a
 		}
 		for _, field := range section.Fields {
 			if kind, counts := questionKinds[field.Kind]; counts {
-				add(answerName(form, section, field), field.Label, kind, fieldChoices(form, field))
+				a := add(answerName(form, section, field), field.Label, kind, form.Protection(section, field, forms.Answer{}))
+				a.choices = fieldChoices(form.Form, field)
+				a.aliases = []string{answerPrefix + form.Code + "." + section.Key + "." + field.Key}
 			}
 		}
 		for _, score := range form.Scores {
 			if score.Section == section.Key {
 				change := label("Perubahan: "+score.Title.ID, "Change: "+score.Title.In(casework.English))
-				add(scorePrefix+form.Code+"."+score.Key, score.Title, Number, choices{})
-				add(ChangePrefix+form.Code+"."+score.Key, change, Number, choices{})
+				protection := form.ScoreProtection(score.Key, forms.Answer{})
+				add(scorePrefix+form.Code+"."+score.Key, score.Title, Number, protection)
+				add(ChangePrefix+form.Code+"."+score.Key, change, Number, protection)
 			}
 		}
 	}
@@ -87,10 +102,13 @@ func fieldChoices(form forms.Form, field forms.Field) (c choices) {
 // An answeredSection is the latest version of one section of one filled-in form.
 type answeredSection struct {
 	sheet   forms.Sheet
-	form    forms.Form
+	form    forms.Classified
 	section forms.Section
-	values  forms.Values
-	level   level
+	answer  forms.Answer
+}
+
+func (s answeredSection) scoreLevel(key string) level {
+	return levelOf(s.form.ScoreProtection(key, s.answer))
 }
 
 // readAnswers returns the sections of the oldest sheet first.
@@ -106,14 +124,14 @@ func readAnswers(tx casework.Tx, id casework.CaseID) (list []answeredSection, er
 	slices.SortStableFunc(sheets, forms.CompareSheets)
 	slices.Reverse(sheets)
 	for _, sheet := range sheets {
-		form, err := forms.OfCase(tx, id, sheet.Form)
+		form, err := forms.ClassifiedOfCase(tx, id, sheet.Form)
 		if err != nil && !errors.Is(err, casework.NotFound) {
 			return nil, err
 		}
 		latest := forms.Latest(answers, sheet.ID)
 		for _, section := range form.Sections {
 			if answer, found := latest[section.Key]; found {
-				list = append(list, answeredSection{sheet, form, section, answer.Values, levelOf(section, answer)})
+				list = append(list, answeredSection{sheet, form, section, answer})
 			}
 		}
 	}
@@ -131,13 +149,16 @@ func answerEntries(facts *report.CaseFacts, sections []answeredSection) (entries
 	}
 	for i, s := range slices.Backward(sections) {
 		for _, field := range s.section.Fields {
-			add(answerName(s.form, s.section, field), s.level, answerValues(field, s.values[field.Key])...)
+			if _, counts := questionKinds[field.Kind]; counts {
+				l := levelOf(s.form.Protection(s.section, field, s.answer))
+				add(answerName(s.form, s.section, field), l, answerValues(field, s.answer.Values[field.Key])...)
+			}
 		}
 		for _, score := range s.scores() {
 			name := s.form.Code + "." + score.Key
-			add(scorePrefix+name, s.level, numberValue(score.Value))
+			add(scorePrefix+name, s.scoreLevel(score.Key), numberValue(score.Value))
 			if first, found := s.firstComparable(facts, score.Key, sections[:i]); found {
-				add(ChangePrefix+name, s.level, numberValue(oneDecimal(score.Value-first)))
+				add(ChangePrefix+name, s.scoreLevel(score.Key), numberValue(oneDecimal(score.Value-first)))
 			}
 		}
 	}
@@ -158,13 +179,13 @@ func answerValues(field forms.Field, answers []string) []value {
 }
 
 func (s answeredSection) scores() []forms.Result {
-	return slices.DeleteFunc(s.form.ScoresOf(s.section.Key, s.values), func(r forms.Result) bool { return !r.Known })
+	return slices.DeleteFunc(s.form.ScoresOf(s.section.Key, s.answer.Values), func(r forms.Result) bool { return !r.Known })
 }
 
 // firstComparable follows the report: both assessments are this balai's, and asked the same questions.
 func (s answeredSection) firstComparable(facts *report.CaseFacts, key string, earlier []answeredSection) (float64, bool) {
 	for _, e := range earlier {
-		alike := e.form.Code == s.form.Code && e.section.Key == s.section.Key && e.level == s.level
+		alike := e.form.Code == s.form.Code && e.section.Key == s.section.Key && e.scoreLevel(key) == s.scoreLevel(key)
 		if !alike || !facts.Counts(e.sheet) || !facts.Counts(s.sheet) {
 			continue
 		}

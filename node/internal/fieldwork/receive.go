@@ -122,13 +122,17 @@ func (a *attempt) classify(r *casework.Reader) error {
 	if e.Kind != KindForm {
 		return nil
 	}
-	form, err := formOf(r, a.card.Case, e.Form)
+	definition, err := formOf(r, a.card.Case, e.Form)
+	if err != nil {
+		return err
+	}
+	form, err := forms.Classify(r, definition)
 	rules := form.DangerRules()
 	for _, section := range form.Sections {
 		values := section.Clean(e.Answers[section.Key])
 		a.card.Danger = a.card.Danger || len(form.Dangers(section.Key, rules[section.Key], values)) > 0
-		if section.Secrecy != "" && len(values) > 0 {
-			a.card.addGroups(section.Secrecy)
+		if len(values) > 0 {
+			a.card.addGroups(form.SectionProtection(section, forms.Answer{}).Groups...)
 		}
 		a.card.addGroups(forms.GroupsOfAnswers([]forms.Answer{{Section: section.Key, Version: 1, Values: values}})...)
 	}

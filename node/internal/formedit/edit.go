@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
@@ -202,8 +203,8 @@ func MoveQuestion(f *forms.Form, at, after Place) error {
 	}
 	field := from.Fields[i]
 	from.Fields = slices.Delete(from.Fields, i, i+1)
-	if _, taken := to.Field(field.Key); taken {
-		field.Key = newKey(field.Label.ID)
+	if from != to {
+		field.Key = keyAfterMove(*f, at, *to)
 	}
 	position := 1 + slices.IndexFunc(to.Fields, func(other forms.Field) bool { return other.Key == after.Field })
 	to.Fields = slices.Insert(to.Fields, position, field)
@@ -218,6 +219,27 @@ func MoveQuestion(f *forms.Form, at, after Place) error {
 	}
 	dropDanglingGoals(f)
 	return nil
+}
+
+// keyAfterMove lets the form's history tell a moved question from the others with its key, also from retired
+// built-in ones. A question that returns to its section gets its key back.
+func keyAfterMove(f forms.Form, from Place, to forms.Section) string {
+	original := from.Field[:max(strings.LastIndex(from.Field, "_"), 0)]
+	if _, taken := to.Field(original); !taken && from.Field == forms.MovedKey(to.Key, original) {
+		return original
+	}
+	hasKey := func(s forms.Section) bool {
+		_, has := s.Field(from.Field)
+		return has
+	}
+	repeats := slices.ContainsFunc(forms.BuiltIn(), func(builtIn forms.Form) bool {
+		sections := slices.DeleteFunc(slices.Clone(builtIn.Sections), func(s forms.Section) bool { return !hasKey(s) })
+		return builtIn.Code == f.Code && len(sections) > 1
+	})
+	if repeats || slices.ContainsFunc(f.Sections, hasKey) { // the question itself is out of f
+		return forms.MovedKey(from.Section, from.Field)
+	}
+	return from.Field
 }
 
 // A SectionEdit is all that the editor sets in a section.

@@ -57,7 +57,7 @@ func TestSavingAQuestionUnchangedChangesNothing(t *testing.T) {
 				t.Errorf("%s %v: %v", f.Code, at, err)
 			}
 		})
-		if changes, effects := own.Changes(was), formedit.Effects(was, own); len(changes)+len(effects) > 0 {
+		if changes, effects := own.Changes(was), formedit.Effects(forms.NewHistory(was), was, own); len(changes)+len(effects) > 0 {
 			t.Errorf("%s: %v, %v", f.Code, changes, effects)
 		}
 	}
@@ -104,6 +104,13 @@ func TestWhatAChangeDoes(t *testing.T) {
 		"move out of a protected section": {"F2", func(f *forms.Form) error {
 			return formedit.MoveQuestion(f, formedit.Place{Section: "kesehatan", Field: "hamil"}, formedit.Place{Section: "kesimpulan"})
 		}, formedit.SecrecyWeakened},
+		"confidential section": {"F3", func(f *forms.Form) error {
+			in := formedit.SectionEdit{Wording: formedit.Wording{Text: "Iman"}, Class: casework.Secret, Secrecy: casework.SecretHIV}
+			return formedit.EditSection(f, "spiritual", in)
+		}, formedit.SecrecyRaised},
+		"move into a protected section": {"F3", func(f *forms.Form) error {
+			return formedit.MoveQuestion(f, formedit.Place{Section: "sosial", Field: "hukum"}, formedit.Place{Section: "napza"})
+		}, formedit.BuiltInMoved},
 		"no question about special protection": {"F3", func(f *forms.Form) error {
 			return formedit.RetireQuestion(f, formedit.Place{Section: "anak", Field: "ampk"})
 		}, formedit.SecrecyWeakened},
@@ -113,12 +120,43 @@ func TestWhatAChangeDoes(t *testing.T) {
 	} {
 		was, own := inUseAndCopy(t, c.code)
 		err := c.edit(&own)
-		got := formedit.Effects(was, own)
+		got := formedit.Effects(forms.NewHistory(was), was, own)
 		if err != nil || !slices.ContainsFunc(got, func(e formedit.FormEffect) bool { return e.Kind == c.want }) {
 			t.Errorf("%s: %v, %v; want %s", name, got, err, c.want)
 		}
 		if needsHead := c.want == formedit.DangerWeakened || c.want == formedit.SecrecyWeakened; needsHead != (len(own.Weakens(was)) > 0) {
 			t.Errorf("%s weakens %v", name, own.Weakens(was))
+		}
+	}
+}
+
+// A question moves to each other section, and is reworded there, so that only its identity can tell where it came from.
+func TestAQuestionKeepsItsIdentityWhereverItMoves(t *testing.T) {
+	was, _ := inUseAndCopy(t, forms.Assessment)
+	for _, at := range []formedit.Place{
+		{Section: "napza", Field: "hukum"}, {Section: "hiv", Field: "dukungan"}, {Section: "hiv", Field: "status"},
+	} {
+		for _, target := range was.Sections {
+			if target.Key == at.Section {
+				continue
+			}
+			_, own := inUseAndCopy(t, forms.Assessment)
+			if err := formedit.MoveQuestion(&own, at, formedit.Place{Section: target.Key}); err != nil {
+				t.Fatal(err)
+			}
+			section, _ := own.Section(target.Key)
+			moved := &section.Fields[0]
+			moved.Label.ID = "Lain"
+			if id := forms.NewHistory(was, own).ID(target.Key, moved.Key); id != at.Section+"."+at.Field {
+				t.Errorf("%v in %s is taken for %s", at, target.Key, id)
+			}
+			if !slices.ContainsFunc(own.Weakens(was), func(w forms.Weakening) bool { return w.Field == moved.Label }) {
+				t.Errorf("%v moves to %s without the head", at, target.Key)
+			}
+			err := formedit.MoveQuestion(&own, formedit.Place{Section: target.Key, Field: moved.Key}, formedit.Place{Section: at.Section})
+			if home, _ := own.Section(at.Section); err != nil || home.Fields[0].Key != at.Field {
+				t.Errorf("%v returns from %s as %s: %v", at, target.Key, home.Fields[0].Key, err)
+			}
 		}
 	}
 }

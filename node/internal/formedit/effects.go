@@ -22,6 +22,7 @@ const (
 	FunctioningChanged EffectKind = "report.functioning"
 	BuiltInRetired     EffectKind = "report.builtin" // summaries and letters may read the question
 	QuestionRetired    EffectKind = "report.retired"
+	BuiltInMoved       EffectKind = "report.moved"
 	GoalsRemoved       EffectKind = "report.goals"
 
 	DangerAdded     EffectKind = "danger.added"
@@ -29,6 +30,7 @@ const (
 	DangerChanged   EffectKind = "danger.changed"
 	DangerWeakened  EffectKind = "danger.weakened"
 	SecrecyWeakened EffectKind = "secrecy.weakened"
+	SecrecyRaised   EffectKind = "secrecy.raised" // also for the answers that were given already
 )
 
 // A FormEffect is one thing that publishing a draft would do.
@@ -44,9 +46,9 @@ func (list *effects) add(kind EffectKind, about casework.Label) {
 }
 
 // Effects compares a draft with the version in use, which is the zero Form for a new form.
-func Effects(was, now forms.Form) []FormEffect {
+func Effects(history forms.History, was, now forms.Form) []FormEffect {
 	var list effects
-	for _, w := range now.Weakens(was) {
+	for _, w := range history.Weakenings(was, now) {
 		switch {
 		case w.Danger:
 			list.add(DangerWeakened, w.Field)
@@ -56,8 +58,11 @@ func Effects(was, now forms.Form) []FormEffect {
 			list.add(SecrecyWeakened, w.Section)
 		}
 	}
+	for _, section := range history.Tightenings(now) {
+		list.add(SecrecyRaised, section.Title)
+	}
 	list.ofScores(was, now)
-	list.ofQuestions(was, now)
+	list.ofQuestions(was, now, history.Moves(was, now))
 	if was.Code == forms.Assessment && was.ScoreBasis(report.FunctioningScore) != now.ScoreBasis(report.FunctioningScore) {
 		list.add(FunctioningChanged, now.Title)
 	}
@@ -89,7 +94,7 @@ func (list *effects) ofScores(was, now forms.Form) {
 	}
 }
 
-func (list *effects) ofQuestions(was, now forms.Form) {
+func (list *effects) ofQuestions(was, now forms.Form, moved map[string]bool) {
 	oldRules, newRules := was.DangerRules(), now.DangerRules()
 	for _, section := range now.Sections {
 		oldSection, _ := was.Section(section.Key)
@@ -105,12 +110,15 @@ func (list *effects) ofQuestions(was, now forms.Form) {
 				_, _, err := Place{section.Key, field.Key}.in(&f)
 				return f.Code == was.Code && err == nil
 			}
+			isBuiltIn, hasMoved := slices.ContainsFunc(forms.BuiltIn(), asks), moved[section.Key+"."+field.Key]
 			switch {
 			case asks(now):
 				continue
-			case slices.ContainsFunc(forms.BuiltIn(), asks):
+			case isBuiltIn && hasMoved:
+				list.add(BuiltInMoved, field.Label)
+			case isBuiltIn:
 				list.add(BuiltInRetired, field.Label)
-			default:
+			case !hasMoved:
 				list.add(QuestionRetired, field.Label)
 			}
 			list.ofDangers(oldRules[section.Key][field.Key], nil, true, field.Label)

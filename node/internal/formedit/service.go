@@ -76,6 +76,7 @@ type state struct {
 	drafts
 	library []forms.Form
 	base    room.Base
+	tx      casework.Tx
 }
 
 func (s *Service) load(tx casework.Tx) (*state, error) {
@@ -84,7 +85,7 @@ func (s *Service) load(tx casework.Tx) (*state, error) {
 	if row.ByCode == nil {
 		row.ByCode = map[string]draft{}
 	}
-	return &state{row, library, s.base}, cmp.Or(rowErr, err)
+	return &state{row, library, s.base, tx}, cmp.Or(rowErr, err)
 }
 
 func (st *state) get(code string) (FormDraft, error) {
@@ -102,10 +103,14 @@ func (st *state) get(code string) (FormDraft, error) {
 		out.Form = editable
 		return out, err
 	}
+	if err != nil {
+		return out, err
+	}
+	history, err := forms.HistoryOf(st.tx, code)
 	out.Outdated = d.BasedOn != out.InUse
 	out.Changes = d.Form.Changes(editable)
-	out.Effects = Effects(was, d.Form)
-	out.NeedsHead = len(d.Form.Weakens(was)) > 0
+	out.Effects = Effects(history, was, d.Form)
+	out.NeedsHead = len(history.Weakenings(was, d.Form)) > 0
 	return out, err
 }
 

@@ -53,10 +53,10 @@ func SentSections(view forms.SheetView, i int, form *ui.Form) (joined []int) {
 // LastOnPage is the last of the sections that are being filled in.
 func (s FoldedSheet) LastOnPage() int { return slices.Max(append([]int{s.Current}, s.Joined...)) }
 
-// lacksOffPage reports whether a required answer is missing in a section that this page does not ask.
+// lacksOffPage reports whether a required answer may be missing in a section that this page does not ask.
 func (s FoldedSheet) lacksOffPage() bool {
 	for i, section := range s.Sections {
-		if len(section.Missing) > 0 && i != s.Current && !slices.Contains(s.Joined, i) {
+		if (len(section.Missing) > 0 || section.Hidden) && i != s.Current && !slices.Contains(s.Joined, i) {
 			return true
 		}
 	}
