@@ -96,7 +96,8 @@ func TestAMovedQuestionClosesOnlyItsOwnAnswers(t *testing.T) {
 	test, drug, house := textQuestion("test"), textQuestion("drug"), textQuestion("house")
 	ok(t, w.publish(w.chief, sectionOf("s", "", test, drug, house)))
 	sheet := w.answer("X", "s", "test", "ZQtest", "drug", "ZQdrug", "house", "ZQhouse")
-	ok(t, w.publish(w.chief, sectionOf("s", "", house), sectionOf("h", casework.SecretHIV, test), sectionOf("n", casework.SecretNAPZA, drug)))
+	hiv, napza := sectionOf("h", casework.SecretHIV, test), sectionOf("n", casework.SecretNAPZA, drug)
+	ok(t, w.publish(w.chief, sectionOf("s", "", house), hiv, napza))
 	w.wantWords(w.chief, w.c.ID, "ZQhouse")
 	w.wantWords(withGrants(w.chief, casework.SecretNAPZA), w.c.ID, "ZQhouse", "ZQdrug")
 
@@ -154,7 +155,9 @@ func TestAClosedSectionLooksTheSameWhateverItHolds(t *testing.T) {
 	followUp.Required, followUp.When = true, &forms.When{Field: "result", Is: []string{"positive"}}
 	for name, whom := range map[string]forms.Whom{"asked": {}, "not asked": {Ragam: true}} {
 		var seen []any
-		for _, values := range []forms.Values{nil, {"result": {"negative"}}, {"result": {"positive"}}, {"result": {"positive"}, "clinic": {"x"}}} {
+		for _, values := range []forms.Values{
+			nil, {"result": {"negative"}}, {"result": {"positive"}}, {"result": {"positive"}, "clinic": {"x"}},
+		} {
 			w := newWard(t, "SRK")
 			closed := sectionOf("h", casework.SecretHIV, result, followUp)
 			closed.For, closed.Domain = whom, forms.Biological

@@ -35,7 +35,9 @@ func (fs *Forms) view(tx casework.Tx, by casework.Actor, c casework.Case, sheet 
 	return fs.viewOf(tx, by, c, s, form)
 }
 
-func (fs *Forms) viewOf(tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Classified) (forms.SheetView, error) {
+func (fs *Forms) viewOf(
+	tx casework.Tx, by casework.Actor, c casework.Case, s forms.Sheet, form forms.Classified,
+) (forms.SheetView, error) {
 	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return forms.SheetView{}, err
