@@ -28,6 +28,7 @@ const (
 	wayTakesPassed // it knows go-betweens
 	wayReadsRecords
 	wayPartTime
+	wayKeepsHolders
 )
 
 // A Way is what a member states of how it is reached, and of what it does for others.
@@ -39,6 +40,7 @@ type Way struct {
 
 	ReadsRecords bool // it takes the record of a case first, and fetches the documents singly
 	PartTime     bool // it is switched off regularly
+	KeepsHolders bool // in a merger it takes over joined records, and the list of who got a person's data
 }
 
 func (w Way) encode() []byte {
@@ -54,6 +56,9 @@ func (w Way) encode() []byte {
 	if w.PartTime {
 		b[1] |= wayPartTime
 	}
+	if w.KeepsHolders {
+		b[1] |= wayKeepsHolders
+	}
 	for _, code := range w.Carriers {
 		b = append(append(b, byte(len(code))), code...)
 	}
@@ -68,6 +73,7 @@ func ParseWay(b []byte) (Way, error) {
 	w := Way{Closed: flags&wayClosed != 0, Carries: flags&wayCarries != 0, NoCases: flags&wayNoCases != 0}
 	w.ReadsRecords = flags&wayReadsRecords != 0
 	w.PartTime = flags&wayPartTime != 0
+	w.KeepsHolders = flags&wayKeepsHolders != 0
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
 	}
@@ -112,6 +118,12 @@ func (g *Gossip) NoCases(id string) bool {
 func (g *Gossip) ReadsRecords(id string) (reads, known bool) {
 	w, known := g.wayOf(id)
 	return w.ReadsRecords, known
+}
+
+// KeepsHolders reports what a member states in Way.KeepsHolders, and whether its statement is known here.
+func (g *Gossip) KeepsHolders(id string) (keeps, known bool) {
+	w, known := g.wayOf(id)
+	return w.KeepsHolders, known
 }
 
 // Carriers returns the members that offer to carry: those that are alive and stay on first, and for each

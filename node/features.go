@@ -2,12 +2,14 @@ package node
 
 import (
 	"serasi/node/api"
+	"serasi/node/casework"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/carers"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
+	"serasi/node/room"
 	"serasi/node/web"
 	"serasi/node/web/batches"
 	"serasi/node/web/field"
@@ -47,8 +49,10 @@ func (n *Node) openFeatures() error {
 		Handoffs:   n.handoffs,
 		CaseStates: n.cases.States,
 		BalaiName:  n.BalaiName,
-		IsUpgraded: n.member.ReadsRecords, // both came with release 0.5
+		IsUpgraded: n.member.MaySucceed,
 		Tell:       n.accounts.Tell,
+		Keepers:    func() room.Keepers { return n.keepers },
+		Holders:    func(tx casework.Tx, c casework.Case) ([]room.Holding, error) { return n.wishes.AllHolders(tx, c) },
 	})
 	n.doors.add(api.MergerCalls(n.mergers), mergers.Pages(n.mergers))
 	return nil

@@ -109,6 +109,7 @@ func (n *Node) openMember() error {
 		Courier:      n.courier,
 		Tracer:       n.tracer,
 		CaseStates:   n.cases.States,
+		Unfinished:   n.mergers.Unfinished,
 		Keep:         n.keeping.Answer,
 		Relay:        n.doors.gate.Hear,
 		Plan:         n.monitor.CurrentPlan,

@@ -155,7 +155,7 @@ func (n *Node) openRooms() error {
 func (n *Node) checkRooms() error {
 	n.keepers = room.KeepersOf(roomsThatAre[room.Room](n)...)
 	tables := table.All()
-	return errors.Join(n.keepers.Check(tables), table.CheckScopes(tables), care.CheckKinds(tables), n.folder.Facts.Reach(n.all()...))
+	return errors.Join(n.keepers.Check(tables), table.Check(tables), care.CheckKinds(tables), n.folder.Facts.Reach(n.all()...))
 }
 
 func (n *Node) openCourier() (err error) {
@@ -382,9 +382,8 @@ func (n *Node) openProposals() (err error) {
 }
 
 func (n *Node) openOutreach() (err error) {
-	f := n.folder
 	n.outreach, err = outreach.New(outreach.Config{
-		Base:    f.Base(),
+		Base:    n.folder.Base(),
 		Cases:   n.cases,
 		Courier: n.courier,
 		Members: n.member.Codes,
@@ -394,16 +393,15 @@ func (n *Node) openOutreach() (err error) {
 }
 
 func (n *Node) openWorkshop() (err error) {
-	f := n.folder
 	n.workshop, err = workshop.New(workshop.Config{
-		Base:    f.Base(),
+		Base:    n.folder.Base(),
 		Cases:   n.cases,
 		Courier: n.courier,
 	})
 	if err != nil {
 		return err
 	}
-	f.DB.Watch(n.workshop.Wrote)
+	n.folder.DB.Watch(n.workshop.Wrote)
 	n.directory.AddSource(n.workshop.Describe)
 	return nil
 }
@@ -421,13 +419,12 @@ func (n *Node) openTracing() (err error) {
 // openDistrict builds the register of what partners send, and shows our LKS to all balai.
 func (n *Node) openDistrict() (err error) {
 	n.directory.AddSource(n.listInstitutions)
-	f := n.folder
 	n.district, err = district.Open(district.Config{
-		Base:     f.Base(),
+		Base:     n.folder.Base(),
 		Accounts: n.accounts,
 		Cases:    n.cases,
 		Partners: n.partners,
-		Blobs:    f.DB,
+		Blobs:    n.folder.DB,
 	})
 	return inRoom("district", err)
 }
@@ -452,23 +449,21 @@ func (n *Node) listInstitutions(r *directory.Registers) error {
 
 // openRequests builds the requests from the public, and the port by which they come.
 func (n *Node) openRequests() (err error) {
-	f := n.folder
 	n.requests, err = request.New(request.Config{
-		Base:      f.Base(),
+		Base:      n.folder.Base(),
 		Port:      n.public,
 		Way:       n.public,
 		Cases:     n.cases,
 		Courier:   n.courier,
-		Poll:      2 * f.Config.Tuning.GossipInterval,
+		Poll:      2 * n.folder.Config.Tuning.GossipInterval,
 		Directory: n.directory.All,
 	})
 	return inRoom("requests", err)
 }
 
 func (n *Node) openCounter() (err error) {
-	f := n.folder
 	n.counter, err = counter.New(counter.Config{
-		Base:     f.Base(),
+		Base:     n.folder.Base(),
 		Cases:    n.cases,
 		Requests: n.requests,
 	})

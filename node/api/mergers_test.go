@@ -7,11 +7,13 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/internal/merger"
+	"serasi/node/room"
 )
 
 var _ = addRoom("mergers", func(w *world) api.Calls {
 	runsEarlierRelease := func(casework.BalaiCode) (bool, bool) { return false, true }
-	return api.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), IsUpgraded: runsEarlierRelease}))
+	noKeepers := func() room.Keepers { return nil }
+	return api.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), IsUpgraded: runsEarlierRelease, Keepers: noKeepers}))
 }, everyMergerCall)
 
 func everyMergerCall(w *world, do doer) {

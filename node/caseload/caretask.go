@@ -147,6 +147,9 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	if d.Care, err = care.Read(tx, c.ID, table.Tasks, table.Plans, table.Conferences, table.Discharges, table.Visits); err != nil {
 		return nil, err
 	}
+	if d.Merged, d.OldBed, err = MergerArrival(tx, c, cs.cfg.Balai); err != nil {
+		return nil, err
+	}
 	if err := readMissingWork(tx, &d); err != nil {
 		return nil, err
 	}

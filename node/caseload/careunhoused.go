@@ -53,8 +53,13 @@ func (k *Care) unhoused(tx *casework.Reader, by casework.Actor, id casework.Case
 	if !ok || !k.cs.readsCases(tx, by) {
 		return nil, err
 	}
+	_, oldBed, err := MergerArrival(tx, c, k.cs.cfg.Balai)
+	if err != nil {
+		return nil, err
+	}
 	stays, err := records[care.Stay](tx, table.Stays, id)
-	if err != nil || slices.ContainsFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai == k.cs.cfg.Balai }) {
+	hadBedHere := slices.ContainsFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai == k.cs.cfg.Balai })
+	if err != nil || hadBedHere && oldBed == "" {
 		return nil, err
 	}
 	family, err := otherMembers(tx, c, k.cs.cfg.Today())
@@ -69,6 +74,7 @@ func (k *Care) unhoused(tx *casework.Reader, by casework.Actor, id casework.Case
 		Sex:    card.Sex,
 		Age:    card.Age,
 		Family: len(family),
+		OldBed: oldBed,
 		Admit:  k.writable(tx, by, c, care.PartStay) == nil,
 	}, err
 }

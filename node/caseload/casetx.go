@@ -49,6 +49,8 @@ type caseTx struct {
 	own *casework.Person // the row under the case as written in this transaction; nil: as stored
 
 	newConsent casework.ConsentID // written in this transaction: its row has only the time when it was given
+
+	alreadyWaits bool // of a new case: see casework.Intake
 }
 
 func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {

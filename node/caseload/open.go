@@ -102,6 +102,7 @@ func (cs *Cases) beginCase(tx casework.Tx, by casework.Actor, c casework.Case, n
 // enrol makes the person of a new case, or adds the case to a person who is
 // registered here already.
 func (f *caseTx) enrol(by casework.Actor, in casework.Intake) (casework.Person, error) {
+	f.alreadyWaits = in.AlreadyWaits
 	if in.Again != "" {
 		return f.enrolAgain(by, in)
 	}
@@ -266,8 +267,10 @@ func (cs *Cases) GiveWorker(ctx context.Context, by casework.Actor, id casework.
 
 // saveNew gives a new case its numbers and writes it.
 func (f *caseTx) saveNew() error {
-	if err := room.CheckIntake(f.tx); err != nil {
-		return err
+	if !f.alreadyWaits {
+		if err := room.CheckIntake(f.tx); err != nil {
+			return err
+		}
 	}
 	all, err := f.episodes()
 	if err := cmp.Or(err, casework.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {

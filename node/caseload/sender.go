@@ -99,7 +99,7 @@ func (cs *Cases) findWithSenderNumber(tx casework.Tx, q casework.Query) (ids []c
 // OpenFrom is Open inside the caller's transaction, for somebody whom an office sent. Form F1
 // keeps the sender, so its number travels with the case.
 func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake, from Sender) (casework.Case, error) {
-	in.At = cs.now()
+	in.At, in.AlreadyWaits = cs.now(), true
 	in.Claims = cs.stampClaims(in.Claims, by.User, in.At)
 	answers := map[string]forms.Values{sectionReception: {
 		fieldSender:     {from.Name},

@@ -3,13 +3,16 @@ package caseload
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/room"
 )
 
 // Succession is what a case takes along only when its balai merges into another. An ordinary transfer
@@ -22,6 +25,10 @@ type Succession struct {
 	Died        casework.Day        `json:"died,omitempty"`
 	Restriction *access.Restriction `json:"restriction,omitempty"`
 	Hold        *access.Hold        `json:"hold,omitempty"`
+
+	// Only the offer has these.
+	Holders []room.Holding `json:"holders,omitempty"`
+	Ties    []Tie          `json:"ties,omitempty"`
 }
 
 // SuccessionOf reads it from a case that this balai is responsible for.
@@ -52,6 +59,29 @@ func (s *Succession) check() []casework.Fault {
 	}
 	if s.Hold != nil {
 		f.Prose("hold", s.Hold.Needed+s.Hold.Paper, casework.MaxText, false)
+	}
+	if n := len(s.Holders) + len(s.Ties); n > casework.MaxRows {
+		f.Addf("holders", "are %d; at most %d are possible", n, casework.MaxRows)
+		return f
+	}
+	for i, h := range s.Holders {
+		f.Within(casework.Indexed("holders", i), checkInherited(h))
+	}
+	for i, t := range s.Ties {
+		f.Within(casework.Indexed("ties", i), t.check())
+	}
+	return f
+}
+
+// checkInherited demands a name, so that a merged balai cannot make its successor send messages to another node.
+func checkInherited(h room.Holding) []casework.Fault {
+	var f casework.Checker
+	f.NeedBalai("holder", h.Holder)
+	f.NeedBalai("givenBy", h.GivenBy)
+	f.Need("partner", h.Partner, casework.MaxText)
+	f.Text("ref", h.Way+h.Ref+h.Proof+h.Paper+string(h.FormerCode)+string(h.Basis), casework.MaxText)
+	if h.Way == room.TheFile {
+		f.Addf("way", "is not valid")
 	}
 	return f
 }
@@ -89,12 +119,31 @@ func lateSuccession(tx casework.Tx, c casework.Case, h casework.HandoffID) (*Suc
 	return SuccessionOf(tx, c)
 }
 
-// succession takes over the restriction, the legal hold and the death, if h is part of a merger.
+// succession takes over the tables that move only in a merger, if h is part of one.
 func (m *merger) succession(h casework.HandoffID, s *Succession) error {
 	l, err := m.linkOf(h)
 	if err != nil || s == nil || l.Succession == nil {
 		return err
 	}
+	// A death comes first, because the holders and the person's other records have heard of it already.
+	if err := m.inheritStanding(s); err != nil {
+		return err
+	}
+	for _, holder := range s.Holders {
+		if err := m.addIfMissing(table.Holders, linkDigest(string(holder.Holder), holder.Way, holder.Ref), holder); err != nil {
+			return err
+		}
+	}
+	for _, t := range s.Ties {
+		if err := m.restoreTie(t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// inheritStanding takes over the restriction, the legal hold and the death.
+func (m *merger) inheritStanding(s *Succession) (err error) {
 	id := m.c.ID
 	if r := s.Restriction; r != nil {
 		err = m.addIfMissing(table.Limits, string(id), access.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
@@ -106,6 +155,43 @@ func (m *merger) succession(h casework.HandoffID, s *Succession) error {
 		return err
 	}
 	return m.noteDeath(s.Died, m.now)
+}
+
+// MergerArrival reports whether c last came here in a merger. oldBed is where the person slept at the merged
+// balai, and empty if they did not live there or have been given a bed since.
+func MergerArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (merged bool, oldBed string, _ error) {
+	if c.From == "" || c.State != casework.Open && c.State != casework.OnOffer {
+		return false, "", nil
+	}
+	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, c.ID)
+	if err != nil {
+		return false, "", err
+	}
+	var last HandoffLink
+	for _, l := range links {
+		if l.Stage == linkReceived && !l.At.Before(last.At) {
+			last = l
+		}
+	}
+	if last.Succession == nil {
+		return false, "", nil
+	}
+	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	if err != nil {
+		return false, "", err
+	}
+	// Either balai may have ended the stay, each in its own time zone.
+	eve := casework.DayOf(c.Opened.UTC()).Plus(-1)
+	for _, old := range stays {
+		endedByMerger := old.Data.Until == "" || old.Data.Left == "pindah balai" && old.Data.Until >= eve
+		replaces := func(r care.Record[care.Stay]) bool {
+			return r.Balai == here && (r.Data.Until == "" || r.Data.Until >= old.Data.Until)
+		}
+		if old.Balai == c.From && endedByMerger && !slices.ContainsFunc(stays, replaces) {
+			return true, old.Data.Place, nil
+		}
+	}
+	return true, "", nil
 }
 
 func (l HandoffLink) movesClosedCase() bool {

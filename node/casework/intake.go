@@ -25,6 +25,10 @@ type Intake struct {
 	Lead    UserID    `json:"lead,omitempty"`  // empty: the social worker who opens it
 	Unit    string    `json:"unit,omitempty"`  // empty: the unit of whoever opens it
 	At      time.Time `json:"at,omitzero"`     // when the person came; zero: now. Paper is typed in later
+
+	// AlreadyWaits is for somebody whom the balai has met or been asked about. A merged balai still registers
+	// them, so that they reach its successor as a case.
+	AlreadyWaits bool `json:"-"`
 }
 
 // Case returns the content of the case that in asks for, in the secrecy groups of its

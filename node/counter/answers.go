@@ -11,5 +11,6 @@ func (*Service) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("a number is for somebody who stands at the counter today"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("a number waits for whoever is at a desk"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("numbers are given on the day itself"),
+		Retracted:       room.Nothing[room.Retracted]("a number quotes no entry"),
 	}
 }

@@ -65,7 +65,15 @@ func New(c Config) *Service { return &Service{cfg: c, turn: make(chan struct{}, 
 
 // Answers say that nothing follows from any fact.
 func (*Service) Answers() room.Answers {
-	return room.NothingFollows("sheet and file are made anew from the case and the ledger")
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("the sheet reads the death from the case"),
+		Handover:        room.Nothing[room.Handover]("the sheet reads the handover from the ledger"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("the sheet reads the closure from the case"),
+		Joined:          room.Nothing[room.Joined]("custody is of one case"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("it stores no account"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("it has no deadline"),
+		Retracted:       room.Nothing[room.Retracted]("sheet and file are made anew from the case"),
+	}
 }
 
 // Sheet says who was responsible for a case from when to when. It asks no witness, and works with the

@@ -11,5 +11,6 @@ func (*Directory) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("free places are counted from the beds"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("a profile names no account"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a profile names no working days"),
+		Retracted:       room.Nothing[room.Retracted]("a question for a place names nobody"),
 	}
 }

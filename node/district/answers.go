@@ -11,5 +11,6 @@ func (r *Register) Answers() rooms.Answers {
 		Joined:          rooms.Nothing[rooms.Joined]("a referral belongs to one case"),
 		ClosedAccount:   rooms.Follows(r.followClosedAccount),
 		ChangedCalendar: rooms.Nothing[rooms.ChangedCalendar]("a partner books nothing"),
+		Retracted:       rooms.Nothing[rooms.Retracted]("a referral keeps the partner's own words"),
 	}
 }

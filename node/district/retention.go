@@ -80,10 +80,11 @@ func cardsByID(tx casework.Tx, ids []string) (cards []Card, err error) {
 // Keepers look after the files of referrals. An erasure cuts their cards loose from the case.
 func (r *Register) Keepers() []rooms.Keeper {
 	return []rooms.Keeper{{
-		Table: table.PartnerReferrals,
-		Label: casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
-		Sweep: r.Sweep,
-		Files: keepDocuments,
+		Table:      table.PartnerReferrals,
+		Label:      casework.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
+		Sweep:      r.Sweep,
+		Files:      keepDocuments,
+		Unfinished: rooms.UnfinishedWhere(table.PartnerReferralCards, func(k Card) (bool, []casework.CaseID) { return k.State == Sent, nil }),
 		Mend: func(ctx context.Context) error {
 			return cmp.Or(r.cfg.Store.Update(ctx, r.passStepsOn), r.cfg.Store.Update(ctx, r.markForReview))
 		},

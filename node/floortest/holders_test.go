@@ -44,3 +44,8 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 		}
 	}
 }
+
+// One sentence for all events hides the event that a feature has forgotten.
+func TestOnlyFeaturesWithoutPersonalDataAnswerAllEventsAtOnce(t *testing.T) {
+	wantCallersListed(t, map[string]string{"serasi/node/room.NothingFollows": "impersonal"}, "testdata/impersonal.txt")
+}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/handoff/internal/outbox"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/room"
 	"serasi/replication/ledger"
 )
 
@@ -38,7 +39,10 @@ func (svc *Service) isMerger(h ledger.Handoff) (bool, error) {
 }
 
 // OfferToSuccessor puts an open or closed case on offer to the balai into which this one has merged.
-func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) error {
+// holders lists who got something of it.
+func (svc *Service) OfferToSuccessor(
+	ctx context.Context, id casework.CaseID, holders func(casework.Tx, casework.Case) ([]room.Holding, error),
+) error {
 	o, err := svc.obstacles.CheckTerms(referral.NewOffer{
 		Kind: referral.Transfer, Cases: []casework.CaseID{id}, To: svc.cfg.Balai, AnswerIn: mergerAnswerIn,
 		Reason: "Penggabungan balai", Wanted: "Mengambil alih berkas", Basis: casework.ByLegalDuty, BasisWhy: "Penggabungan balai",
@@ -49,7 +53,10 @@ func (svc *Service) OfferToSuccessor(ctx context.Context, id casework.CaseID) er
 	var dr draft
 	var b caseload.Bundle
 	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		b, err = svc.exportForSuccessor(tx, &dr, id, o.To)
+		if b, err = svc.exportForSuccessor(tx, &dr, id, o.To); err != nil {
+			return err
+		}
+		b.Succession.Holders, err = holders(tx, b.Case)
 		return err
 	})
 	if err != nil {
@@ -85,6 +92,9 @@ func (svc *Service) exportForSuccessor(tx casework.Tx, dr *draft, id casework.Ca
 		return b, err
 	}
 	if b.Succession, err = caseload.SuccessionOf(tx, b.Case); err != nil {
+		return b, err
+	}
+	if b.Succession.Ties, err = caseload.TiesOf(tx, b.Case); err != nil {
 		return b, err
 	}
 	dr.mark = b.Mark()

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/folder"
 	"serasi/node/membership"
 	"serasi/replication/ledger"
@@ -43,6 +45,13 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 	unfinished, err := c.rooms.Courier.Unfinished()
 	if err != nil {
 		return out, err
+	}
+	work, err := c.rooms.Unfinished()
+	if err != nil {
+		return out, err
+	}
+	for _, kind := range work {
+		unfinished = append(unfinished, string(kind))
 	}
 	err = c.ledger.View(func(v ledger.View) error {
 		realm, _ := v.Realm()
@@ -119,17 +128,8 @@ func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	if err != nil {
 		return out, err
 	}
-	switch {
-	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
-		return out, casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
-	case len(out.Stays) > 0 && out.Stays[0] == "archive":
-		return out, casework.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
-	case len(out.Stays) > 0 && out.Stays[0] == "voter":
-		return out, casework.Conflict.Because("this balai is the only voter: the ledger would end with it")
-	case len(out.Stays) > 0 && out.Stays[0] == "version":
-		return out, refusal(ledger.NotInForce)
-	case len(out.Stays) > 0:
-		return out, casework.Conflict.Because("orders, requests, lists or messages with other balai are still open; end them first")
+	if err := checkMayLeave(out); err != nil {
+		return out, err
 	}
 	if err := m.record(ctx, by, "leave"); err != nil {
 		return out, err
@@ -145,4 +145,22 @@ func (m *Member) Leave(ctx context.Context, by casework.Actor, code casework.Bal
 	out, err = c.membership()
 	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
 	return out, err
+}
+
+func checkMayLeave(out membership.Membership) error {
+	switch {
+	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
+		return casework.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
+	case len(out.Stays) > 0 && out.Stays[0] == "archive":
+		return casework.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
+	case len(out.Stays) > 0 && out.Stays[0] == "voter":
+		return casework.Conflict.Because("this balai is the only voter: the ledger would end with it")
+	case len(out.Stays) > 0 && out.Stays[0] == "version":
+		return refusal(ledger.NotInForce)
+	case len(out.Stays) > 0 && slices.Contains(table.Works, table.Work(out.Stays[0])):
+		return casework.Conflict.Because("work that only this server has is still open; serasi leave --dry-run lists it")
+	case len(out.Stays) > 0:
+		return casework.Conflict.Because("orders, requests, lists or messages with other balai are still open; end them first")
+	}
+	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
 	"serasi/node/folder"
@@ -49,6 +50,7 @@ type Rooms struct {
 	Tracer       *trace.Tracer
 	Fetchable    []Fetchable
 	CaseStates   func() (map[casework.State]int, error)                               // counts the local cases
+	Unfinished   func() ([]table.Work, error)                                         // by the fates of the tables
 	Keep         func(context.Context, peer.Caller, []byte) ([]byte, error)           // answers a balai that this one keeps
 	Relay        func(context.Context, casework.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
 	Plan         func() health.ServerPlan                                             // when this server is planned to be off

@@ -102,6 +102,7 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	offer.Lines = offer.Lines && !c.closed()
 	c.port.SetOffer(offer)
 	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers(), ReadsRecords: true}
+	way.KeepsHolders = true
 	way.PartTime = c.rooms.Plan().IsPartTime()
 	if err := gossip.StateWay(way); err != nil {
 		c.log.Error("the others are not told how this node is reached", "err", err)

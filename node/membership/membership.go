@@ -53,7 +53,7 @@ type Membership struct {
 	Handoffs  int                `json:"handoffs" doc:"Handoffs with it that are not over"`
 	Waiting   int                `json:"waiting" doc:"Commands that wait in its outbox"`
 	Files     int                `json:"files" doc:"Cases that are open here"`
-	Stays     []string           `json:"stays" doc:"Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version; empty if it can"`
+	Stays     []string           `json:"stays" doc:"Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can"`
 }
 
 // A MemberKey is one of the keys of a node.

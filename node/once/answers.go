@@ -11,9 +11,15 @@ import (
 
 // Answers say what follows here from each fact.
 func (*Book) Answers() room.Answers {
-	answers := room.NothingFollows("an answer that was given stays as it was given")
-	answers.Retracted = room.Follows(dropAnswersAbout)
-	return answers
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("a repeated call gets the answer of the first, for one day"),
+		Handover:        room.Nothing[room.Handover]("a repeated call gets the answer of the first, for one day"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("a repeated call gets the answer of the first, for one day"),
+		Joined:          room.Nothing[room.Joined]("an answer is about the case that was named"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a closed account cannot repeat a call"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("an answer is kept for a day on the clock"),
+		Retracted:       room.Follows(dropAnswersAbout),
+	}
 }
 
 // dropAnswersAbout keeps a repeated call from showing an entry that was entered in error. The call still counts as done.

@@ -11,5 +11,6 @@ func (*Service) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("the line of a trip says who was met on that day"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a trip to the chiefs when its people have left"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a trip may be on any day"),
+		Retracted:       room.Nothing[room.Retracted]("the line of a trip is written before the case, and quotes no entry"),
 	}
 }

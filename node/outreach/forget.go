@@ -18,6 +18,9 @@ func (s *Service) Keepers() []room.Keeper {
 		Label: casework.Label{ID: "Baris dalam daftar penjangkauan", EN: "A line on the list of a trip"},
 		Sweep: s.Sweep,
 		Mend:  s.DropOldWords,
+		Unfinished: room.UnfinishedWhere(table.Trips, func(t tripRow) (bool, []casework.CaseID) {
+			return t.Waiting > 0, nil
+		}),
 		Search: room.Each(table.TripPeople, func(_ casework.Tx, p personRow, r *room.Row) error {
 			r.Cases, r.Names, r.Number, r.Day = append(p.Earlier, p.Case), []string{p.Name}, p.Number, casework.DayOf(p.At.In(s.cfg.Zone))
 			return nil

@@ -272,6 +272,7 @@ func (s *Service) OpenCase(
 
 func (s *Service) registration(t Trip, p PersonMet, in TripIntake) caseload.Registration {
 	r := caseload.Registration{People: make([]caseload.Newcomer, 1)}
+	r.AlreadyWaits = true
 	r.Source, r.Need = "penjangkauan-TRC", cmp.Or(in.Need, strings.TrimSpace(Label(p.Need).ID+". "+p.Note))
 	r.Urgency, r.Basis = casework.NotUrgent, casework.ByPublicTask
 	if p.Urgent {

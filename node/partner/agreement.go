@@ -172,7 +172,7 @@ func (r *Register) DropScan(ctx context.Context, by casework.Actor, code casewor
 
 // Keepers look after reply codes, and the scans of agreements.
 func (*Register) Keepers() []room.Keeper {
-	return []room.Keeper{replyCodes, {Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
+	return []room.Keeper{replyCodes, openReferrals, {Table: table.Partners, Files: func(tx casework.Tx, keep func(string)) error {
 		all, err := stored.Rows[Partner](tx, table.Partners, casework.NodeOwner)
 		for _, p := range all {
 			for _, s := range p.Scans {

@@ -11,5 +11,6 @@ func (*Register) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("a letter belongs to one case"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a letter to the chiefs when its writer has left"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("the term stands in the letter"),
+		Retracted:       room.Nothing[room.Retracted]("package wishes asks somebody to write to a partner that got the entry"),
 	}
 }

@@ -88,3 +88,12 @@ func (r *Register) addresseesOf(tx casework.Tx, c casework.Case) (list []room.Ho
 	}
 	return list, err
 }
+
+// openReferrals keeps a case from moving in a merger until the partner's answer is read, because that answer would
+// come to this balai.
+var openReferrals = room.Keeper{
+	Table: table.Outsides,
+	Unfinished: room.UnfinishedWhere(table.Outsides, func(o referral.Outside) (bool, []casework.CaseID) {
+		return o.State == referral.OutsideSent || o.State == referral.OutsideAnswered, []casework.CaseID{o.Case}
+	}),
+}

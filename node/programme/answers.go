@@ -20,6 +20,7 @@ func (*Service) Answers() room.Answers {
 		Joined:          room.Follows(answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a proposal to the chiefs when its worker has left"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("the term stands in the letter"),
+		Retracted:       room.Nothing[room.Retracted]("a draft reads the case as it is, and package wishes tells of a signed list"),
 	}
 }
 

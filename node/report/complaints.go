@@ -113,6 +113,7 @@ func (svc *Service) Keepers() []room.Keeper {
 			r.Number, r.Day, r.Waits = c.ID, casework.DayOf(c.At.In(svc.cfg.Zone)), c.Answered.IsZero()
 			return nil
 		}),
+		Unfinished: room.UnfinishedWhere(table.Complaints, func(c Complaint) (bool, []casework.CaseID) { return c.Answered.IsZero(), nil }),
 		Erase: func(ctx context.Context, _ room.Who, rows []room.Row) error {
 			return room.Change(ctx, svc.cfg.Store, rows, func(tx casework.Tx, r room.Row) error {
 				c, err := rowOf[Complaint](tx, table.Complaints, r.ID)

@@ -11,5 +11,6 @@ func (s *Service) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("a request belongs to one case"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("a request waits for roles"),
 		ChangedCalendar: room.Follows(s.cancelOnClosedDays),
+		Retracted:       room.Nothing[room.Retracted]("a request keeps the asker's own words, and a code shows the case as it is"),
 	}
 }

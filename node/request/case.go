@@ -91,6 +91,8 @@ func (in CaseFromRequest) registration(said Submission) caseload.Registration {
 			Basis:   casework.ByPublicTask,
 			Source:  "permintaan dari rumah",
 			Need:    said.Need,
+
+			AlreadyWaits: true,
 		},
 	}
 }

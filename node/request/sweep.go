@@ -119,6 +119,9 @@ func (s *Service) Keepers() []room.Keeper {
 		Table: table.PublicRequests,
 		Label: casework.Label{ID: "Permohonan layanan daring", EN: "An online request"},
 		Sweep: s.Sweep,
+		Unfinished: room.UnfinishedWhere(table.RequestCards, func(k storedCard) (bool, []casework.CaseID) {
+			return k.Answered.IsZero() && !k.Deleting && k.To == "", nil // the courier waits for one that was passed on
+		}),
 		Search: room.Each(table.PublicRequests, func(tx casework.Tx, c content, r *room.Row) error {
 			var k storedCard
 			_, err := tx.Get(table.RequestCards, casework.NodeOwner, r.ID, &k)

@@ -82,16 +82,16 @@ type Answers struct {
 	Joined          Answer[Joined]
 	ClosedAccount   Answer[ClosedAccount]
 	ChangedCalendar Answer[ChangedCalendar]
+	Retracted       Answer[Retracted]
 
-	Wish      Answer[Wish]      `answer:"optional"` // a room's part in it is to be a Sharer
-	Retracted Answer[Retracted] `answer:"optional"`
+	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
 }
 
-// NothingFollows answers all facts with one reason.
+// NothingFollows answers all facts with one reason. It is only for a feature that neither holds nor sends personal data.
 func NothingFollows(why string) Answers {
 	return Answers{
 		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
-		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Wish](why), Nothing[Retracted](why),
+		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Retracted](why), Nothing[Wish](why),
 	}
 }
 

@@ -27,6 +27,14 @@ func TestARoomMustAnswerEachFact(t *testing.T) {
 	}
 }
 
+func TestARoomMustAnswerARetraction(t *testing.T) {
+	answers := room.NothingFollows("it keeps nothing")
+	answers.Retracted = room.Answer[room.Retracted]{}
+	if err := new(room.Facts).Reach(answering(answers)); err == nil || !strings.Contains(err.Error(), "fact Retracted") {
+		t.Errorf("a room without that answer: %v", err)
+	}
+}
+
 func TestAFactIsKeptWithAllThatFollowsOrNotAtAll(t *testing.T) {
 	var refusal error
 	writes, fails := room.NothingFollows("none"), room.NothingFollows("none")

@@ -55,24 +55,30 @@ type Thing struct {
 }
 
 // A Holding says that a balai or a partner has got something of a person. It is also the row that the
-// courier writes into table.Holders for each message that names a person.
+// courier writes into table.Holders for each message that names a person, and that a merger moves.
 type Holding struct {
 	Thing
 	Holder  casework.BalaiCode `json:"holder"`
 	Partner string             `json:"partner,omitempty"` // its name; empty for a balai with a node
 	Since   time.Time          `json:"since"`
 
-	Paper   string    `json:"-"` // number of the letter that a partner got
-	Until   time.Time `json:"-"` // of a file: what was written later has not reached it. Zero: all has
-	Idle    bool      `json:"-"` // it came to nothing, so news of the person are not its business
-	Unaware bool      `json:"-"` // the case has a secret that this holder was not given
-	Recalls bool      `json:"-"` // its own room takes it back when the case is restricted or erased, and says no word why
+	Paper   string    `json:"paper,omitempty"` // number of the letter that a partner got
+	Until   time.Time `json:"-"`               // of a file: what was written later has not reached it. Zero: all has
+	Idle    bool      `json:"idle,omitempty"`  // it came to nothing, so news of the person are not its business
+	Unaware bool      `json:"-"`               // the case has a secret that this holder was not given
+	Recalls bool      `json:"-"`               // its own room takes it back when the case is restricted or erased, and says no word why
 
 	Custodian bool `json:"-"` // it is responsible for the case now
 
-	Kinds     []casework.ClaimKind `json:"-"` // that it was given: see Gave
-	Basis     casework.Basis       `json:"-"` // on which a partner got it; empty: consent
-	Entrusted bool                 `json:"-"` // a partner got it when the case was as confidential as it is now, so it may hear corrections
+	Kinds []casework.ClaimKind `json:"kinds,omitempty"` // that it was given: see Gave
+	Basis casework.Basis       `json:"basis,omitempty"` // on which a partner got it; empty: consent
+
+	Entrusted bool `json:"-"` // a partner got it when the case was as confidential as it is now, so it may hear corrections
+
+	// The successor of a merged balai has no rows from which a Share could tell these.
+	Hears      []WishKind         `json:"hears,omitempty"`
+	GivenBy    casework.BalaiCode `json:"givenBy,omitempty"`    // the merged balai
+	FormerCode casework.BalaiCode `json:"formerCode,omitempty"` // of the holder there, as consents name it
 }
 
 // Held is what this balai keeps of a thing that another gave it.

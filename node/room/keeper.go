@@ -33,6 +33,10 @@ type Keeper struct {
 	// OwedTo returns the balai that still wait for something of a case, which its erasure would destroy. It may be nil.
 	OwedTo func(tx casework.Tx, c casework.Case) ([]casework.BalaiCode, error)
 
+	// Unfinished calls see for each row that waits for staff, with the cases that must not move meanwhile. A table
+	// whose fate names work needs it.
+	Unfinished func(tx casework.Tx, see func(cases ...casework.CaseID)) error
+
 	// Sweep destroys what has been kept long enough, once a day. A table with a term needs it.
 	Sweep func(ctx context.Context) error
 	// Mend rewrites, at each start, what an earlier release stored. A restore may bring that back.
@@ -98,6 +102,7 @@ func (ks Keepers) Check(tables []table.Table) (err error) {
 		agree("Search", t.Searched, func(k Keeper) bool { return k.Search != nil })
 		agree("Sweep", t.Days > 0, func(k Keeper) bool { return k.Sweep != nil })
 		agree("Files", t.Files, func(k Keeper) bool { return k.Files != nil })
+		agree("Unfinished", t.Fate.Work != "", func(k Keeper) bool { return k.Unfinished != nil })
 		agree("Opens", t.Codes != "", func(k Keeper) bool { return k.Opens != nil })
 	}
 	return err

@@ -18,6 +18,7 @@ func (s *Service) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("each case keeps its own, and Tidy asks how the joined person stands"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a matter to the chiefs when its lead has left"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("its terms count all days"),
+		Retracted:       room.Nothing[room.Retracted]("what it offers for matching is read again when a claim goes"),
 	}
 }
 

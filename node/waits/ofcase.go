@@ -17,6 +17,7 @@ type CaseFile struct {
 	Handoffs []referral.Handoff // of the case, with the summary of each
 	Stays    []care.Record[care.Stay]
 	Houses   bool               // this balai keeps a register of its beds
+	OldBed   string             // at a merged balai
 	Underway time.Time          // somebody began last then to refer the person elsewhere, and that is not over
 	Balai    casework.BalaiCode // this one
 
@@ -88,7 +89,8 @@ func (f CaseFile) needsBed() bool {
 	givenSince := func(s care.Record[care.Stay]) bool {
 		return s.Balai == f.Balai && (!s.Written.Before(f.Since) || s.Data.Until == "" || s.Handoff != "" && s.Handoff == c.Handoff)
 	}
-	return f.Houses && slices.ContainsFunc(f.Handoffs, cameToStay) && !slices.ContainsFunc(f.Stays, givenSince)
+	isResident := f.OldBed != "" && c.State == casework.Open || slices.ContainsFunc(f.Handoffs, cameToStay)
+	return f.Houses && isResident && !slices.ContainsFunc(f.Stays, givenSince)
 }
 
 // bed is the bed that the person has at this balai, or "".

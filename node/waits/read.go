@@ -205,6 +205,9 @@ func (r *reader) ofCaseSince(c casework.Case, since time.Time) (*entry, error) {
 	if f.Stays, err = stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
 		return nil, err
 	}
+	if _, f.OldBed, err = caseload.MergerArrival(r.tx, c, r.cfg.Balai); err != nil {
+		return nil, err
+	}
 	house, err := r.tx.Last(table.Houses, casework.NodeOwner)
 	if err != nil {
 		return nil, err

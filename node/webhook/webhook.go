@@ -78,5 +78,13 @@ func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
 
 // Answers say that nothing follows here from any fact.
 func (s *Service) Answers() room.Answers {
-	return room.NothingFollows("events follow from what district.Desk tells a partner, which reads the case as it is")
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("events follow from district.Desk, which reads the death from the case"),
+		Handover:        room.Nothing[room.Handover]("events follow from district.Desk, which reads where the case is"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("events follow from district.Desk, which reads the closure from the case"),
+		Joined:          room.Nothing[room.Joined]("an event is about one referral"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a webhook belongs to a partner"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("events are sent on any day"),
+		Retracted:       room.Nothing[room.Retracted]("an event quotes no entry"),
+	}
 }

@@ -258,7 +258,11 @@ func (s *Service) applyDeath(tx casework.Tx, r *row, news News) error {
 
 // Keepers destroy the wishes that have passed their term.
 func (s *Service) Keepers() []room.Keeper {
-	return []room.Keeper{{Table: table.Wishes, Sweep: s.Sweep}}
+	return []room.Keeper{
+		{Table: table.Wishes, Sweep: s.Sweep, Unfinished: room.UnfinishedWhere(table.Wishes, row.waitsForStaff)},
+		{Table: table.Requests, Unfinished: room.UnfinishedWhere(table.Requests, isUnanswered)},
+		{Table: table.Erasures, Unfinished: room.UnfinishedWhere(table.Erasures, isUndecided)},
+	}
 }
 
 // Sweep forgets a wish that nobody has had to do anything about for its term.

@@ -17,19 +17,38 @@ func (s *Service) holders(tx casework.Tx, c casework.Case, kind room.WishKind) (
 	for _, share := range s.shares {
 		if listed = append(listed, share.Posts...); kind == "" || slices.Contains(share.Hears, kind) {
 			some, also := share.Given(tx, c)
+			for i := range some {
+				some[i].Hears = share.Hears
+			}
 			all, err = append(all, some...), errors.Join(err, also)
 		}
 	}
 	noted, also := courier.Holders(tx, c.ID)
 	for _, h := range noted {
-		share, known := s.shareOf(h.Way)
-		hears := kind == "" || slices.Contains(share.Hears, kind) || !known && !isNews(kind)
+		isInherited := h.GivenBy != ""
+		if !isInherited {
+			h.Hears = s.heardBy(h.Way)
+		}
+		hears := kind == "" || slices.Contains(h.Hears, kind)
 		twice := slices.ContainsFunc(all, func(o room.Holding) bool { return o.Holder == h.Holder && o.Thing == h.Thing })
-		if h.Unaware = c.NeedsGrant(); hears && !twice && !slices.Contains(listed, h.Way) {
+		if h.Unaware = c.NeedsGrant(); hears && !twice && (isInherited || !slices.Contains(listed, h.Way)) {
 			all = append(all, h)
 		}
 	}
 	return all, errors.Join(err, also)
+}
+
+// heardBy returns the kinds of wish that can concern what was given in a way.
+func (s *Service) heardBy(way string) []room.WishKind {
+	if share, known := s.shareOf(way); known {
+		return share.Hears
+	}
+	return slices.DeleteFunc(slices.Clone(room.WishKinds), isNews)
+}
+
+// AllHolders returns everybody who has something of a case, for the successor of a merged balai.
+func (s *Service) AllHolders(tx casework.Tx, c casework.Case) ([]room.Holding, error) {
+	return s.holders(tx, c, "")
 }
 
 // An occasion is what decides whom a wish concerns.
@@ -93,6 +112,9 @@ func (s *Service) concerns(r *row, o occasion, h room.Holding) bool {
 // restsOn reports whether a holder has a copy of the consent, or got something under it and has no other.
 func (s *Service) restsOn(o occasion, h room.Holding) bool {
 	to := s.recipient(h.Holder, h.Partner)
+	if h.GivenBy != "" {
+		to = standing.Partner(h.GivenBy, h.FormerCode, h.Partner, casework.ByConsent)
+	}
 	switch {
 	case o.consent.ID == "":
 		return false

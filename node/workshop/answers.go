@@ -27,6 +27,7 @@ func (s *Service) Answers() room.Answers {
 		Joined:          room.Follows(s.answerJoined),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("waits gives a device to whoever else makes them"),
 		ChangedCalendar: room.Follows(s.tellOfClosedDays),
+		Retracted:       room.Nothing[room.Retracted]("an order is withdrawn once its device is no longer in the file"),
 	}
 }
 

@@ -20,7 +20,7 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	before := figures()
 	merged, successor := r.cluster.Of(from.Code), r.cluster.Of(to.Code)
 	r.cluster.Merge(merged, successor)
-	start := merged.Merger()
+	start, rows := merged.Merger(), merged.RowsBeforeMerger()
 	merged.ApproveMerger()
 	successor.ApproveMerger()
 	for now := start; now.Stage != merger.Done; now = merged.Merger() {
@@ -32,6 +32,7 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 			return next.Moved > now.Moved || next.Stage == merger.Done
 		})
 	}
+	rows.CheckMovedTo(successor)
 	successor.GrantAllToHead()
 	r.cluster.Check()
 	r.Logf("a merger moved %d open and %d closed cases", start.Open, start.Closed)

@@ -35,6 +35,7 @@ type Unhoused struct {
 	Admit  bool            `json:"admit,omitempty" doc:"You may give this person a bed"`
 	Bed    ID              `json:"bed,omitempty" doc:"A free bed that is known to suit"`
 	Family int             `json:"family,omitempty" doc:"How many other members of their family are in this case"`
+	OldBed string          `json:"oldBed,omitempty" doc:"House, room and bed at the balai that has merged into this one"`
 }
 
 // A bedNeed says why a case may need a bed, and on which days.

@@ -115,6 +115,9 @@ type Dossier struct {
 	Zone     *time.Location     // of this balai
 	Imported Imported
 	Assessed bool // the social worker has signed the comprehensive assessment; read only for the backlog
+
+	Merged bool   // the case came with a merged balai
+	OldBed string // where the person slept there, until they have a bed here
 }
 
 // Dues returns what is open in the case of d, without its name and without Late:
@@ -177,14 +180,27 @@ func (b *dueCollector) put(x Due) {
 // bedNeed returns the need for a bed that x points to. The task of a residential goal brings its own.
 func (b *dueCollector) bedNeed(x Due) *bedNeed {
 	switch {
-	case x.Kind == DueFeedback:
+	case b.d.OldBed != "": // on every task, so that a resident stays listed until they have a bed
+		return &bedNeed{BedOnArrival, "", "9999-12-31"}
+	case x.Kind == DueFeedback && !b.d.Merged:
 		from := b.received()
 		return &bedNeed{BedOnArrival, from, from.Plus(newcomerDays)}
 	case x.Kind == DueStage && x.Urgency == casework.Within24h:
-		from := b.dayOf(b.d.Case.Opened)
+		from := b.dayOf(b.registered())
 		return &bedNeed{BedForEmergency, from, from.Plus(newcomerDays)}
 	}
 	return x.bed
+}
+
+// registered is when the person came. A merger opens their case anew, but brings nobody to the door.
+func (b *dueCollector) registered() time.Time {
+	at := b.d.Case.Opened
+	for _, s := range b.d.Steps {
+		if b.d.Merged && s.At.Before(at) {
+			at = s.At
+		}
+	}
+	return at
 }
 
 // addDerived adds a derived task. Its id follows from what it is about, so that marking it as done

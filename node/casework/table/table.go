@@ -49,6 +49,8 @@ type Table struct {
 	Stays string // of a case: why it stays behind; empty: it travels, and is in the person's copy
 	Scope Scope  // of a case: whether its rows also count in the other cases of the person
 
+	Fate Fate // at a merger and at leaving: see fates
+
 	Revokes Revocation // what its rows can take away; only a table that holds Nothing may leave it empty
 
 	Searched bool // an erasure must find rows that the keys of the erased cases do not reach

@@ -13,7 +13,15 @@ import (
 
 // Answers returns the handlers of domain events.
 func (*Service) Answers() room.Answers {
-	return room.NothingFollows("each case and the account are checked again when their turn comes")
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("the use case checks each person when their turn comes"),
+		Handover:        room.Nothing[room.Handover]("the use case checks each case when its turn comes"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("the use case checks each case when its turn comes"),
+		Joined:          room.Nothing[room.Joined]("an item is about one case"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("the account is checked again while a batch runs"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a batch runs on any day"),
+		Retracted:       room.Nothing[room.Retracted]("an item keeps its outcome, and quotes no entry"),
+	}
 }
 
 // Keepers returns the hooks for erasure and retention.

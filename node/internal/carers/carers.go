@@ -85,11 +85,19 @@ func (nothingOpen) End(casework.Tx, courier.Thing) error      { return nil }
 
 // Answers say what follows here from each fact.
 func (s *Service) Answers() room.Answers {
-	answers := room.NothingFollows("each question and each answer reads the cases as they are")
-	answers.Handover = room.Follows(func(tx casework.Tx, h room.Handover) error {
-		return caseload.LinkChildrenWhoStay(tx, h.Case, s.cfg.Balai, s.cfg.Now())
-	})
-	return answers
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("each answer reads the carer's case as it is"),
+		Handover:        room.Follows(s.linkChildrenWhoStay),
+		ClosedCase:      room.Nothing[room.ClosedCase]("each answer reads the carer's case as it is"),
+		Joined:          room.Nothing[room.Joined]("each answer reads the person's cases as they are"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("no question waits for an account"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("it asks on any day"),
+		Retracted:       room.Nothing[room.Retracted]("a link quotes no entry"),
+	}
+}
+
+func (s *Service) linkChildrenWhoStay(tx casework.Tx, h room.Handover) error {
+	return caseload.LinkChildrenWhoStay(tx, h.Case, s.cfg.Balai, s.cfg.Now())
 }
 
 // Run asks until ctx ends.

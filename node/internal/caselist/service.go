@@ -34,7 +34,15 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
 // Answers returns the handlers of domain events.
 func (*Service) Answers() room.Answers {
-	return room.NothingFollows("a case is read again when one of its rows changes, and a saved list holds no case")
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("a case is read again when it changes"),
+		Handover:        room.Nothing[room.Handover]("a case is read again when it changes"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("a case is read again when it changes"),
+		Joined:          room.Nothing[room.Joined]("the list has a line for each case"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a saved list holds no case"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("due dates come from the task index"),
+		Retracted:       room.Nothing[room.Retracted]("a case is read again when one of its rows goes"),
+	}
 }
 
 // ask runs f on the cases that match q, while the index is locked. what goes to the audit trail.

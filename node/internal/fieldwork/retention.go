@@ -13,7 +13,15 @@ import (
 
 // Answers returns the handlers of domain events.
 func (*Service) Answers() room.Answers {
-	return room.NothingFollows("the case and the account are checked again whenever a phone asks or an entry is filed")
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("the case is checked when a phone asks or an entry is filed"),
+		Handover:        room.Nothing[room.Handover]("an entry about somebody who was taken along follows their case"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("the case is checked when a phone asks or an entry is filed"),
+		Joined:          room.Nothing[room.Joined]("an entry is filed in the case that it names"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("an entry of a closed account waits for a decision"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a pack expires after calendar days"),
+		Retracted:       room.Nothing[room.Retracted]("no phone can be reached; its copy stays until the pack is renewed or expires"),
+	}
 }
 
 // Keepers returns the hooks for erasure and retention.
@@ -23,6 +31,7 @@ func (s *Service) Keepers() []room.Keeper {
 		{
 			Table: table.FieldEntries, Label: casework.Label{ID: "Isian dari lapangan", EN: "Entry from the field"},
 			Search: room.Each(table.FieldCards, s.whoIsIn), Erase: s.erase,
+			Unfinished: room.UnfinishedWhere(table.FieldCards, func(c Card) (bool, []casework.CaseID) { return true, []casework.CaseID{c.Case} }),
 		},
 	}
 }

@@ -85,6 +85,7 @@ func (a *attempt) register(ctx context.Context) error {
 	} else if err := a.checkNoDuplicate(ctx, in.Claims); err != nil {
 		return err
 	}
+	in.AlreadyWaits = true
 	registration := caseload.Registration{Intake: in, People: []caseload.Newcomer{{}}}
 	_, err := a.cfg.Cases.Forms().RegisterWith(ctx, a.by, registration, a.afterRegistration)
 	return err

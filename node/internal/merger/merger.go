@@ -30,7 +30,7 @@ const (
 // Handoffs moves single cases. handoff.Service is one.
 type Handoffs interface {
 	Level() bool
-	OfferToSuccessor(context.Context, casework.CaseID) error
+	OfferToSuccessor(context.Context, casework.CaseID, func(casework.Tx, casework.Case) ([]room.Holding, error)) error
 	MergerTransfers(other casework.BalaiCode) (open []casework.HandoffID, arrived int, err error)
 	AdvanceMergerTransfer(context.Context, casework.HandoffID) error
 }
@@ -51,9 +51,12 @@ type Config struct {
 	// CaseStates counts the cases here, and BalaiName says what a balai is called.
 	CaseStates func() (map[casework.State]int, error)
 	BalaiName  func(casework.BalaiCode) string
-	// IsUpgraded reports whether a member's release knows mergers. An earlier one would reopen closed cases.
+	// IsUpgraded reports whether a member's release takes all that moves. An earlier one would drop some of it.
 	IsUpgraded func(casework.BalaiCode) (upgraded, known bool)
 	Tell       func(casework.Tx, access.Notice, ...casework.UserID) error
+	// Keepers know the unfinished work, and Holders who got something of a case.
+	Keepers func() room.Keepers
+	Holders func(casework.Tx, casework.Case) ([]room.Holding, error)
 }
 
 // A Service follows the mergers in which this balai takes part.
@@ -118,6 +121,8 @@ type Merger struct {
 	Closed       int           `json:"closed"`
 	Blocked      int           `json:"blocked" doc:"How many of these wait for a person"`
 	BlockedCases []BlockedCase `json:"blockedCases,omitempty" doc:"The first 50 of them that you may read"`
+
+	Unfinished []table.Work `json:"unfinished,omitempty" doc:"At the merged balai: work that keeps it from leaving"`
 }
 
 // A BlockedCase cannot move until somebody has done what Why says.
@@ -142,7 +147,16 @@ func (s *Service) List(ctx context.Context, by casework.Actor) ([]Merger, error)
 		}
 		return err
 	})
+	if own := slices.IndexFunc(list, func(m Merger) bool { return m.From == s.cfg.Balai }); err == nil && own >= 0 {
+		list[own].Unfinished, err = s.Unfinished()
+	}
 	return stored.UnlessFailed(list, err)
+}
+
+// Unfinished returns the kinds of work that keep this balai from leaving, with or without a merger.
+func (s *Service) Unfinished() ([]table.Work, error) {
+	backlog, err := s.cfg.Keepers().Backlog(s.cfg.Store)
+	return backlog.Work, err
 }
 
 func (s *Service) describe(r record) Merger {

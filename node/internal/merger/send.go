@@ -1,13 +1,11 @@
 package merger
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"time"
 
-	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -40,10 +38,21 @@ func (s *Service) send(ctx context.Context, r *record) error {
 	if moved == 0 { // the other head may not have approved yet, and staff go on working meanwhile
 		free = 1 - p.underWay
 	}
+	return s.offerNext(ctx, r.To, free)
+}
+
+func (s *Service) offerNext(ctx context.Context, to casework.BalaiCode, free int) error {
+	if free <= 0 || len(s.queue) == 0 {
+		return nil
+	}
+	backlog, err := s.cfg.Keepers().Backlog(s.cfg.Store)
+	if err != nil {
+		return err
+	}
 	for ; free > 0 && len(s.queue) > 0 && ctx.Err() == nil; free-- {
 		id := s.queue[0]
 		s.queue = s.queue[1:]
-		s.noteOutcome(id, s.offer(ctx, id))
+		s.noteOutcome(id, s.offer(ctx, id, to, backlog.Cases[id]))
 	}
 	return nil
 }
@@ -91,23 +100,18 @@ func casesToMove(tx casework.Tx) ([]casework.CaseID, error) {
 	return slices.Concat(closed[:first], open, closed[first:]), err
 }
 
-func (s *Service) offer(ctx context.Context, id casework.CaseID) error {
-	if err := s.cfg.Store.View(func(tx casework.Tx) error { return checkDuties(tx, id) }); err != nil {
-		return err
-	}
-	return s.cfg.Handoffs.OfferToSuccessor(ctx, id)
-}
-
-// checkDuties keeps a case here while the person waits for something that does not travel with it.
-func checkDuties(tx casework.Tx, id casework.CaseID) error {
-	requests, requestsErr := stored.Rows[access.SubjectRequest](tx, table.Requests, id)
-	erasures, erasuresErr := stored.Rows[access.Erasure](tx, table.Erasures, casework.NodeOwner)
-	isOpen := func(r access.SubjectRequest) bool { return r.Done.IsZero() }
-	isPending := func(e access.Erasure) bool {
-		return e.Done.IsZero() && e.Dropped.IsZero() && slices.Contains(e.Cases, id)
-	}
-	if slices.ContainsFunc(requests, isOpen) || slices.ContainsFunc(erasures, isPending) {
+// offer keeps a case here while the person waits for something that does not move with it.
+func (s *Service) offer(ctx context.Context, id casework.CaseID, to casework.BalaiCode, waitsFor table.Work) error {
+	switch waitsFor {
+	case "":
+		return s.cfg.Handoffs.OfferToSuccessor(ctx, id, s.holdersFor(to))
+	case table.PrivacyWork:
 		return casework.Conflict.Because("a data subject request or an erasure is still open; finish it first")
+	case table.EntryWork:
+		return casework.Conflict.Because("an entry from the field waits for a decision; file or discard it first")
+	case table.OutsideWork:
+		return casework.Conflict.Because("a referral to a partner is still open; close or recall it first")
+	default:
+		return casework.Conflict.Because("work on this case is still open; finish it first")
 	}
-	return cmp.Or(requestsErr, erasuresErr)
 }

@@ -43,9 +43,15 @@ func New(base room.Base, cases *caseload.Cases) *Service { return &Service{base:
 
 // Answers returns the handlers of domain events.
 func (*Service) Answers() room.Answers {
-	answers := room.NothingFollows("every list is read from the beds and enrolments as they are")
-	answers.Retracted = room.Follows(dropRetractedPortrait)
-	return answers
+	return room.Answers{
+		Death:           room.Nothing[room.Death]("a death frees the bed, from which the lists are read"),
+		Handover:        room.Nothing[room.Handover]("a handover frees the bed, from which the lists are read"),
+		ClosedCase:      room.Nothing[room.ClosedCase]("a closure frees the bed, from which the lists are read"),
+		Joined:          room.Nothing[room.Joined]("joining leaves one bed, from which the lists are read"),
+		ClosedAccount:   room.Nothing[room.ClosedAccount]("a closed account cannot open its house"),
+		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a house has shifts on every day"),
+		Retracted:       room.Follows(dropRetractedPortrait),
+	}
 }
 
 // A request is the transaction of one use case.

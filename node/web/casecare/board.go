@@ -168,6 +168,13 @@ func bedsWhere(houses []care.HouseView, wanted func(care.BedView) bool) (beds []
 	return beds
 }
 
+func (v *visit) whyUnhoused(p care.Unhoused) string {
+	if p.OldBed != "" {
+		return v.T("merger.oldbed", "place", p.OldBed)
+	}
+	return v.T("care.board.reason." + p.Reason)
+}
+
 // admitActs give a person the suggested bed with one click, or lead to the choice of a bed.
 func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 	if !p.Admit || len(bedsWhere(houses, care.BedView.Free)) == 0 {

@@ -102,9 +102,9 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 							return templ_7745c5c3_Err
 						}
 						var templ_7745c5c3_Var5 string
-						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(format.JoinNonEmpty(v.T("care.board.reason."+p.Reason), v.AgeAndSex(casework.Card{Age: p.Age, Sex: p.Sex})))
+						templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(format.JoinNonEmpty(v.whyUnhoused(p), v.AgeAndSex(casework.Card{Age: p.Age, Sex: p.Sex})))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 30, Col: 117}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/board.templ`, Line: 30, Col: 99}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 						if templ_7745c5c3_Err != nil {
@@ -355,7 +355,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, p := range board.Unhoused[1:] {
-					templ_7745c5c3_Err = ui.NewsItem(p.Name, ui.NewsProps{Href: paths.Case(p.Case, "hunian/masuk"), Note: v.T("care.board.reason." + p.Reason)}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.NewsItem(p.Name, ui.NewsProps{Href: paths.Case(p.Case, "hunian/masuk"), Note: v.whyUnhoused(p)}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
