@@ -108,7 +108,7 @@ func (n *Node) openMember() error {
 		Directory:    n.directory,
 		Courier:      n.courier,
 		Tracer:       n.tracer,
-		CaseStates:   n.cases.States,
+		CaseStates:   n.mergers.CountCases,
 		Unfinished:   n.mergers.Unfinished,
 		Keep:         n.keeping.Answer,
 		Relay:        n.doors.gate.Hear,

@@ -56,6 +56,9 @@ func TestOnlyAccessOpensACode(t *testing.T) {
 	tables := src.tableNames()
 	src.eachCall(func(call *ast.CallExpr) {
 		fun := types.ExprString(call.Fun)
+		if strings.Contains(src.fset.Position(call.Pos()).Filename, "node/casework/table/") { // it only declares
+			return
+		}
 		for _, arg := range call.Args {
 			name := tables[strings.TrimPrefix(types.ExprString(arg), "table.")]
 			if name != "" && name.Table().Codes != "" && !strings.HasSuffix(fun, ".Put") && !strings.HasSuffix(fun, ".Delete") {

@@ -42,6 +42,9 @@ func testAMerger(t *testing.T) {
 		}
 		return m.Stage == merger.Done
 	})
+	if m, err := old.SignIn("admin").Membership(t.Context()); err != nil || slices.Contains(m.Stays, "archive") {
+		t.Errorf("erased cases keep the merged balai from leaving: %v, %v", m.Stays, err)
+	}
 	for was, is := range rows.CheckMovedTo(heir) {
 		if p := w.caseOf[was]; p != nil {
 			w.cases[away], w.caseOf[is], w.ownerOf[is], w.sideCases[is] = append(w.cases[away], is), p, p, w.sideCases[was]
@@ -73,7 +76,9 @@ func finishWhatHoldsCases(b *nodetest.Balai) {
 	for _, o := range open.Items {
 		b.Must("head", http.MethodPost, "/outside/"+string(o.ID)+"/recall", map[string]string{"text": "balai digabung"}, nil)
 	}
-	for _, e := range b.WaitingEntries("head") {
-		b.Must("head", http.MethodPost, "/field/entries/"+e.ID+"/discard", nil, nil)
+	for _, login := range []string{"supervisor", "worker"} {
+		for _, e := range b.WaitingEntries(login) {
+			b.Must(login, http.MethodPost, "/field/entries/"+e.ID+"/discard", nil, nil)
+		}
 	}
 }

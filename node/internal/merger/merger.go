@@ -64,7 +64,8 @@ type Service struct {
 	cfg  Config
 	wake chan struct{}
 
-	queue []casework.CaseID // still to be offered; only Run uses it
+	queue   []casework.CaseID // still to be offered; only Run uses it
+	counted recount           // likewise
 
 	mu       sync.Mutex
 	progress map[casework.BalaiCode]progress // by the merged balai

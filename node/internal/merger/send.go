@@ -20,7 +20,7 @@ const (
 // send offers the next cases to the successor.
 func (s *Service) send(ctx context.Context, r *record) error {
 	open, moved, transfersErr := s.cfg.Handoffs.MergerTransfers(r.To)
-	states, err := s.cfg.CaseStates()
+	states, err := s.casesLeft(len(open)+len(s.queue) > 0)
 	if err := errors.Join(transfersErr, err); err != nil {
 		return err
 	}
