@@ -81,7 +81,7 @@ func checkInherited(h room.Holding) []casework.Fault {
 	f.Need("partner", h.Partner, casework.MaxText)
 	f.Text("ref", h.Way+h.Ref+h.Proof+h.Paper+string(h.FormerCode)+string(h.Basis), casework.MaxText)
 	if h.Way == room.TheFile {
-		f.Addf("way", "is not valid")
+		f.Addf("way", "cannot be the case file")
 	}
 	return f
 }

@@ -63,7 +63,7 @@ func (t Tie) check() []casework.Fault {
 		f.Within("judgement", t.Judgement.Check())
 	}
 	if len(t.Relations) > len(RelationKinds) || slices.ContainsFunc(t.Relations, func(r Relation) bool { return !r.IsWellFormed() }) {
-		f.Addf("relations", "is not valid")
+		f.Addf("relations", "has a relation that is not well formed")
 	}
 	return f
 }

@@ -26,6 +26,13 @@ func testAMerger(t *testing.T) {
 		}
 	}
 	for _, p := range w.people {
+		if p.fate.name == "erased" {
+			file, err := old.Case(casework.CaseID(p.knows["cases"]))
+			if err != nil {
+				t.Fatal(err)
+			}
+			w.cluster.Erased(file.Case)
+		}
 		w.tell(p, chapters(p.fate.after)...)
 	}
 	w.stopIfFailed()

@@ -111,7 +111,7 @@ func testInheritedHolders(t *testing.T) {
 		heir.Must("dpo", http.MethodGet, at+"/holders", nil, &holders)
 		for _, w := range holders.Wishes {
 			for _, l := range w.Lines {
-				if string(w.Kind) == kind && l.State == wishes.ToWrite && l.Via == "" {
+				if string(w.Kind) == kind && l.State == wishes.ToWrite && l.IsPartner && l.Via == "" {
 					names = append(names, l.Name)
 				}
 			}

@@ -32,11 +32,13 @@ type run struct {
 	today   truth.Day
 }
 
-// YEAR_SEEDS lists other seeds, and YEAR_SIZE=full gives the largest balai its real size.
+// YEAR_SEEDS lists other seeds, YEAR_SIZE=full gives the largest balai its real size, and YEAR_SIZE=demo that of the demo.
 func TestEveryFigureOfAYearIsTrue(t *testing.T) {
-	sizes, known := map[string][]simyear.Size{"": simyear.Small(), "full": simyear.Full()}[os.Getenv("YEAR_SIZE")]
+	demo := simyear.Small()
+	demo[0].Clients, demo[0].Residents, demo[0].Admissions, demo[0].ServiceGap, demo[0].FewForms = 560, 80, 120, 120, true
+	sizes, known := map[string][]simyear.Size{"": simyear.Small(), "demo": demo, "full": simyear.Full()}[os.Getenv("YEAR_SIZE")]
 	if !known {
-		t.Fatal("YEAR_SIZE must be empty or full")
+		t.Fatal("YEAR_SIZE must be empty, demo or full")
 	}
 	virtual.Each(t, strings.Fields(cmp.Or(os.Getenv("YEAR_SEEDS"), "1")), func(t *testing.T, name string) {
 		seed, err := strconv.ParseUint(name, 10, 64)
