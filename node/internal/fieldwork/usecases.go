@@ -85,6 +85,7 @@ func (a *attempt) register(ctx context.Context) error {
 		return a.addToCase(writehook.With(ctx, a.aroundAddition))
 	}
 	in.Again, in.Secrecy = a.card.Case, groups
+	in.AlreadyWaits = true
 	registration := caseload.Registration{Intake: in, People: []caseload.Newcomer{{}}}
 	_, err = a.cfg.Cases.Forms().RegisterWith(ctx, a.by, registration, a.afterRegistration)
 	return err
