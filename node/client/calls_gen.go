@@ -356,13 +356,13 @@ func (c *Client) ListConsents(ctx context.Context, id string) (Page[Consent], er
 }
 
 // AddConsent calls POST /api/v1/cases/{id}/consents.
-// Add a consent (one tick of form F4).
+// Add a consent (one tick of form F4), or a refusal.
 func (c *Client) AddConsent(ctx context.Context, id string, in ConsentInput) (Consent, error) {
 	return call[Consent](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/consents", Body: in})
 }
 
 // WithdrawConsent calls POST /api/v1/cases/{id}/consents/{consent}/withdraw.
-// End a consent now; possible in every state of a case.
+// End a consent now, and all others about the same matter; possible in every state of a case.
 func (c *Client) WithdrawConsent(ctx context.Context, id string, consent string) (Consent, error) {
 	return call[Consent](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/consents/" + segment(consent) + "/withdraw"})
 }

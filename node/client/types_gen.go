@@ -1400,7 +1400,6 @@ type ConfirmTimeInput struct {
 
 // Consent is the schema Consent of the OpenAPI document.
 type Consent struct {
-	Refused       bool
 	ID            string    `json:"id"`
 	Case          string    `json:"case"`
 	Scope         string    `json:"scope"`
@@ -1420,14 +1419,15 @@ type Consent struct {
 	By            string    `json:"by"`
 	Balai         string    `json:"balai,omitempty"`
 	Handoff       string    `json:"handoff,omitempty"`
-	Withdrawn     time.Time `json:"withdrawn,omitzero"`
+	Withdrawn     time.Time `json:"withdrawn,omitzero"`      // When it was withdrawn, itself or by a later answer about the same sharing
+	Refused       bool      `json:"refused,omitempty"`       // The answer was no. It counts as withdrawn from its own time on
+	InError       bool      `json:"inError,omitempty"`       // It was entered in error, so its end says nothing about other consents
 	NeedsGuardian bool      `json:"needsGuardian,omitempty"` // A child gave it alone, so it allows nothing
 	Lapses        time.Time `json:"lapses,omitzero"`         // It was given for a child, and ends then because the person has become an adult
 }
 
 // ConsentInput is the schema ConsentInput of the OpenAPI document.
 type ConsentInput struct {
-	Refused   bool
 	At        time.Time `json:"at,omitzero"`        // When it was given; without it: now
 	GivenBy   string    `json:"givenBy,omitempty"`  // person, guardian, family or officer
 	How       string    `json:"how,omitempty"`      // written, spoken, signs, thumbprint, guardian or video
@@ -1437,6 +1437,7 @@ type ConsentInput struct {
 	Partner   string    `json:"partner,omitempty"`  // For sharing with one that runs no node: a hospital, an LKS
 	Purpose   string    `json:"purpose,omitempty"`
 	Recipient string    `json:"recipient,omitempty"` // Code of the balai, for sharing
+	Refused   bool      `json:"refused,omitempty"`   // The answer was no: earlier consents end. For sharing without a recipient, all of them
 	Scope     string    `json:"scope,omitempty"`     // processing, sharing, medical or photo
 	Text      string    `json:"text,omitempty"`      // Version of the consent text
 	Until     time.Time `json:"until,omitzero"`      // When it ends by itself; without it: when it is withdrawn
@@ -2905,7 +2906,7 @@ type GetShiftQuery struct {
 	Case string `url:"case"` // Only this resident
 	Day  string `url:"day"`  // All doses of this day, at most seven days ago
 	Days int    `url:"days"` // How far back the events go; without it: one day
-	With string `url:"with"` // Also the notes of the last 24 hours
+	With string `url:"with"` // notes: also those of the last 24 hours. paper: also who is printed alone
 }
 
 // GetWorklistQuery is the query of [Client.GetWorklist].
@@ -4616,7 +4617,7 @@ type Membership struct {
 	Handoffs  int         `json:"handoffs"` // Handoffs with it that are not over
 	Waiting   int         `json:"waiting"`  // Commands that wait in its outbox
 	Files     int         `json:"files"`    // Cases that are open here
-	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version; empty if it can
+	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can
 }
 
 // Memo is the schema Memo of the OpenAPI document.
@@ -4641,6 +4642,7 @@ type Merger struct {
 	Closed       int           `json:"closed"`
 	Blocked      int           `json:"blocked"`                // How many of these wait for a person
 	BlockedCases []BlockedCase `json:"blockedCases,omitempty"` // The first 50 of them that you may read
+	Unfinished   []string      `json:"unfinished,omitempty"`   // At the merged balai: work that keeps it from leaving
 }
 
 // MergerApproval is the schema MergerApproval of the OpenAPI document.
@@ -6622,6 +6624,7 @@ type Resident struct {
 	Bed       string             `json:"bed"`
 	ReadsFile bool               `json:"readsFile,omitempty"` // You may open the whole case
 	Portrait  bool               `json:"portrait,omitempty"`  // getPortrait has a picture
+	OwnSheet  bool               `json:"ownSheet,omitempty"`  // In dose charts, and with paper: never print this person with others
 	Medicines *ResidentMedicines `json:"medicines,omitempty"` // Only for the nurses, the lead, and carers who give doses
 	Notes     []BriefNote        `json:"notes,omitempty"`     // Those written in the last 24 hours that you may read, oldest first
 }
@@ -7891,6 +7894,7 @@ type Unhoused struct {
 	Admit  bool   `json:"admit,omitempty"`  // You may give this person a bed
 	Bed    string `json:"bed,omitempty"`    // A free bed that is known to suit
 	Family int    `json:"family,omitempty"` // How many other members of their family are in this case
+	OldBed string `json:"oldBed,omitempty"` // House, room and bed at the balai that has merged into this one
 }
 
 // Unreached is the schema Unreached of the OpenAPI document.

@@ -41,7 +41,7 @@ func (w villagers) answerTest(version forms.Ref, section, answer string) {
 
 func (w villagers) wantMatches(by casework.Actor, filter string, want int) {
 	w.T.Helper()
-	ids, err := w.Lists.Matches(w.T.Context(), by, filter)
+	ids, err := w.Lists.Matches(w.T.Context(), by, filter, 100)
 	if err != nil || len(ids) != want {
 		w.T.Errorf("%s finds %d cases by %s, want %d: %v", by.Name, len(ids), filter, want, err)
 	}
