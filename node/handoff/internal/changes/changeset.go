@@ -162,7 +162,8 @@ func setOf(tx casework.Tx, rec record.Record, b caseload.Bundle, to casework.Bal
 		a.Letters = nil // one can still be revoked, and a copy of it could not
 	}
 	a.Documents = slices.DeleteFunc(a.Documents, func(d casework.Document) bool { return d.Sender == to && d.Awaited })
-	return changeSet{Addenda: a, Groups: b.Case.Groups()}, nil
+	// Not Groups: a case that is hidden here at the custodian's word would come back to it as being in every group.
+	return changeSet{Addenda: a, Groups: b.Case.Secrecy}, nil
 }
 
 // within returns what of s may leave. Confidentiality always does, because it only protects.

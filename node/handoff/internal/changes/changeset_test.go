@@ -6,8 +6,11 @@ import (
 	"os"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
 	"serasi/node/handoff/internal/packet"
+	"serasi/node/handoff/internal/record"
 )
 
 func readJSON(text []byte) (changeSet, error) {
@@ -16,6 +19,22 @@ func readJSON(text []byte) (changeSet, error) {
 		return changeSet{}, err
 	}
 	return readSet(&sent)
+}
+
+// The destination can make a case confidential before it has fetched the sender's last changes.
+// It then took every group from the hidden case, which locked out its own staff.
+func TestAHiddenCaseSendsNoGroups(t *testing.T) {
+	err := new(caseworktest.Store).View(func(tx casework.Tx) error {
+		hidden := caseload.Bundle{Case: casework.Case{State: casework.HandedOver, Hidden: true}}
+		set, err := setOf(tx, record.Record{}, hidden, "MGL", caseload.Owed{})
+		if len(set.Groups) > 0 {
+			t.Errorf("it sends %v", set.Groups)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 func FuzzChangeSet(f *testing.F) {
