@@ -23,7 +23,8 @@ func (a caseCalls) paperRoutes() {
 		withParams(func(c call, q Paging) (casework.Page[casework.Note], error) {
 			return cases.Notes(c, c.by, c.caseID(), q.Cursor, q.Limit)
 		}))
-	r.post("/cases/{id}/consents", "addConsent", casework.WriteCase, or(casework.Offer), created).does("Add a consent (one tick of form F4), or a refusal",
+	r.post("/cases/{id}/consents", "addConsent", casework.WriteCase, or(casework.Offer), created).does(
+		"Add a consent (one tick of form F4), or a refusal",
 		withBody(func(c call, b consentInput) (casework.Consent, error) {
 			return cases.AddConsent(c, c.by, c.caseID(), into[casework.Consent](b))
 		}))

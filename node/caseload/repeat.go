@@ -20,7 +20,10 @@ func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent ca
 	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
 		return err
 	}
-	return errors.Join(f.endConsent(&c, f.now), f.noteWithdrawal(c), f.save(true), cs.record(tx, casework.Actor{Via: "node"}, casework.WriteCase, ofConsents, f.c))
+	if err := f.endConsent(&c, f.now); err != nil {
+		return err
+	}
+	return errors.Join(f.noteWithdrawal(c), f.save(true), f.recordAsNode(ofConsents))
 }
 
 // CloseForErasure closes an open case that was erased in the lost time, so that its bed and its places

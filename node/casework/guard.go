@@ -83,8 +83,8 @@ func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, 
 	}))
 }
 
-// Peek is ReadVia that records only a refusal, and the cases of a list whose files were read. It is for what is read before a write that has the
-// line, and for lists that name nobody. A test lists its callers.
+// Peek is ReadVia that records only a refusal, and the cases of a list whose files were read. It is for what is read
+// before a write that has the line, and for lists that name nobody. A test lists its callers.
 func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {

@@ -154,7 +154,7 @@ func (a Commands) caseConsent() *cobra.Command {
 	f.StringVar(&in.GivenBy, "given-by", "person", "person, guardian, family, officer")
 	f.StringVar(&in.Witness, "witness", "", a.T("saksi", "witness"))
 	f.StringVar(&in.Text, "text", "", a.T("versi naskah persetujuan", "version of the consent text"))
-	f.BoolVar(&in.Refused, "refused", false, a.T("jawabannya tidak: persetujuan sebelumnya berakhir", "the answer was no: earlier consents end"))
+	f.BoolVar(&in.Refused, "refused", false, a.T("menolak: persetujuan sebelumnya berakhir", "a refusal: earlier consents end"))
 	f.StringVar(&withdraw, "withdraw", "", a.T("id persetujuan yang ditarik", "id of the consent to end"))
 	return cmd
 }
