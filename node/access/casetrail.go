@@ -27,7 +27,7 @@ const listReadsPrefix = "l"
 func (t Trail) indexListed(tx casework.Tx, line casework.Line) error {
 	at := line.At.In(cmp.Or(t.Zone, time.UTC))
 	rowID := listReadsPrefix + at.Format("0601") + string(line.User)
-	for _, id := range line.Cases.IDs() {
+	for _, id := range line.Covered() {
 		var row listReads
 		found, err := tx.Get(table.AuditByCase, string(id), rowID, &row)
 		if err != nil {
@@ -70,6 +70,9 @@ func LinesOfCase(tx casework.Tx, id casework.CaseID) (numbers []uint64, _ error)
 	slices.Sort(numbers)
 	return numbers, nil
 }
+
+// LineAt reads a line of the trail by its number. The error is *Broken if it is missing.
+func LineAt(tx casework.Tx, seq uint64) (casework.Line, error) { return getLine(tx, seq) }
 
 // listedPart is what the trail of a case calls a read among others.
 const listedPart = "list"

@@ -24,7 +24,7 @@ func TestAListIsInTheTrailOfEachCaseOnceForAReaderAndDay(t *testing.T) {
 		{User: "u1", At: lateEvening.AddDate(0, 1, 1)},      // 13: that day of the next month
 	} {
 		l.Act, l.What, l.Why, l.Outcome = "find", "figure", "digest", casework.Done
-		l.Case, l.Person, l.Cases = "c2", "p2", casework.CaseSetOf("c1", "erased")
+		l.Case, l.Person, l.Cases = "c2", "p2", "c1 erased"
 		if err := m.Update(t.Context(), func(tx casework.Tx) error { return trail.Record(tx, l) }); err != nil {
 			t.Fatal(err)
 		}
@@ -58,7 +58,7 @@ func TestAListIsInTheTrailOfEachCaseOnceForAReaderAndDay(t *testing.T) {
 
 func TestACaseCannotBeTakenOutOfALineUnseen(t *testing.T) {
 	m := newMemory()
-	record(t, m, casework.Line{User: "u1", Outcome: casework.Done, Cases: casework.CaseSetOf("c1", "c2")})
+	record(t, m, casework.Line{User: "u1", Outcome: casework.Done, Cases: "c1 c2"})
 	if _, _, err := (access.Trail{}).Verify(m, 1); err != nil {
 		t.Fatal(err)
 	}

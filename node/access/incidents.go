@@ -239,7 +239,7 @@ func (s incidentSearch) walk(store casework.Store, t Trail) error {
 // takeAll also takes the cases that a line covers. A list gives out no document.
 func (s incidentSearch) takeAll(line casework.Line) {
 	s.take(line)
-	for _, id := range line.Cases.IDs() {
+	for _, id := range line.Covered() {
 		s.take(casework.Line{At: line.At, User: line.User, Token: line.Token, Case: id, Outcome: line.Outcome})
 	}
 }

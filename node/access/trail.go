@@ -29,7 +29,7 @@ type Trail struct {
 // storedLine is a row of Audit.
 type storedLine struct {
 	casework.Line
-	Covers casework.CaseSet `json:"cases,omitempty"`
+	Covers string `json:"cases,omitempty"`
 }
 
 func storedAs(line casework.Line) storedLine { return storedLine{line, line.Cases} }

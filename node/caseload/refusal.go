@@ -1,19 +1,17 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
-// RefusalPurpose begins the purpose of a refusal, so that older nodes and printed copies show it as one.
-const RefusalPurpose = "Menolak"
+// refusalPurpose begins the purpose of a refusal, so that older nodes and printed copies show it as one.
+const refusalPurpose = "Menolak"
 
 // The answers that the forms for a consent offer.
 const (
@@ -34,14 +32,9 @@ func WithAnswer(answer string, c casework.Consent) casework.Consent {
 	return c
 }
 
-// asRefusal gives c the form in which every release counts it as withdrawn.
 func asRefusal(c casework.Consent) casework.Consent {
-	c.Withdrawn, c.Until = c.At, time.Time{}
-	c.Purpose = strings.TrimSuffix(RefusalPurpose+": "+strings.TrimSpace(c.Purpose), ": ")
-	if c.Scope == casework.ForSharing && c.Recipient == "" {
-		c.Partner = cmp.Or(strings.TrimSpace(c.Partner), casework.Anybody)
-	}
-	return c
+	c.Purpose = strings.TrimSuffix(refusalPurpose+": "+strings.TrimSpace(c.Purpose), ": ")
+	return c.AsRefusal()
 }
 
 // addRefusal is possible in every state of a case, as a withdrawal is.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -85,7 +84,7 @@ func noteEarlierMove(tx casework.Tx, id casework.CaseID, retraction string) erro
 func moveTargetInTrail(tx casework.Tx, row RetractionRow) (casework.CaseID, error) {
 	own, err := retractionLine(tx, row)
 	for seq := own.Seq; seq > 1; seq-- {
-		line, err := stored.Row[casework.Line](tx, table.Audit, casework.NodeOwner, fmt.Sprintf("%016x", seq-1))
+		line, err := access.LineAt(tx, seq-1)
 		if err != nil || line.At.Before(row.At) || line.User == row.By && line.Case == row.Case {
 			return "", err
 		}

@@ -9,17 +9,9 @@ import (
 	"serasi/node/casework/table"
 )
 
-// A CaseSet holds the ids of some cases. It is text, so that a Line can be compared.
-type CaseSet string
-
-// CaseSetOf returns the set of ids.
-func CaseSetOf(ids ...CaseID) CaseSet {
-	return CaseSet(strings.Join(slices.Compact(slices.Sorted(slices.Values(StringsOf(ids...)))), " "))
-}
-
-// IDs returns the ids in their order.
-func (s CaseSet) IDs() (ids []CaseID) {
-	for id := range strings.FieldsSeq(string(s)) {
+// Covered returns the cases of l.Cases.
+func (l Line) Covered() (ids []CaseID) {
+	for id := range strings.FieldsSeq(l.Cases) {
 		ids = append(ids, CaseID(id))
 	}
 	return ids
@@ -50,17 +42,18 @@ func (r *Reader) noteRead(t *table.Table, owner string) {
 	}
 }
 
-// Shown returns the cases that were shown and have no line of their own. Within an auditbatch.Batch it leaves out
-// those that an earlier call has returned, so the caller must record them.
-func (r *Reader) Shown(ctx context.Context) CaseSet {
-	var ids []CaseID
+// Shown returns, for Line.Cases, the cases that were shown and have no line of their own. Within an auditbatch.Batch
+// it leaves out those that an earlier call has returned, so the caller must record them.
+func (r *Reader) Shown(ctx context.Context) string {
+	var ids []string
 	for id := range r.shown {
 		hasLine := id == r.Line.Case || slices.ContainsFunc(r.further, func(l Line) bool { return l.Case == id })
 		if id != "" && !hasLine && r.isFirstRead(ctx, id) {
-			ids = append(ids, id)
+			ids = append(ids, string(id))
 		}
 	}
-	return CaseSetOf(ids...)
+	slices.Sort(ids)
+	return strings.Join(ids, " ")
 }
 
 func (r *Reader) isFirstRead(ctx context.Context, id CaseID) bool {

@@ -107,8 +107,9 @@ type Line struct {
 	// Document is the one that was opened or added; lines of older programs do
 	// not name it.
 	Document DocumentID `json:"document,omitempty"`
-	// Cases are the further cases that the answer showed. Only package access stores them, and no interface gives them out.
-	Cases CaseSet `json:"-"`
+	// Cases are the ids of the further cases that the answer showed, with spaces between them, so that a Line can be
+	// compared. Only package access stores them, and no interface gives them out.
+	Cases string `json:"-"`
 
 	Outcome string `json:"outcome"` // done, denied, refused
 	Why     string `json:"why,omitempty"`

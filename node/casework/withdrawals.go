@@ -1,27 +1,37 @@
 package casework
 
 import (
-	"slices"
+	"cmp"
 	"strings"
+	"time"
 )
 
-// Anybody is the Partner of a refusal to share with any recipient. Older nodes need a recipient in every consent.
-const Anybody = "Semua pihak"
+// anybody is the Partner of a refusal to share with any recipient. Older nodes need a recipient in every consent.
+const anybody = "Semua pihak"
 
 // IsPartner reports whether code is one that a balai gives to its partners.
-func IsPartner(code BalaiCode) bool {
+func (code BalaiCode) IsPartner() bool {
 	return len(code) == 6 && code[0] == 'M' && strings.Trim(string(code[1:]), "0123456789") == ""
 }
 
+// AsRefusal gives c the form in which every release counts it as withdrawn. Without a recipient it is for all.
+func (c Consent) AsRefusal() Consent {
+	c.Refused, c.Withdrawn, c.Until = true, c.At, time.Time{}
+	if c.Scope == ForSharing && c.Recipient == "" {
+		c.Partner = cmp.Or(strings.TrimSpace(c.Partner), anybody)
+	}
+	return c
+}
+
 // RefusesAll reports whether c is a refusal to share with anybody.
-func (c Consent) RefusesAll() bool { return c.Refused && c.Scope == ForSharing && c.Partner == Anybody }
+func (c Consent) RefusesAll() bool { return c.Refused && c.Scope == ForSharing && c.Partner == anybody }
 
 // Concerns reports whether c is an answer about the same thing and recipient as other.
 func (c Consent) Concerns(other Consent) bool {
 	if c.RefusesAll() {
 		return other.Scope == ForSharing
 	}
-	numberedElsewhere := IsPartner(c.Recipient) && c.Balai != "" && other.Balai != "" && c.Balai != other.Balai
+	numberedElsewhere := c.Recipient.IsPartner() && c.Balai != "" && other.Balai != "" && c.Balai != other.Balai
 	return c.sameMatter(other) && !numberedElsewhere
 }
 
@@ -48,16 +58,4 @@ func (c Consent) EndedBy(answers []Consent) Consent {
 		}
 	}
 	return c
-}
-
-// ApplyWithdrawals returns the consents of one case, in which each consent to share is withdrawn if the person
-// has said no since: in that case, or among the answers from elsewhere.
-func ApplyWithdrawals(consents, elsewhere []Consent) []Consent {
-	answers, consents := slices.Concat(consents, elsewhere), slices.Clone(consents)
-	for i, c := range consents {
-		if c.Scope == ForSharing {
-			consents[i] = c.EndedBy(answers)
-		}
-	}
-	return consents
 }

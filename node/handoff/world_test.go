@@ -60,7 +60,7 @@ func (r rows) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 type world struct {
 	older atomic.Bool // each node meets the others as if they ran release 0.5, which lets no changes follow
 
-	shortNames atomic.Bool // and as if they ran 0.4, which refuses a long name of a part
+	shortNames atomic.Bool // and as if they ran 0.4, which finds the name of that part too long
 
 	t     *testing.T
 	fed   ledger.Hash
@@ -376,7 +376,7 @@ func (p peers) FetchPacket(ctx context.Context, from casework.BalaiCode, name st
 	if err := p.err(); err != nil || p.isCut() || source.isCut() || alive.err() != nil {
 		return 0, errors.Join(errors.New("not reachable"), err)
 	}
-	if p.world.shortNames.Load() && len(name) > 64 {
+	if p.world.shortNames.Load() && strings.HasPrefix(name[32:], theChanges) {
 		return 0, casework.Invalid.Because("a handoff id is lower-case hex")
 	}
 	if p.world.older.Load() && strings.HasPrefix(name[32:], theChanges) {

@@ -137,7 +137,7 @@ func (p Details) checkTextsAndDays(f *casework.Checker) {
 }
 
 // IsPartner reports whether code is one that a balai gives to its partners.
-func IsPartner(code casework.BalaiCode) bool { return casework.IsPartner(code) }
+func IsPartner(code casework.BalaiCode) bool { return code.IsPartner() }
 
 // ConsentAt returns a consent as it counts at a balai. Each balai gives its own codes to partners,
 // so such a code in a consent from elsewhere names nobody here.

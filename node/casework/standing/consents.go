@@ -43,12 +43,24 @@ func withWithdrawals(tx casework.Tx, c casework.Case, list []casework.Consent) (
 		return list, nil // spares most cases the look at the person
 	}
 	s, err := Of(tx, c.ID)
-	return casework.ApplyWithdrawals(list, s.elsewhere), err
+	return applyWithdrawals(list, s.elsewhere), err
+}
+
+// applyWithdrawals returns the consents of one case, in which each consent to share is withdrawn if the person
+// has said no since: in that case, or among the answers from elsewhere.
+func applyWithdrawals(consents, elsewhere []casework.Consent) []casework.Consent {
+	answers, consents := slices.Concat(consents, elsewhere), slices.Clone(consents)
+	for i, c := range consents {
+		if c.Scope == casework.ForSharing {
+			consents[i] = c.EndedBy(answers)
+		}
+	}
+	return consents
 }
 
 // Consents is the function Consents for the case of s.
 func (s Standing) Consents() []casework.Consent {
-	return casework.ApplyWithdrawals(s.consents, s.elsewhere)
+	return applyWithdrawals(s.consents, s.elsewhere)
 }
 
 // EndedElsewhere returns the consents to share in the person's other cases that a withdrawal or refusal ends,

@@ -9,7 +9,7 @@ var (
 	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues), revokes(EndedAccess))       // UserID and the grant's own
 	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal, revokesNothing) // UserID and the notice's own
 	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues), revokesNothing)           // acts that need a second person
-	Audit    = ofNobody("audit", "casework.Line", holds(Colleagues), revokesNothing)             // 16 hex digits, counting up from 1
+	Audit    = ofNobody("audit", "access.storedLine", holds(Colleagues), revokesNothing)         // 16 hex digits, counting up from 1
 	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues), revokesNothing)              // who works here, with certificates
 
 	Acknowledgements = ofNobody("acknowledgements", "waits.acknowledgements", holds(Colleagues), personal, revokesNothing) // UserID

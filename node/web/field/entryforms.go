@@ -48,9 +48,10 @@ func (v *visit) serviceQuestions() []forms.Field {
 
 func (v *visit) consentQuestions() []forms.Field {
 	giver, way := consentparts.Choices(v.Visit)
+	answer := consentparts.YesOrNo(v.Visit)
 	scope := choice("scope", v.T("consent.scope"), v.Options("consent.scope", casework.ConsentScopes...))
 	return []forms.Field{
-		required(choice("answer", v.T("consent.answer"), v.Options("consent.answer", caseload.ConsentAnswers...))),
+		required(choice("answer", answer.Label, answer.Options)),
 		onlyIf(required(scope), "answer", caseload.Agrees, caseload.Refuses),
 		onlyIf(required(text("partner", v.T("fieldwork.partner"))), "scope", casework.ForSharing),
 		onlyIf(required(text("purpose", v.T("consent.purpose"))), "answer", caseload.Agrees),

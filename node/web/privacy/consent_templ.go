@@ -10,7 +10,6 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web"
 	"serasi/node/web/internal/consentparts"
@@ -48,7 +47,8 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(form, "answer", v.T("consent.answer"), v.Options("consent.answer", caseload.ConsentAnswers...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			answer := consentparts.YesOrNo(v.Visit)
+			templ_7745c5c3_Err = ui.Picks(form, "answer", answer.Label, answer.Options, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -126,6 +126,11 @@ type Choice struct {
 	Options []ui.Option
 }
 
+// YesOrNo asks whether the person agrees, on the forms that also record a refusal.
+func YesOrNo(v *web.Visit) Choice {
+	return Choice{Label: v.T("consent.answer"), Options: v.Options("consent.answer", caseload.ConsentAnswers...)}
+}
+
 // Choices asks who answered, and how.
 func Choices(v *web.Visit) (giver, way Choice) {
 	giver = Choice{v.T("consent.givenby"), v.Options("consent.givenby", "person", "guardian", "family")}
