@@ -49,7 +49,7 @@ func (s *Service) Count(ctx context.Context, by casework.Actor, q Query, lang ca
 		if err != nil {
 			return err
 		}
-		count, err = matches.count(axes, measure)
+		count, err = matches.count(q, axes, measure)
 		return err
 	})
 	return stored.UnlessFailed(count, err)
@@ -71,8 +71,23 @@ func (c *catalogue) layout(q Query) (axes []*attribute, measure *attribute, err 
 	return axes, measure, err
 }
 
-func (s *selection) count(axes []*attribute, measure *attribute) (CaseCount, error) {
-	count := CaseCount{Total: s.measure(measure)}
+// fewCases is the size up to which a figure tells of single people, so that their audit trails get the read.
+const fewCases = 5
+
+// figure is measure for a figure that is shown.
+func (s *selection) figure(q Query, measure *attribute) CountFigure {
+	s.showIfFew(q)
+	return s.measure(measure)
+}
+
+func (s *selection) showIfFew(q Query) {
+	if n := s.cases.GetCardinality(); n > 0 && n <= fewCases {
+		s.show(q, s.cases.ToArray())
+	}
+}
+
+func (s *selection) count(q Query, axes []*attribute, measure *attribute) (CaseCount, error) {
+	count := CaseCount{Total: s.figure(q, measure)}
 	if measure == nil {
 		count.Scope = s.scope()
 	} else {
@@ -87,13 +102,15 @@ func (s *selection) count(axes []*attribute, measure *attribute) (CaseCount, err
 		return count, casework.Invalid.Because("this table would have more than %d cells: add a filter, or count by one attribute", maxCells)
 	}
 	for _, column := range columns {
+		column.showIfFew(q)
 		count.Columns = append(count.Columns, CountRow{Group: column.shown, Total: column.total})
 	}
 	for _, r := range rows {
+		r.showIfFew(q)
 		line := CountRow{Group: r.shown, Total: r.total}
 		for _, column := range columns {
 			cell := r.narrowed(column.condition, column.cases)
-			line.Cells = append(line.Cells, cell.measure(measure))
+			line.Cells = append(line.Cells, cell.figure(q, measure))
 		}
 		count.Rows = append(count.Rows, line)
 	}

@@ -104,19 +104,22 @@ func (s *Service) page(ctx context.Context, by casework.Actor, q Query, cursor s
 	return stored.UnlessFailed(list, err)
 }
 
-// show puts cases under the audit line if a filter, the order or a column of q goes beyond their cards.
+// show puts cases under the audit line if q goes beyond their cards.
 func (req *request) show(q Query, positions []uint32) {
-	names := append([]string{strings.TrimPrefix(q.Sort, "-")}, q.Columns...)
+	if q.goesBeyondCard() {
+		req.reader.Shows(req.idsOf(positions)...)
+	}
+}
+
+func (q Query) goesBeyondCard() bool {
+	names := slices.Concat([]string{strings.TrimPrefix(q.Sort, "-"), q.Measure}, q.Columns, q.By)
 	for _, c := range q.Conditions {
 		names = append(names, c.Attribute)
 	}
-	beyondCard := func(name string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
 		a := fixedAttribute(name)
-		return name != "" && name != ByName && (a == nil || a.level != onCard)
-	}
-	if slices.ContainsFunc(names, beyondCard) {
-		req.reader.Shows(req.idsOf(positions)...)
-	}
+		return name != "" && name != ByName && name != People && (a == nil || a.level != onCard)
+	})
 }
 
 // plainWorklist recognises the lists that staff open most. The task index keeps them sorted.
