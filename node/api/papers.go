@@ -11,13 +11,14 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 )
 
 func (a caseCalls) paperRoutes() {
 	r, cases := a.chapter("papers"), a.cases
 	r.post("/cases/{id}/notes", "addNote", casework.AddToCase, created).does("Add a note; while the case is on its way, an addendum",
 		withBody(func(c call, b noteInput) (casework.Note, error) {
-			return cases.AddNote(c, c.by, c.caseID(), into[casework.Note](b))
+			return cases.Alarms().AddNote(c, c.by, c.caseID(), into[casework.Note](b), danger.Kind(b.Danger))
 		}))
 	r.get("/cases/{id}/notes", "listNotes", casework.ReadCase).does("Notes, newest first",
 		withParams(func(c call, q Paging) (casework.Page[casework.Note], error) {
@@ -109,6 +110,7 @@ type noteInput struct {
 	Confidential bool      `json:"confidential,omitempty"`
 	Addendum     bool      `json:"addendum,omitempty" doc:"You know that the case is on its way"`
 	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable at this balai"`
+	Danger       string    `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
 type consentInput struct {

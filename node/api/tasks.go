@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/waits"
 )
 
@@ -22,8 +23,8 @@ func (a careCalls) taskRoutes() {
 	r.post("/cases/{id}/tasks/{task}/done", "finishTask", casework.AddToCase, taskETag).does(
 		"Say that something is done; 409 for the kinds stage, consent, goal and double, which end with their work",
 		withBody(func(c call, b taskDoneInBody) (care.Record[care.Task], error) {
-			if b.Visit {
-				return records.FinishVisit(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
+			if b.Visit || b.Danger != "" {
+				return a.cases.Alarms().FinishVisit(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result, danger.Kind(b.Danger))
 			}
 			return records.FinishTask(c, c.by, c.caseID(), care.ID(c.param("task")), b.Result)
 		}))
@@ -100,6 +101,7 @@ type taskInBody struct {
 type taskDoneInBody struct {
 	Result string `json:"result,omitempty"`
 	Visit  bool   `json:"visit,omitempty" doc:"The task was a visit: save the result as its note"`
+	Danger string `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
 type errandsQuery struct {

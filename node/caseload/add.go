@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -49,12 +50,19 @@ func (cs *Cases) addition(c casework.Case, addendum bool) (additionMode, error) 
 // The error is Frozen if the case is on offer or arriving and n is no addendum,
 // Conflict if it is elsewhere, Invalid, Forbidden or NotFound.
 func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.CaseID, n casework.Note) (casework.Note, error) {
+	return cs.addNote(ctx, by, id, n, "")
+}
+
+func (cs *Cases) addNote(
+	ctx context.Context, by casework.Actor, id casework.CaseID, n casework.Note, fears danger.Kind,
+) (casework.Note, error) {
 	now := cs.now()
-	n.ID, n.Case, n.Written, n.By, n.Balai, n.Corrected, n.Went, n.Version = casework.NoteID(cs.cfg.NewID()), id, now, by.User, cs.cfg.Balai, "", "", 1
+	n.ID, n.Case, n.Written, n.By, n.Balai = cs.newNoteID(by, n.ID), id, now, by.User, cs.cfg.Balai
+	n.Corrected, n.Went, n.Version = "", "", 1
 	if n.At.IsZero() {
 		n.At = now
 	}
-	faults := append(n.Check(), futureTimeFaults(n.At, now)...)
+	faults := slices.Concat(n.Check(), fears.Check(), futureTimeFaults(n.At, now))
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Note{}, err
 	}
@@ -71,7 +79,7 @@ func (cs *Cases) AddNote(ctx context.Context, by casework.Actor, id casework.Cas
 		if err := f.tellColleague(by, n); err != nil {
 			return err
 		}
-		if err := errors.Join(put(f.tx, table.Notes, id, string(n.ID), n), f.noteWritten(n)); err != nil {
+		if err := f.putNote(n, fears); err != nil {
 			return err
 		}
 		return f.save(true)

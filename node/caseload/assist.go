@@ -106,6 +106,7 @@ type OwnNote struct {
 	At         time.Time       `json:"at,omitzero" doc:"When it happened; without it: now"`
 	TellWorker bool            `json:"tellWorker,omitempty" doc:"The social worker gets a task to read it. An incident waits for them anyway"`
 	Corrects   casework.NoteID `json:"corrects,omitempty" doc:"A note of one's own that this one replaces"`
+	Danger     danger.Kind     `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
 // OwnNoteKinds are the kinds of an OwnNote.
@@ -315,7 +316,7 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 	}
 	var faults casework.Checker
 	if faults.OneOf("kind", n.Kind, OwnNoteKinds...); len(faults) == 0 {
-		faults = append(n.Check(), futureTimeFaults(n.At, f.now)...)
+		faults = slices.Concat(n.Check(), in.Danger.Check(), futureTimeFaults(n.At, f.now))
 	}
 	if err := cmp.Or(casework.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
 		return n, err
@@ -326,7 +327,7 @@ func (f *caseTx) addOwnNote(by casework.Actor, in OwnNote) (n casework.Note, err
 			return n, err
 		}
 	}
-	if err := errors.Join(put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.noteWritten(n)); err != nil {
+	if err := f.putNote(n, in.Danger); err != nil {
 		return n, err
 	}
 	return n, f.save(true)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -87,6 +88,17 @@ func (c *AssistedCase) ReadNote(n casework.Note) (*BriefNote, error) {
 func (c *AssistedCase) AddNote(in OwnNote) error {
 	_, err := c.f.addOwnNote(c.by, in)
 	return err
+}
+
+// MakeUrgent gives a note of the user the effects of OwnNote.Danger, unless it has them.
+func (c *AssistedCase) MakeUrgent(note casework.NoteID, fears danger.Kind) error {
+	if err := casework.Faulty(fears.Check()...); err != nil || fears == "" {
+		return err
+	}
+	if err := c.f.incidentWaits(string(note), "", fears); err != nil {
+		return err
+	}
+	return c.f.save(true)
 }
 
 // ReportIncident is Cases.ReportIncident.

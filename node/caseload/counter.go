@@ -3,13 +3,12 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 )
 
 // A Message is what the counter heard from somebody who has a case already. It may be empty.
@@ -77,7 +76,7 @@ func (cs *Cases) tellWorker(tx casework.Tx, by casework.Actor, id casework.CaseI
 	if card, err = cs.cardFor(tx, by, c); err != nil {
 		return c, card, err
 	}
-	if err := cs.keepMessage(tx, by, by, id, m); err != nil || cs.cfg.Tell == nil {
+	if err := cs.keepMessage(tx, by, id, m); err != nil || cs.cfg.Tell == nil {
 		return c, card, err
 	}
 	n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
@@ -96,12 +95,29 @@ func (cs *Cases) FindCard(tx casework.Tx, by casework.Actor, id casework.CaseID)
 // KeepMessage adds a note of by to a case. The caller has asked the gate. The audit line is in the
 // node's name: people read their own lines, and by need not be allowed to know of this case.
 func (cs *Cases) KeepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
-	return cs.keepMessage(casework.AsNode(tx), by, casework.Actor{Via: "node"}, id, m)
+	if m.Text == "" {
+		return nil
+	}
+	return cs.addUnseen(tx, by.User, id, casework.Register, ofNotes, func(f *caseTx) error { return f.addMessage(m) })
+}
+
+// addUnseen lets the node add to a case for somebody who gets nothing of it back, and writes the audit line in its own name.
+func (cs *Cases) addUnseen(
+	tx casework.Tx, by casework.UserID, id casework.CaseID, act casework.Action, what string, add func(*caseTx) error,
+) error {
+	f, err := cs.loadCase(casework.AsNode(tx), id, by)
+	if err != nil {
+		return err
+	}
+	if err := add(f); err != nil {
+		return err
+	}
+	return cs.record(f.tx, casework.Actor{Via: "node"}, act, what, f.c)
 }
 
 // keepMessage writes the text into the case and not into the notice: there it is sealed,
 // read and erased like the rest of the file.
-func (cs *Cases) keepMessage(tx casework.Tx, by, auditedAs casework.Actor, id casework.CaseID, m Message) error {
+func (cs *Cases) keepMessage(tx casework.Tx, by casework.Actor, id casework.CaseID, m Message) error {
 	if m.Text == "" {
 		return nil
 	}
@@ -109,15 +125,25 @@ func (cs *Cases) keepMessage(tx casework.Tx, by, auditedAs casework.Actor, id ca
 	if err != nil {
 		return err
 	}
-	how, err := cs.addition(f.c, true)
+	if err := f.addMessage(m); err != nil {
+		return err
+	}
+	return cs.record(tx, by, casework.Register, ofNotes, f.c)
+}
+
+func (f *caseTx) addMessage(m Message) error {
+	how, err := f.addition(f.c, true)
 	if err != nil {
 		return err
 	}
 	n := m.note(f.now)
-	n.ID, n.Case, n.By, n.Balai = casework.NoteID(cs.cfg.NewID()), id, by.User, cs.cfg.Balai
+	n.ID, n.Case, n.By, n.Balai = casework.NoteID(f.cfg.NewID()), f.c.ID, f.by, f.cfg.Balai
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	if err := put(tx, table.Notes, id, string(n.ID), n); err != nil {
+	if err := f.putNote(n, ""); err != nil {
 		return err
 	}
-	return errors.Join(f.save(true), cs.record(tx, auditedAs, casework.Register, ofNotes, f.c))
+	if danger.Suspected(n.Text) {
+		return f.askToCheck()
+	}
+	return f.save(true)
 }

@@ -109,18 +109,24 @@ func (f *caseTx) signsOfDraft(by casework.Actor, d Draft) (signs []danger.Sign, 
 		if section, _ = s.form.Open(section, forms.Answer{}, f.sightOf(f.tx, by, f.c)); len(section.Fields) == 0 {
 			continue
 		}
-		saved := s.answers[key]
-		typed := forms.Answer{Section: key, Values: section.Clean(d.Fields), Secrecy: section.Secrecy, At: f.now, By: f.by, Balai: f.cfg.Balai}
-		known := s.signsIn(key, saved, all)
-		if len(saved) > 0 { // what was carried over and still stands in the form is no news
-			known = append(known, s.signsIn(key, append(slices.Clone(saved), saved[len(saved)-1]), all)...)
-		}
-		for _, sign := range s.signsIn(key, append(slices.Clone(saved), typed), all) {
-			if !slices.ContainsFunc(known, func(has danger.Sign) bool { return has.ID == sign.ID }) {
-				sign.ID, sign.Draft = typedID(sign.ID), true
-				signs = append(signs, sign)
-			}
-		}
+		signs = append(signs, f.signsOfTyped(s, section, d.Fields, all)...)
 	}
 	return signs, err
+}
+
+// signsOfTyped returns the signs that saving some values in a section would add.
+func (f *caseTx) signsOfTyped(s watchedSheet, section forms.Section, values forms.Values, all []watchedSheet) (signs []danger.Sign) {
+	key, saved := section.Key, s.answers[section.Key]
+	typed := forms.Answer{Section: key, Values: section.Clean(values), Secrecy: section.Secrecy, At: f.now, By: f.by, Balai: f.cfg.Balai}
+	known := s.signsIn(key, saved, all)
+	if len(saved) > 0 { // what was carried over and still stands in the form is no news
+		known = append(known, s.signsIn(key, append(slices.Clone(saved), saved[len(saved)-1]), all)...)
+	}
+	for _, sign := range s.signsIn(key, append(slices.Clone(saved), typed), all) {
+		if !slices.ContainsFunc(known, func(has danger.Sign) bool { return has.ID == sign.ID }) {
+			sign.ID, sign.Draft = typedID(sign.ID), true
+			signs = append(signs, sign)
+		}
+	}
+	return signs
 }

@@ -62,7 +62,10 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		return err
 	}
 	d := Draft{Form: form, Case: id, By: by.User, At: cs.now(), Fields: fields}
-	err = cs.cfg.UpdateOwn(ctx, by, func(tx casework.Tx) error {
+	if err := cs.raiseFromDraft(ctx, by, d); err != nil { // first, so that no dangerous answer is ever stored without its mark
+		return err
+	}
+	return cs.cfg.UpdateOwn(ctx, by, func(tx casework.Tx) error {
 		if id != "" && caseErased(tx, id) { // a moment ago
 			return errNoCase
 		}
@@ -76,10 +79,6 @@ func (cs *Cases) SaveDraft(ctx context.Context, by casework.Actor, form string, 
 		}
 		return put(tx, table.Drafts, id, draftRow(by.User, form), d)
 	})
-	if err != nil {
-		return err
-	}
-	return cs.raiseFromDraft(ctx, by, d)
 }
 
 // Draft returns what by was typing into a form; it is empty if nothing is kept. People keep drafts

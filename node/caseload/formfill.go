@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	"serasi/node/casework"
@@ -18,17 +17,22 @@ type Filling struct {
 	At      time.Time
 	Answers map[string]forms.Values
 
-	AnyVersion bool // a person has accepted ErrFormChanged
-	OverNewer  bool // a person has accepted ErrNewerAnswers
+	OverNewer bool // a person has accepted ErrNewerAnswers
+
+	// Deprecated: answers are always filed under the version that was filled.
+	AnyVersion bool
 }
 
-// Why a person must decide about a Filling.
-var (
-	ErrFormChanged  = casework.Conflict.Because("the form has changed since it was taken along")
-	ErrNewerAnswers = casework.Conflict.Because("the file has newer answers to this form")
-)
+// ErrNewerAnswers is why a person must decide about a Filling.
+var ErrNewerAnswers = casework.Conflict.Because("the file has newer answers to this form")
 
-// Fill is Begin and a Save of each section in one transaction, on the day on which the answers were given.
+// ErrFormChanged is no longer returned.
+//
+// Deprecated: answers are always filed under the version that was filled.
+var ErrFormChanged = casework.Conflict.Because("the form has changed since it was taken along")
+
+// Fill is Begin and a Save of each section in one transaction, on the day on which the answers were given,
+// and under the version that was filled.
 func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID, in Filling) error {
 	return fs.cs.write(ctx, by, casework.AddToCase, ofAnswers, id, func(f *caseTx) error {
 		form, err := forms.ClassifiedOfCase(f.tx, id, in.Form)
@@ -44,7 +48,13 @@ func (fs *Forms) Fill(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err != nil {
 			return err
 		}
-		return fs.addAnswers(f, by, sheet, form, in)
+		if err := fs.addAnswers(f, by, sheet, form, in); err != nil {
+			return err
+		}
+		if err := f.raiseUnmarked(form, sheet.ID, in); err != nil {
+			return err
+		}
+		return f.save(true)
 	})
 }
 
@@ -76,16 +86,11 @@ func (f *caseTx) continues(s forms.Sheet) bool {
 }
 
 func (f *caseTx) sheetFor(form forms.Form, in Filling) (forms.Sheet, error) {
-	last, err1 := f.lastSheet(form.Code)
-	all, err2 := f.libraryFor(f.tx, f.c)
-	if err := errors.Join(err1, err2); err != nil || f.continues(last) && last.Form == in.Form {
+	last, err := f.lastSheet(form.Code)
+	if err != nil || f.continues(last) && last.Form == in.Form {
 		return last, err
 	}
-	current, _ := forms.Current(all, form.Code, f.now.In(f.cfg.Zone))
-	if !in.AnyVersion && (current.Ref() != in.Form || f.continues(last)) {
-		return last, ErrFormChanged
-	}
-	if last.At.After(in.At) { // an earlier sheet must not begin with later answers
+	if last.At.After(f.eventTime()) { // an earlier sheet must not begin with later answers
 		last = forms.Sheet{}
 	}
 	return f.beginSheet(form, last)

@@ -29,6 +29,8 @@ type IncidentReport struct {
 	Done    string    `json:"done,omitempty" doc:"What was done at once"`
 	Told    string    `json:"told,omitempty" doc:"Who was told. Answers have it at the end of done"`
 	Serious bool      `json:"serious,omitempty" doc:"It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do"`
+
+	Entry casework.NoteID `json:"-"` // of a phone: see newNoteID
 }
 
 // A ReportedIncident is one incident, whoever wrote it and in whichever way.
@@ -70,7 +72,7 @@ const (
 	selfHarm     = "menyakiti diri" // done or feared. Older nodes refuse a note of an unknown event, so only its sign says it
 )
 
-var seriousEvents = []string{selfHarm, "kekerasan", "meninggalkan balai"}
+var seriousEvents = []string{"kekerasan", "meninggalkan balai"}
 
 // IncidentEvents are what an incident can be about.
 func IncidentEvents() []string { return append([]string{selfHarm}, casework.NoteEvents...) }
@@ -92,7 +94,7 @@ func (cs *Cases) ReportIncident(ctx context.Context, by casework.Actor, id casew
 		return err
 	})
 	out := incidentOfNote(n)
-	out.Event, out.Day, out.Waits, out.Serious = in.Event, casework.DayOf(n.At.In(cs.cfg.Zone)), waits, isSerious(in.Event, in.Serious)
+	out.Event, out.Day, out.Waits, out.Serious = in.Event, casework.DayOf(n.At.In(cs.cfg.Zone)), waits, in.Fears() != ""
 	return stored.UnlessFailed(out, err)
 }
 
@@ -100,7 +102,7 @@ func (f *caseTx) reportIncident(by casework.Actor, in IncidentReport) (casework.
 	as, err1 := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
 	how, err2 := f.addition(f.c, true)
 	n := casework.Note{
-		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: f.cfg.Balai,
+		ID: f.newNoteID(by, in.Entry), Case: f.c.ID, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: f.cfg.Balai,
 		Kind: incidentNote, Event: in.Event, Text: in.Account, Place: in.Place,
 		Profession: string(as), Confidential: needsToKnow[as].confidential,
 		Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch, Version: 1,
@@ -112,7 +114,10 @@ func (f *caseTx) reportIncident(by casework.Actor, in IncidentReport) (casework.
 	if err := cmp.Or(err1, err2, casework.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
 		return n, err
 	}
-	return n, errors.Join(put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.incidentWaits(string(n.ID), in.Event, in.Serious), f.save(true))
+	if err := f.putNote(n, in.Fears()); err != nil {
+		return n, err
+	}
+	return n, f.save(true)
 }
 
 func (in IncidentReport) check() []casework.Fault {
@@ -157,21 +162,31 @@ func joinFilled(between string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), between)
 }
 
-// isSerious reports whether an incident marks its person. The dead need no watch.
-func isSerious(event string, said bool) bool {
-	return event != deathEvent && (said || slices.Contains(seriousEvents, event))
+// Fears returns the kind of the mark that an incident raises, or "". The dead need no watch.
+func (in IncidentReport) Fears() danger.Kind {
+	switch {
+	case in.Event == selfHarm:
+		return danger.SuicideThoughts
+	case in.Event != deathEvent && (in.Serious || slices.Contains(seriousEvents, in.Event)):
+		return danger.Incident
+	}
+	return ""
 }
 
-// noteWritten gives a note of an incident its effects. A correction is the same incident.
-func (f *caseTx) noteWritten(n casework.Note) error {
-	if n.Kind != incidentNote {
+// putNote stores a note of the staff. An incident and an urgent note wait for somebody; a correction is the same incident.
+// The caller saves the case.
+func (f *caseTx) putNote(n casework.Note, fears danger.Kind) error {
+	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+		return err
+	}
+	if n.Kind != incidentNote && fears == "" {
 		return nil
 	}
 	notes, err := stored.Rows[casework.Note](f.tx, table.Notes, f.c.ID)
 	if err != nil {
 		return err
 	}
-	return f.incidentWaits(string(firstWording(notes, n)), n.Event, false)
+	return f.incidentWaits(string(firstWording(notes, n)), n.Event, fears)
 }
 
 // firstWording is the id of the note that n corrects, through all corrections.
@@ -186,8 +201,8 @@ func firstWording(notes []casework.Note, n casework.Note) casework.NoteID {
 	return n.ID
 }
 
-// incidentWaits has an incident wait for somebody, and marks the person if it is serious. The caller saves the case.
-func (f *caseTx) incidentWaits(id, event string, serious bool) error {
+// incidentWaits has an incident wait for somebody, and marks the person if anything is feared. The caller saves the case.
+func (f *caseTx) incidentWaits(id, event string, fears danger.Kind) error {
 	r := newRecord(f, danger.Entry{Reported: id})
 	r.ID, r.Handoff = care.ID(signID("reported", id)), f.transferUnderWay()
 	found, err := f.tx.Get(table.Dangers, string(f.c.ID), string(r.ID), new(struct{}))
@@ -197,14 +212,14 @@ func (f *caseTx) incidentWaits(id, event string, serious bool) error {
 	if err == nil && event == deathEvent {
 		err = f.askToConfirmDeath(id)
 	}
-	if err == nil && isSerious(event, serious) {
-		sign := danger.Sign{ID: signID("incident", id), Kind: danger.Incident, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id}
-		if event == selfHarm {
-			sign.Kind = danger.SuicideThoughts
-		}
-		_, err = f.raise(sign)
+	if fears = cmp.Or(fears, IncidentReport{Event: event}.Fears()); err == nil && fears != "" {
+		_, err = f.raise(f.signOfNote(id, fears))
 	}
 	return err
+}
+
+func (f *caseTx) signOfNote(id string, fears danger.Kind) danger.Sign {
+	return danger.Sign{ID: signID("incident", id), Kind: fears, Since: f.now, By: f.by, Balai: f.cfg.Balai, Incident: id}
 }
 
 // WaitingIncidents returns the entries of the incidents in the case of d that nobody has seen to.

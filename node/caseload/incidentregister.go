@@ -16,7 +16,7 @@ type incidentRegister struct{ *recordSheet[care.Incident] }
 func (cs *Cases) incidentSheet() incidentRegister {
 	s := newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) casework.Day { return x.Day }))
 	s.added = func(f *caseTx, r care.Record[care.Incident]) error {
-		return f.incidentWaits(string(r.ID), r.Data.Kind, false)
+		return f.incidentWaits(string(r.ID), r.Data.Kind, "")
 	}
 	return incidentRegister{s}
 }

@@ -22,6 +22,7 @@ type Legacy struct {
 
 	Allergies string        // "": the records do not say
 	Dangers   []danger.Kind // they mark the person, unless the case has ended
+	Doubtful  bool          // a remark may tell of a danger
 }
 
 // FirstStage is the stage of the case on its day of intake.
@@ -85,7 +86,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 			return f.c, Mark{}, err
 		}
 	}
-	if err := f.raiseImported(l.Dangers); err != nil {
+	if err := f.raiseImported(l); err != nil {
 		return f.c, Mark{}, err
 	}
 	if l.House != "" && f.c.State == casework.Open {
@@ -105,12 +106,17 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 }
 
 // raiseImported leaves out ended cases: a register may be years old, and their warning still follows the person.
-func (f *caseTx) raiseImported(kinds []danger.Kind) error {
-	if len(kinds) == 0 || isOver(f.c) {
+func (f *caseTx) raiseImported(l Legacy) error {
+	switch {
+	case isOver(f.c):
+		return nil
+	case len(l.Dangers) == 0 && l.Doubtful:
+		return f.askToCheck()
+	case len(l.Dangers) == 0:
 		return nil
 	}
 	source := ImportedRegister
-	for _, kind := range kinds {
+	for _, kind := range l.Dangers {
 		sign := danger.Sign{ID: signID(ofImport, f.c.Handle, kind), Kind: kind, Since: f.now, By: f.by, Balai: f.cfg.Balai, Form: source}
 		if _, err := f.raise(sign); err != nil {
 			return err
@@ -123,7 +129,7 @@ func (f *caseTx) raiseImported(kinds []danger.Kind) error {
 func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 	steps := []stepRow{{
 		Step:     casework.Step{What: casework.WasOpened, At: at, Stage: l.FirstStage(), Words: begunElsewhere},
-		Imported: care.Imported{At: f.now, Backlog: f.backlogDay(len(l.Dangers) > 0)},
+		Imported: care.Imported{At: f.now, Backlog: f.backlogDay(len(l.Dangers) > 0 || l.Doubtful)},
 	}}
 	if !l.Ended.IsZero() {
 		steps = append(steps, stepRow{Step: casework.Step{

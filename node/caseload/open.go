@@ -63,7 +63,13 @@ func (cs *Cases) openCase(
 	if err != nil {
 		return nil, p, err
 	}
-	return f, p, cmp.Or(f.defaultMode(), f.saveNew(), f.correctFormer(in.Again), cs.notifyOfSearch(tx, by, unseen, f.c.ID))
+	if err := cmp.Or(f.defaultMode(), f.saveNew(), f.correctFormer(in.Again)); err != nil {
+		return f, p, err
+	}
+	if err := f.checkIntake(); err != nil {
+		return f, p, err
+	}
+	return f, p, cs.notifyOfSearch(tx, by, unseen, f.c.ID)
 }
 
 // stampClaims says who wrote the claims down, when and where. What is typed at the

@@ -174,7 +174,7 @@ func (m entryMove) copyDocument(from casework.CaseID, id string, to *caseTx, how
 	return put(to.tx, table.Documents, to.c.ID, string(d.ID), d)
 }
 
-// copyNote keeps the author and the day. A serious incident now marks the right person.
+// copyNote keeps the author and the day. A serious incident or an urgent note now marks the right person.
 func copyNote(from casework.CaseID, e FileEntry, to *caseTx, how additionMode) error {
 	sign := signID("raised", signID("incident", e.rows[len(e.rows)-1].Key))
 	n, err1 := stored.Need[casework.Note](to.tx, table.Notes, from, e.ID, errNoEntry)
@@ -184,12 +184,9 @@ func copyNote(from casework.CaseID, e FileEntry, to *caseTx, how additionMode) e
 	}
 	n.ID, n.Case, n.Written, n.Corrects, n.For = casework.NoteID(to.cfg.NewID()), to.c.ID, to.now, "", ""
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	if err := put(to.tx, table.Notes, to.c.ID, string(n.ID), n); err != nil || n.Kind != incidentNote {
-		return err
+	var fears danger.Kind
+	if raised := mark.Data.Raised; raised != nil {
+		fears = raised.Kind
 	}
-	event, raised := n.Event, mark.Data.Raised
-	if raised != nil && raised.Kind == danger.SuicideThoughts {
-		event = selfHarm
-	}
-	return to.incidentWaits(string(n.ID), event, raised != nil)
+	return to.putNote(n, fears)
 }

@@ -115,6 +115,9 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 	if _, err = f.enrol(by, in); err == nil {
 		err = f.saveNew()
 	}
+	if err == nil {
+		err = f.checkIntake()
+	}
 	if err != nil {
 		return casework.Case{}, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -14,8 +15,14 @@ import (
 // the result is neither lost nor written twice.
 func (k *Care) FinishVisit(
 	ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string,
+) (care.Record[care.Task], error) {
+	return k.finishVisit(ctx, by, id, task, result, "")
+}
+
+func (k *Care) finishVisit(
+	ctx context.Context, by casework.Actor, id casework.CaseID, task care.ID, result string, fears danger.Kind,
 ) (r care.Record[care.Task], err error) {
-	var faults casework.Checker
+	faults := casework.Checker(fears.Check())
 	faults.Need("result", result, casework.MaxText)
 	if err := casework.Faulty(faults...); err != nil {
 		return r, err
@@ -30,12 +37,12 @@ func (k *Care) FinishVisit(
 		if r, err = k.finishTask(f, by, task, ""); err != nil {
 			return err
 		}
-		return f.addVisitNote(by, result)
+		return f.addVisitNote(by, result, fears)
 	})
 	return stored.UnlessFailed(r, err)
 }
 
-func (f *caseTx) addVisitNote(by casework.Actor, text string) error {
+func (f *caseTx) addVisitNote(by casework.Actor, text string, fears danger.Kind) error {
 	how, err := f.addition(f.c, true)
 	if err != nil {
 		return err
@@ -45,10 +52,7 @@ func (f *caseTx) addVisitNote(by casework.Actor, text string) error {
 		At: f.now, Written: f.now, By: by.User, Balai: f.cfg.Balai, Version: 1,
 		Addendum: how.addendum, Handoff: how.under, Epoch: how.epoch,
 	}
-	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
-		return err
-	}
-	if err := f.noteWritten(n); err != nil {
+	if err := f.putNote(n, fears); err != nil {
 		return err
 	}
 	return f.save(true)

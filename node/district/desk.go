@@ -335,6 +335,7 @@ func (d *Desk) Write(ctx context.Context, a Agent, id ID, text string) error {
 func (d *Desk) hearMessage(tx casework.Tx, rec *record, m PartnerMessage, raised escalation) error {
 	tx = casework.AsNode(tx)
 	rec.markUnread(d.now())
+	rec.doubt(d.now(), m.Text)
 	if rec.Case != "" && raised.any() {
 		if err := d.cfg.Cases.Escalate(tx, rec.Case, raised.urgency, raised.groups); err != nil {
 			return err
@@ -364,6 +365,7 @@ func (d *Desk) Visit(ctx context.Context, a Agent, id ID, v care.Visit) error {
 		}
 		rec.file.Visits = append(rec.file.Visits, v)
 		rec.markUnread(d.now())
+		rec.doubt(d.now(), v.Condition, v.Problems, v.Next)
 		// The record has no field for an author from outside, and older nodes must be able to read it.
 		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
 		return cmp.Or(casework.Faulty(f...), d.cfg.Cases.AddOutsideVisit(casework.AsNode(tx), rec.Case, v))

@@ -9,6 +9,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/referral"
 )
 
@@ -186,6 +187,8 @@ type Card struct {
 	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
 	Print      string            `json:"print,omitempty"`      // of what a program handed in, to tell the same message from another
 
+	Doubted time.Time `json:"doubted,omitzero"` // when the partner last wrote words that may tell of a danger
+
 	Labels    Labels `json:"labels,omitempty"`
 	Documents int    `json:"documents,omitempty"` // how many its file has
 	Filed     int    `json:"filed,omitempty"`     // and how many of them its case
@@ -209,6 +212,17 @@ func (k Card) Outsider(balai casework.BalaiCode, name string) caseload.Outsider 
 func (k Card) MayOweNews() bool { return k.Writer == "" && k.Consent != "" && !k.Shredded }
 
 func (k *Card) markUnread(now time.Time) { k.Unread, k.Arrivals = cmp.Or(k.Unread, now), k.Arrivals+1 }
+
+func (k *Card) doubt(now time.Time, words ...string) {
+	if danger.Suspected(words...) {
+		k.Doubted = now
+	}
+}
+
+// MayTellOfDanger reports whether words that may tell of a danger are still unanswered or unread.
+func (k Card) MayTellOfDanger() bool {
+	return !k.Doubted.IsZero() && (k.State == Sent || !k.Unread.IsZero() && !k.Doubted.Before(k.Unread))
+}
 
 // markRead does nothing if more has arrived than the reader saw.
 func (k *Card) markRead(seen int) {

@@ -122,6 +122,7 @@ func (r *room) send(tx casework.Tx, rec *record, at time.Time) error {
 	f.Need("number", rec.file.Number, MaxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
 	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
+	rec.doubt(r.now(), rec.file.Need)
 	return cmp.Or(err, casework.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
 }
 

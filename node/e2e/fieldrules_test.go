@@ -25,7 +25,8 @@ const ownForm = `{"code":"UJI","sections":[{"key":"a","for":{"over":60,"under":1
 	{"key":"r","kind":"rows","required":true,"when":{"field":"constructor","is":["x"]},"fields":[{"key":"y","kind":"yesno"},
 		{"key":"z","kind":"yesno","required":true,"when":{"field":"y","is":["yes"]},"danger":[{"kind":"threat","is":["no"]}]}]}]}],
 	"scores":[{"key":"sum","section":"a","fields":["n","s"],"how":"sum","danger":[{"kind":"violence","atLeast":6}]},
-	{"key":"mean","section":"a","fields":["n","s"],"how":"mean","bands":[{"from":0,"id":"low"},{"from":3,"id":"high"}]},
+	{"key":"mean","section":"a","fields":["n","s"],"how":"mean",
+	"danger":[{"kind":"harm","atLeast":2,"atMost":3},{"kind":"medical","atLeast":4}],"bands":[{"from":0,"id":"low"},{"from":3,"id":"high"}]},
 	{"key":"percent","section":"a","fields":["n","s"],"how":"percent"},{"key":"worst","section":"a","fields":["n","s"],"how":"worst"}]}`
 
 // phoneVerdicts is officeVerdict for all trials, with the phone's rules.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/casework/danger"
 	"serasi/node/exchange/sheet"
 )
 
@@ -99,7 +100,7 @@ func outsideRows(s sheet.Sheet, comments map[int][]string) (rows []ImportRow) {
 func commentsThatMatter(s sheet.Sheet) map[int][]string {
 	byRow := map[int][]string{}
 	for _, c := range s.Comments {
-		if len(signsIn(c.Text, false)) > 0 || mentions(c.Text, dangerPhrases) || mentions(c.Text, allergyPhrases) {
+		if len(signsIn(c.Text, false)) > 0 || mentionsDanger(c.Text) || danger.Affirms(c.Text, allergyPhrases) {
 			byRow[c.Row] = append(byRow[c.Row], c.Text)
 		}
 	}

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -11,48 +10,22 @@ import (
 )
 
 // A column of risks marks the person of an open case as in danger. Words in a note may be about anybody, so they
-// only mark the row.
+// only mark the row and give a task.
 const (
 	markRisk    = "marks this person as at high risk; the supervisor is told, and a safety plan is asked for"
-	markDanger  = "may tell of a risk; this sets no mark of high risk, so have the person assessed"
+	markDanger  = "may tell of a risk; this sets no mark of high risk, but the worker gets a task to check it today"
 	markAllergy = "may tell of an allergy that is not recorded; enter it with the person's medicines"
 )
 
 var (
-	phrasesOfDanger = map[danger.Kind][]string{
-		danger.SuicidePlan:    {"rencana bunuh diri"},
-		danger.SuicideAttempt: {"percobaan bunuh diri", "coba bunuh diri", "suicide attempt"},
-		danger.SuicideThoughts: {
-			"bunuh diri", "gantung diri", "melukai diri", "menyakiti diri", "mengakhiri hidup", "suicid", "suisid", "self harm", "self-harm",
-		},
-		danger.Threat: {"diancam", "ancaman"},
-		danger.Harm:   {"melukai", "mengamuk", "agresif", "mengancam"},
-		danger.Other:  {"bahaya", "kejang", "epilepsi"},
-	}
-	dangerPhrases  = slices.Concat(slices.Collect(maps.Values(phrasesOfDanger))...)
 	highRisk       = wordsOf("tinggi sangattinggi risikotinggi resikotinggi risti high veryhigh berat kritis darurat berisiko beresiko")
 	allergyPhrases = []string{"alergi", "allerg"}
 	riskHeadings   = wordsOf("risiko resiko berisiko beresiko risk risks danger peringatan warning kewaspadaan")
 	noRisk         = wordsOf(`aman rendah low normal disangkal tidakberisiko tidakadarisiko tidakalergi tidakadaalergi
 		tidakadariwayat tidakadariwayatalergi belumdiketahui belumtahu unknown`)
-	afterNegation = wordsOf("ada punya memiliki pernah riwayat ber mem")
 )
 
-// mentions reports whether a text has one of some phrases, other than as in "tidak ada riwayat alergi".
-func mentions(text string, phrases []string) bool {
-	text = strings.ToLower(text)
-	for _, phrase := range phrases {
-		before, rest, found := strings.Cut(text, phrase)
-		for ; found; before, rest, found = strings.Cut(rest, phrase) {
-			clause := before[strings.LastIndexAny(before, ",;.\n")+1:]
-			words := slices.DeleteFunc(foldWords(clause), afterNegation.has)
-			if !negators[cellAt(words, len(words)-1)] {
-				return true
-			}
-		}
-	}
-	return false
-}
+func mentionsDanger(text string) bool { return danger.MentionedIn(text) != "" }
 
 func deniesRisk(cell string) bool { return saysNo(cell) || noRisk[foldKey(cell)] }
 
@@ -68,8 +41,8 @@ func riskColumnsOf(u Upload, signs []signColumn) (all []riskColumn) {
 		heading := strings.Join(words, " ")
 		c := riskColumn{
 			column:    i,
-			ofDanger:  t == "alert" || riskHeadings.any(words) || mentions(heading, dangerPhrases),
-			ofAllergy: mentions(heading, allergyPhrases),
+			ofDanger:  t == "alert" || riskHeadings.any(words) || mentionsDanger(heading),
+			ofAllergy: danger.Affirms(heading, allergyPhrases),
 		}
 		isText := (t == "note" || t == "need" || t == "marks") && !signs[i].isName && !slices.Contains(words, "alamat")
 		if t != Ignored && t != "allergy" && (c.ofDanger || c.ofAllergy || isText) {
@@ -87,10 +60,10 @@ func (r *rowReader) markRisks() {
 		affirmed := (c.ofDanger || c.ofAllergy) && clean(cell) != "" && !deniesRisk(clean(cell))
 		if c.ofDanger && affirmed {
 			r.readDanger(clean(cell))
-		} else if mentions(cell, dangerPhrases) {
-			r.doubt(markDanger)
+		} else if mentionsDanger(cell) {
+			r.doubtDanger()
 		}
-		if c.ofAllergy && affirmed || mentions(cell, allergyPhrases) {
+		if c.ofAllergy && affirmed || danger.Affirms(cell, allergyPhrases) {
 			r.doubt(markAllergy)
 		}
 	}
@@ -98,22 +71,24 @@ func (r *rowReader) markRisks() {
 
 // readDanger is for a cell in a column of risks. One that names no known danger, such as "putus sekolah", only marks the row.
 func (r *rowReader) readDanger(cell string) {
-	kind, named := dangerIn(cell)
+	kind := danger.MentionedIn(cell)
+	named := kind != ""
 	if !named && (saysYes(cell) || highRisk[foldKey(cell)]) {
-		kind, _ = dangerIn(strings.Join(foldWords(r.heading()), " "))
+		kind = danger.MentionedIn(strings.Join(foldWords(r.heading()), " "))
 		named = true
 	}
 	if !named || !r.legacy.Ended.IsZero() {
-		r.doubt(markDanger)
+		r.doubtDanger()
 		return
 	}
 	r.legacy.Dangers = danger.Sorted(append(r.legacy.Dangers, kind.Known()))
 	r.doubt(markRisk)
 }
 
-// dangerIn returns the gravest kind that a text mentions.
-func dangerIn(text string) (danger.Kind, bool) {
-	return casework.First(danger.Kinds, func(k danger.Kind) bool { return mentions(text, phrasesOfDanger[k]) })
+// doubtDanger marks the row, and has the worker of its case check it on the day of the import.
+func (r *rowReader) doubtDanger() {
+	r.doubt(markDanger)
+	r.legacy.Doubtful = true
 }
 
 func (r *rowReader) readAlert(cell string) {

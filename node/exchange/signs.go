@@ -169,7 +169,7 @@ func signsAbove(text string) []string {
 	if slices.Contains(words, "masuk") || slices.Contains(words, "aktif") && !slices.Contains(words, "tidak") && !slices.Contains(words, "non") {
 		signs = secrecyAmong(signs) // "Buku masuk dan keluar" has both
 	}
-	if mentions(strings.Join(words, " "), dangerPhrases) {
+	if mentionsDanger(strings.Join(words, " ")) {
 		signs = append(signs, signDanger)
 	}
 	return signs
@@ -367,7 +367,7 @@ func (r *rowReader) readSigns() {
 	r.column = -1
 	above := r.row.Signs
 	if slices.Contains(above, signDanger) {
-		r.doubt(markDanger)
+		r.doubtDanger()
 	}
 	if slices.ContainsFunc(r.Presence, func(i int) bool { return saysStillHere(cellAt(r.row.Cells, i)) }) { // it knows better
 		above = secrecyAmong(above)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -117,6 +118,11 @@ func allCards(tx casework.Tx) ([]storedCard, error) {
 }
 
 func (r *record) save() error {
+	if !r.Answered.IsZero() {
+		r.Doubted = time.Time{}
+	} else if r.Version == 0 && danger.Suspected(r.Said.Need) {
+		r.Doubted = r.At
+	}
 	r.Version++
 	return errors.Join(
 		r.tx.Put(table.RequestCards, casework.NodeOwner, string(r.ID), r.storedCard),
@@ -127,6 +133,9 @@ func (r *record) save() error {
 func (r *record) addText(t DatedText) {
 	r.Added, r.Unread = newest(append(r.Added, t)), true
 	r.AddedAt = newest(append(r.AddedAt, t.At))
+	if danger.Suspected(t.Text) {
+		r.Doubted = t.At
+	}
 	r.Unfiled++
 	r.Unanswered++
 }

@@ -102,6 +102,7 @@ type Card struct {
 	Gone        bool               `json:"gone,omitempty" doc:"The balai in bounced is no member any more"`
 	Unheard     bool               `json:"unheard,omitempty" doc:"The balai that passed it here has lost it, or is no member any more: the code shows nothing from here"`
 	Network     string             `json:"network,omitempty" doc:"Equal for unanswered requests from one network"`
+	Doubted     time.Time          `json:"doubted,omitzero" doc:"When unanswered words came that may tell of a danger"`
 	Version     uint64             `json:"version"`
 }
 

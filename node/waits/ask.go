@@ -356,7 +356,8 @@ func (x *Index) temporaryRoles(by casework.Actor, now time.Time) (roles []casewo
 func (x *Index) task(d care.Due) Wait {
 	e := Errand{
 		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
-		Due: d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
+		Due:   d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
+		Doubt: isDoubt(d),
 	}
 	if e.Where = d.Place; d.At != "" {
 		e.At, _ = time.ParseInLocation(time.DateOnly+" 15:04", string(d.Due)+" "+d.At, x.cfg.Zone) // else it has no time

@@ -166,7 +166,7 @@ func sectionOf(e Errand, by casework.Actor, now time.Time) string {
 		return SectionRisk
 	case e.Kind == Resting:
 		return SectionResting
-	case e.Urgency == casework.Within3d:
+	case e.Urgency == casework.Within3d, e.Doubt:
 		return SectionUrgent
 	case harm < HarmCare:
 		return SectionPriority

@@ -73,6 +73,7 @@ type Errand struct {
 	At      time.Time          `json:"at,omitzero" doc:"When a task is to happen, if it has a time of day"`
 	Where   string             `json:"where,omitempty" doc:"Where a task is to happen"`
 	Stage   casework.Stage     `json:"stage,omitempty" doc:"The stage that is to be finished"`
+	Doubt   bool               `json:"doubt,omitempty" doc:"Its words may tell of a danger, so somebody checks it on the day on which they came"`
 	Version uint64             `json:"version,omitempty" doc:"Of a case without a worker, unless it is secret"`
 	Unit    string             `json:"unit,omitempty" doc:"Of such a case"`
 	Since   time.Time          `json:"since,omitzero" doc:"Since when it waits"`
@@ -156,7 +157,7 @@ func (e *Errand) tier() tier {
 		return tierRiskCare
 	case e.AtRisk:
 		return tierRiskPaperwork
-	case e.Urgency == casework.Within3d:
+	case e.Urgency == casework.Within3d, e.Doubt:
 		return tierUrgent
 	}
 	return tierOrdinary

@@ -21,7 +21,8 @@ type CaseFile struct {
 	Underway time.Time          // somebody began last then to refer the person elsewhere, and that is not over
 	Balai    casework.BalaiCode // this one
 
-	InBacklog bool // it was imported, and its file is not complete yet
+	InBacklog bool      // it was imported, and its file is not complete yet
+	Doubted   time.Time // the day, in the zone of the balai, on which words that may tell of a danger are to be checked
 }
 
 func isBacklog(d care.Due) bool { return d.Backlog }
@@ -47,6 +48,9 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 			e.Due = e.Since.Add(atOnce)
 		} else if f.InBacklog && e.Kind == NoWorker && e.Urgency == "" { // somebody looks after them already, on paper
 			e.Due = e.Since.Add(week)
+		}
+		if !f.Doubted.IsZero() {
+			e = e.doubting(f.Doubted, f.Doubted.Location())
 		}
 		list = append(list, Wait{Errand: e, For: For{Roles: append(slices.Clone(chiefs), OnDuty), May: casework.Assign}})
 	}

@@ -8,6 +8,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
@@ -37,6 +38,17 @@ const planWithin = 4 * time.Hour
 func (e Errand) isAlarm() bool {
 	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, e.Kind)
 }
+
+// doubting makes e a task for the day on which words came that may tell of a danger.
+func (e Errand) doubting(came time.Time, zone *time.Location) Errand {
+	e.Doubt = true
+	if due := casework.DayOf(came.In(zone)).Plus(1).In(zone).Add(-time.Minute); e.Due.IsZero() || due.Before(e.Due) {
+		e.Due = due
+	}
+	return e
+}
+
+func isDoubt(d care.Due) bool { return d.What == danger.ToCheck }
 
 // A watch is what a marked case asks, and of whom. Each reader sees other signs, so what waits for
 // them is decided when they ask.

@@ -67,6 +67,9 @@ func (r *reader) owedToPartner(t *entry, k district.Card) ([]Wait, error) {
 	if owed == district.OwesReading && !k.ReadBy.IsZero() {
 		e.Since, e.Urgency = k.Unread, urgent(k.Urgency)
 	}
+	if k.MayTellOfDanger() {
+		e = e.doubting(k.Doubted, r.cfg.Zone)
+	}
 	atOnce := []casework.Role{casework.Supervisor, casework.Head, OnDuty}
 	switch {
 	case owed == "" && c != nil && k.MayOweNews():
@@ -74,14 +77,14 @@ func (r *reader) owedToPartner(t *entry, k district.Card) ([]Wait, error) {
 		return []Wait{{Errand: e, Until: time.Unix(1, 0)}}, nil
 	case owed == "":
 		return nil, nil
-	case c != nil && e.Urgency == casework.Within24h:
+	case c != nil && (e.Urgency == casework.Within24h || e.Doubt):
 		return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: atOnce, May: casework.ReadCase}}}, nil
 	case c != nil:
 		return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead)}}, nil
 	case owed == district.OwesAnswer:
 		e.Since, e.Urgency = k.Sent, urgent(k.Urgency)
 	}
-	if e.Urgency == casework.Within24h || len(k.Secrecy) > 0 { // the head may have to give a grant first
+	if e.Urgency == casework.Within24h || e.Doubt || len(k.Secrecy) > 0 { // the head may have to give a grant first
 		return []Wait{{Errand: e, For: For{Roles: atOnce, May: access.AnswerRequests}}}, nil
 	}
 	list := r.staff.escalate(e, access.AnswerRequests, casework.Supervisor, chiefs, due.Add(-within))

@@ -12,7 +12,7 @@ import (
 // Entries from a phone that could not be filed.
 const (
 	FieldEntryWaits  = "field entry"
-	FieldDangerWaits = "field danger" // the person has no risk mark until it is filed
+	FieldDangerWaits = "field danger" // an emergency, also if its person is marked already: only filing shows it to the team
 )
 
 const fieldEntryPath = "/lapangan/isian/"
@@ -26,7 +26,7 @@ func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
 	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].Name, Path: fieldEntryPath + card.ID, Since: card.Received}
 	escalates := card.Received.AddDate(0, 0, caseload.UnfiledDays)
 	if card.Danger {
-		e.Kind = FieldDangerWaits
+		e.Kind, e.Urgency, e.Due = FieldDangerWaits, casework.Within24h, card.Received.Add(atOnce)
 	}
 	first := For{Users: r.staff.active(card.Writer), May: casework.Find, Still: true}
 	if c != nil {
@@ -74,7 +74,7 @@ func (x *Index) protectFieldTasks(tx casework.Tx, by casework.Actor, list []cand
 		case opens && isAsked:
 			out = append(out, f)
 		case !opens && !hasCase && x.cfg.Gate.Check(tx, by, casework.GrantSecrecy, nil) == nil:
-			f.Errand = Errand{Kind: f.Kind, Since: f.Since, Secret: true, Path: "/izin"}
+			f.Errand = Errand{Kind: f.Kind, Since: f.Since, Due: f.Due, Urgency: f.Urgency, Secret: true, Path: "/izin"}
 			out = append(out, f)
 		}
 	}

@@ -3,6 +3,7 @@ package waits
 import (
 	"slices"
 	"strconv"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -24,7 +25,16 @@ func (r *reader) ofPublicRequest(t *entry, q request.Card) ([]Wait, error) {
 		return nil, nil
 	}
 	c, err := r.about(t, q.Case)
-	return ofPublicRequest(q, c, r.staff), err
+	if q.Doubted.IsZero() || q.To != "" {
+		return ofPublicRequest(q, c, r.staff), err
+	}
+	q.WaitsFrom, q.Due = time.Time{}, q.Doubted // also for the chiefs at once, and before its appointment
+	list := ofPublicRequest(q, c, r.staff)
+	for i := range list {
+		list[i].Due = time.Time{}
+		list[i].Errand = list[i].doubting(q.Doubted, r.cfg.Zone)
+	}
+	return list, err
 }
 
 // OfRequest is the errand of a request without an answer.
@@ -76,6 +86,7 @@ func foldRequests(list []candidate) []candidate {
 	n, many := 0, Errand{Kind: ManyRequests, Path: "/kotak"}
 	for _, f := range list {
 		if folds(f) {
+			many.Doubt = many.Doubt || f.Doubt
 			if n++; n == 1 || f.Due.Before(many.Due) {
 				many.Due = f.Due
 			}

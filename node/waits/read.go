@@ -213,6 +213,9 @@ func (r *reader) ofCasework(c casework.Case, since time.Time) (*entry, error) {
 		return t, nil
 	}
 	f := CaseFile{Case: c, Since: since, Balai: r.cfg.Balai, InBacklog: slices.ContainsFunc(t.dues, isBacklog)}
+	if d, doubted := casework.First(t.dues, isDoubt); doubted {
+		f.Doubted = d.Due.In(r.cfg.Zone)
+	}
 	if f.Plans, err = stored.Rows[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
 		return nil, err
 	}

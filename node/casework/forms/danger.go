@@ -2,6 +2,7 @@ package forms
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 
@@ -119,6 +120,7 @@ type Danger struct {
 }
 
 // Dangers returns what is dangerous among the answers to a section of f, each once and in no order.
+// A score counts as soon as it is dangerous whatever its missing answers will be.
 func (f Form) Dangers(section string, rules DangerRules, v Values) (found []Danger) {
 	add := func(question string, fits func(DangerRule) bool) {
 		for _, r := range rules[question] {
@@ -133,8 +135,27 @@ func (f Form) Dangers(section string, rules DangerRules, v Values) (found []Dang
 		}
 		add(key, func(r DangerRule) bool { return slices.ContainsFunc(answers, r.fits) })
 	}
-	for _, score := range f.ScoresOf(section, v) {
-		add("#"+score.Key, func(r DangerRule) bool { return score.Known && r.fitsNumber(score.Value) })
+	s, _ := f.Section(section)
+	for _, score := range f.Scores {
+		if score.Section != section {
+			continue
+		}
+		key := "#" + score.Key
+		low, high, answered := f.scoreRange(score, s, v)
+		add(key, func(r DangerRule) bool { return answered && r.fitsNumber(low) && high <= r.reach(rules[key]) })
 	}
 	return found
+}
+
+// reach returns up to which value r and the rules that adjoin it, such as 10 to 14 and 15 or more, all call a score dangerous.
+func (r DangerRule) reach(all []DangerRule) float64 {
+	if r.AtMost == nil {
+		return math.Inf(1)
+	}
+	for _, next := range all {
+		if next.AtLeast != nil && *next.AtLeast <= *r.AtMost+1 && (next.AtMost == nil || *next.AtMost > *r.AtMost) {
+			return next.reach(all)
+		}
+	}
+	return *r.AtMost
 }

@@ -2,6 +2,7 @@ package forms
 
 import (
 	"math"
+	"slices"
 	"strconv"
 
 	"serasi/node/casework"
@@ -82,24 +83,70 @@ func (f Form) score(score Score, s Section, v Values) Result {
 	if !r.Known {
 		return r
 	}
-	switch score.How {
-	case Mean:
-		r.Value = math.Round(sum/float64(r.Of)*10) / 10
-	case Percent:
-		if most > 0 {
-			r.Value = math.Round(sum / most * 100)
-		}
-	case Worst:
-		r.Value = worst
-	default:
-		r.Value = sum
-	}
+	r.Value = score.valueOf(sum, most, worst)
 	for _, b := range score.Bands {
 		if r.Value >= b.From {
 			r.Meaning = casework.Label{ID: b.ID, EN: b.EN}
 		}
 	}
 	return r
+}
+
+func (score Score) valueOf(sum, most, worst float64) float64 {
+	switch score.How {
+	case Mean:
+		return math.Round(sum/float64(len(score.Fields))*10) / 10
+	case Percent:
+		if most > 0 {
+			return math.Round(sum / most * 100)
+		}
+		return 0
+	case Worst:
+		return worst
+	}
+	return sum
+}
+
+// scoreRange returns the least and the most that a score can come to with its missing answers.
+func (f Form) scoreRange(score Score, s Section, v Values) (low, high float64, answered bool) {
+	if r := f.score(score, s, v); r.Known || r.Answered == 0 {
+		return r.Value, r.Value, r.Known
+	}
+	var most float64
+	for _, key := range score.Fields {
+		field, _ := s.Field(key)
+		highest, points, ok := f.points(field, v.One(key))
+		least, greatest := points, points
+		if !ok {
+			least, greatest = f.pointsRange(field)
+		}
+		low, high, most = low+least, high+greatest, most+highest
+	}
+	return score.valueOf(low, most, 0), score.valueOf(high, most, 0), true
+}
+
+// pointsRange takes a number without a minimum for a count.
+func (f Form) pointsRange(field Field) (least, greatest float64) {
+	if field.Kind == FieldScale || field.Kind == FieldNumber {
+		least, greatest = 0, math.Inf(1)
+		if field.Min != nil {
+			least = *field.Min
+		}
+		if field.Max != nil {
+			greatest = *field.Max
+		}
+		return least, greatest
+	}
+	var all []float64
+	for _, o := range f.options(field) {
+		if o.Points != nil {
+			all = append(all, *o.Points)
+		}
+	}
+	if len(all) == 0 {
+		return 0, 0
+	}
+	return slices.Min(all), slices.Max(all)
 }
 
 // points returns what an answer counts, and the most that one could.

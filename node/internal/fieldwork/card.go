@@ -21,8 +21,8 @@ const (
 	WrongClock   Reason = "clock"
 	DoubtfulDay  Reason = "day"
 	Duplicate    Reason = "duplicate"
-	AfterErasure Reason = "erasure" // the node keeps no name of an erased person, so only people can tell
-	FormChanged  Reason = "form changed"
+	AfterErasure Reason = "erasure"      // the node keeps no name of an erased person, so only people can tell
+	FormChanged  Reason = "form changed" // only of entries that an earlier release held back
 	NewerAnswers Reason = "newer answers"
 	PersonWaits  Reason = "person waits"
 	UnknownCase  Reason = "unknown case"
@@ -48,6 +48,7 @@ type Card struct {
 	Received time.Time          `json:"received"`
 	Taken    bool               `json:"taken,omitempty"` // the person was on the writer's phone, so the entry may follow a handover
 	Danger   bool               `json:"danger,omitempty"`
+	Marked   bool               `json:"marked,omitempty"` // its danger was raised in its case
 	Groups   []casework.Secrecy `json:"groups,omitempty"` // the grants that its content needs
 
 	Doubts   []Reason         `json:"doubts,omitempty"` // found on arrival

@@ -31,14 +31,15 @@ const (
 	KindConsent   EntryKind = "consent"
 	KindSignature EntryKind = "signature"
 	KindPerson    EntryKind = "person"
+	KindIncident  EntryKind = "incident"
 )
 
-var entryKinds = casework.StringsOf(KindVisit, KindService, KindForm, KindPhoto, KindConsent, KindSignature, KindPerson)
+var entryKinds = casework.StringsOf(KindVisit, KindService, KindForm, KindPhoto, KindConsent, KindSignature, KindPerson, KindIncident)
 
 // A FieldEntry is one thing that was done for one person.
 type FieldEntry struct {
 	ID      string          `json:"id" doc:"32 random hex digits"`
-	Kind    EntryKind       `json:"kind" doc:"visit, service, form, photo, consent, signature or person"`
+	Kind    EntryKind       `json:"kind" doc:"visit, service, form, photo, consent, signature, person or incident"`
 	Pack    string          `json:"pack"`
 	Case    casework.CaseID `json:"case,omitempty"`
 	Parent  string          `json:"parent,omitempty" doc:"In place of case: the entry that registers the person"`

@@ -62,8 +62,6 @@ func reasonFor(err error) (Reason, []casework.Fault) {
 	switch {
 	case errors.As(err, &wait):
 		return Reason(wait), nil
-	case errors.Is(err, caseload.ErrFormChanged):
-		return FormChanged, nil
 	case errors.Is(err, caseload.ErrNewerAnswers):
 		return NewerAnswers, nil
 	case len(casework.Faults(err)) > 0:
@@ -184,8 +182,8 @@ func (a *attempt) fileReleased(ctx context.Context) error {
 	return nil
 }
 
-// hold keeps the entry for a decision, unless its person is gone.
-func (a *attempt) hold(tx casework.Tx) error {
+// hold keeps the entry for a decision, unless its person is gone. Its danger does not wait.
+func (a *attempt) hold(tx *casework.Reader) error {
 	if err := a.checkUnsettled(tx); err != nil {
 		return err
 	}
@@ -204,7 +202,12 @@ func (a *attempt) hold(tx casework.Tx) error {
 	}
 	if a.isNew {
 		a.card.Owner = a.card.Case
-		err = tx.Put(table.FieldEntries, string(a.card.Owner), a.card.ID, a.entry)
+		if err := tx.Put(table.FieldEntries, string(a.card.Owner), a.card.ID, a.entry); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, a.card.save(tx))
+	if err := a.markWhileWaiting(tx); err != nil {
+		return err
+	}
+	return a.card.save(tx)
 }

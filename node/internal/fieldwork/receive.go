@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -115,9 +116,10 @@ func (a *attempt) setTime(pack packRow, phoneNow time.Time) {
 // classify notes whether the entry signals danger, and which grants its content needs. It does not rely on the phone for either.
 func (a *attempt) classify(r *casework.Reader) error {
 	e := a.entry
+	a.card.Danger = e.fears() != "" || e.Kind == KindIncident
 	if e.Kind == KindPerson {
-		c := e.intake(a.card.At).Case()
-		a.card.Groups, a.card.Danger = c.Groups(), c.Urgency == casework.Within24h
+		a.card.Groups = e.intake(a.card.At).Case().Groups()
+		a.card.Danger = a.card.Danger || danger.Suspected(e.Values.One("need"))
 	}
 	if e.Kind != KindForm {
 		return nil

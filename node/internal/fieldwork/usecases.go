@@ -18,9 +18,13 @@ func (a *attempt) addToCase(ctx context.Context) (err error) {
 	by.FromField = true
 	switch e.Kind {
 	case KindVisit:
-		_, err = cases.AddNote(ctx, by, id, a.note(e.Values.One("text")))
+		_, err = cases.Alarms().AddNote(ctx, by, id, a.note(e.Values.One("text")), e.fears())
 	case KindPerson:
-		_, err = cases.AddNote(ctx, by, id, a.note(e.personInWords()))
+		_, err = cases.Alarms().AddNote(ctx, by, id, a.note(e.personInWords()), e.fears())
+	case KindIncident:
+		report := e.incident()
+		report.At, report.Entry = at, casework.NoteID(a.card.ID)
+		_, err = cases.ReportIncident(ctx, by, id, report)
 	case KindService:
 		service, faults := e.service(a.day())
 		if faults != nil {
@@ -38,7 +42,7 @@ func (a *attempt) addToCase(ctx context.Context) (err error) {
 		_, err = cases.AddDocument(ctx, by, id, d, bytes.NewReader(e.Picture))
 	case KindForm:
 		err = cases.Forms().Fill(ctx, by, id, caseload.Filling{
-			Form: e.Form, At: at, Answers: e.Answers, AnyVersion: a.card.accepts(FormChanged), OverNewer: a.card.accepts(NewerAnswers),
+			Form: e.Form, At: at, Answers: e.Answers, OverNewer: a.card.accepts(NewerAnswers),
 		})
 	}
 	return err
@@ -46,6 +50,7 @@ func (a *attempt) addToCase(ctx context.Context) (err error) {
 
 func (a *attempt) note(text string) casework.Note {
 	n := casework.Note{Kind: "visit", At: a.card.At, Text: text, FollowUp: a.entry.Values.One("followUp"), Addendum: true}
+	n.ID = casework.NoteID(a.card.ID)
 	if a.writer.ID != a.by.User {
 		n.Activity = "Ditulis di lapangan oleh " + a.writer.Name
 	}

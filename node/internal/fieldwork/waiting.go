@@ -27,7 +27,7 @@ type WaitingEntry struct {
 	Parent string           `json:"parent,omitempty" doc:"The waiting entry that registers its person"`
 	At     time.Time        `json:"at" doc:"When it happened. With the reason clock, this is an estimate"`
 	Danger bool             `json:"danger,omitempty"`
-	Reason Reason           `json:"reason" doc:"Such as duplicate, form changed, clock, writer left or refused"`
+	Reason Reason           `json:"reason" doc:"Such as duplicate, newer answers, clock, writer left or refused"`
 	Faults []casework.Fault `json:"faults,omitempty" doc:"Why its use case refused it"`
 }
 

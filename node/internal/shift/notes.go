@@ -11,6 +11,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/table"
 )
 
@@ -22,8 +23,9 @@ type DailyNotes struct {
 
 // A DailyNote goes into the file of one person.
 type DailyNote struct {
-	Case casework.CaseID `json:"case"`
-	Text string          `json:"text"`
+	Case   casework.CaseID `json:"case"`
+	Text   string          `json:"text"`
+	Danger danger.Kind     `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
 // resendWithin is how long the same text by the same author counts as sent again, because its answer was lost.
@@ -62,10 +64,13 @@ func (r request) addNote(house care.House, note DailyNote, day casework.Day) err
 	isSame := func(n caseload.BriefNote) bool {
 		return n.Own && n.Text == note.Text && distance(n.At, cmp.Or(at, r.base.Now())) < resendWithin
 	}
-	if err != nil || slices.ContainsFunc(recent, isSame) {
+	if err != nil {
 		return err
 	}
-	return o.AddNote(caseload.OwnNote{Text: note.Text, At: at})
+	if sent, again := casework.First(recent, isSame); again {
+		return o.MakeUrgent(sent.ID, note.Danger)
+	}
+	return o.AddNote(caseload.OwnNote{Text: note.Text, At: at, Danger: note.Danger})
 }
 
 func (r request) recentNotes(o occupant) (shown []caseload.BriefNote, _ error) {

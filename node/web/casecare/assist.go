@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/letter"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
@@ -97,7 +98,7 @@ func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
 func (v *visit) addOwnNote() error {
 	f := v.Form()
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
-	note.Text = parts.LongText(f, "text")
+	note.Text, note.Danger = parts.LongText(f, "text"), danger.Urgent(f.Value("urgent") != "")
 	_, err := v.cases.Assistance().AddNote(v.Ctx, v.By, v.CaseID(), note)
 	return v.Finish(f, err, v.showBrief, paths.Brief(v.CaseID()), v.T("assist.saved"))
 }

@@ -203,6 +203,10 @@ func taskResultForm(v *visit, f *ui.Form, takesVisit bool) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
+				templ_7745c5c3_Err = ui.Check(f, "urgent", v.T("danger.urgent"), ui.FieldProps{Hint: v.T("danger.urgent.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 			}
 			return nil
 		})

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
@@ -65,10 +66,13 @@ func (v *visit) toGoalResult(d care.Due) error {
 }
 
 func (v *visit) finishTask() error {
-	f, finish := v.resultForm(), v.care.FinishTask
-	if f.Value("visit") != "" {
-		finish = v.care.FinishVisit
+	f := v.resultForm()
+	task, result, fears := care.ID(v.Part("row")), parts.LongText(f, "result"), danger.Urgent(f.Value("urgent") != "")
+	var err error
+	if f.Value("visit") != "" || fears != "" { // whoever is alerted needs a note to read
+		_, err = v.cases.Alarms().FinishVisit(v.Ctx, v.By, v.CaseID(), task, result, fears)
+	} else {
+		_, err = v.care.FinishTask(v.Ctx, v.By, v.CaseID(), task, result)
 	}
-	_, err := finish(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), parts.LongText(f, "result"))
 	return v.Finish(f, err, v.showTask, paths.Local(cmp.Or(f.Value("kembali"), v.CasePath(paths.TasksPlace))), v.T("care.task.done"))
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
@@ -178,7 +179,7 @@ func (v *visit) addNote() error {
 	n.Text, n.Response, n.FollowUp = parts.LongText(form, "text"), parts.LongText(form, "response"), parts.LongText(form, "followUp")
 	var err error
 	if n.At, err = v.Moment(form, "at"); err == nil {
-		_, err = v.cases.AddNote(v.Ctx, v.By, v.CaseID(), n)
+		_, err = v.cases.Alarms().AddNote(v.Ctx, v.By, v.CaseID(), n, danger.Urgent(form.Value("urgent") != ""))
 	}
 	if errors.Is(err, casework.Frozen) && !n.Addendum {
 		form.Words = v.ErrorText(err)

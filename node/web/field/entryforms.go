@@ -4,9 +4,11 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/web/internal/consentparts"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 )
@@ -20,7 +22,9 @@ func (v *visit) entryForms() forms.Form {
 	}
 	return forms.Form{Sections: []forms.Section{
 		section(fieldwork.KindVisit, "",
-			required(question("text", forms.FieldLong, v.T("offline.text"))), question("followUp", forms.FieldLong, v.T("fieldwork.followup"))),
+			required(question("text", forms.FieldLong, v.T("offline.text"))), question("followUp", forms.FieldLong, v.T("fieldwork.followup")),
+			choice("danger", v.T("danger.urgent.which"), v.dangerOptions())),
+		section(fieldwork.KindIncident, "", v.incidentQuestions()...),
 		section(fieldwork.KindService, "", v.serviceQuestions()...),
 		section(fieldwork.KindForm, v.T("fieldwork.form.hint")),
 		section(fieldwork.KindPhoto, "", text("title", v.T("fieldwork.caption"))),
@@ -31,6 +35,25 @@ func (v *visit) entryForms() forms.Form {
 
 func (v *visit) kindName(kind fieldwork.EntryKind) string {
 	return v.T("fieldwork.kind." + string(kind))
+}
+
+// dangerOptions are what a worker can see or hear on a visit.
+func (v *visit) dangerOptions() (options []ui.Option) {
+	kinds := []danger.Kind{danger.SuicidePlan, danger.SuicideThoughts, danger.Medical, danger.Violence, danger.Harm, danger.Other}
+	for _, kind := range kinds {
+		options = append(options, ui.Option{Value: string(kind), Label: format.Capitalize(kind.Name().In(v.Lang))})
+	}
+	return options
+}
+
+func (v *visit) incidentQuestions() []forms.Field {
+	return []forms.Field{
+		required(choice("incident", v.T("incident.event"), v.Options("event", caseload.IncidentEvents()...))),
+		required(question("text", forms.FieldLong, v.T("incident.account"))),
+		question("done", forms.FieldLong, v.T("incident.done")),
+		question("serious", forms.FieldYesNo, v.T("incident.serious")),
+		text("place", v.T("casefile.note.place")),
+	}
 }
 
 func (v *visit) serviceQuestions() []forms.Field {

@@ -532,6 +532,10 @@ func notesRow(v *visit, f *ui.Form, r shift.Resident) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		templ_7745c5c3_Err = ui.Check(f, urgentField(r.Person.Case), v.T("danger.urgent.of", "name", r.Person.Name), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		return nil
 	})
 }

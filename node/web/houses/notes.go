@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/internal/shift"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
@@ -15,14 +16,17 @@ const fieldCases = "pm"
 
 func noteField(id casework.CaseID) string { return "catatan-" + string(id) }
 
+func urgentField(id casework.CaseID) string { return "mendesak-" + string(id) }
+
 func (v *visit) notesForm() *ui.Form {
 	return v.DraftForm("wisma/"+string(v.placeID())+string(v.paperDay()), "")
 }
 
 func notesIn(f *ui.Form) (notes []shift.DailyNote) {
 	for _, id := range ui.Chosen[casework.CaseID](f, fieldCases) {
-		if text := parts.LongText(f, noteField(id)); text != "" {
-			notes = append(notes, shift.DailyNote{Case: id, Text: text})
+		note := shift.DailyNote{Case: id, Text: parts.LongText(f, noteField(id)), Danger: danger.Urgent(f.Value(urgentField(id)) != "")}
+		if note.Text != "" || note.Danger != "" { // a tick without words is refused, not dropped
+			notes = append(notes, note)
 		}
 	}
 	return notes

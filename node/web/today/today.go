@@ -173,6 +173,8 @@ func (v *visit) errandTag(e waits.Errand) (kind, text string) {
 		return ui.Urgent, v.T("danger.tag")
 	case e.Urgency == casework.Within24h:
 		return ui.Urgent, v.T("today.section.emergency")
+	case e.Doubt:
+		return ui.Bad, v.T("danger.doubt")
 	case e.Urgency == casework.Within3d:
 		return ui.Bad, v.T("today.section.urgent")
 	}

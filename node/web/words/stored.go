@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 )
 
 // storedPhrases are what the program itself writes into a file, where people write too. A file
@@ -20,6 +21,7 @@ var storedPhrases = [][2]string{
 	{"*: formulir F1", "*: form F1"},
 	{"impor", "import"},
 	{"Harus segera diketahui: *", "Must be known at once: *"},
+	{danger.ToCheck, "Check today: the need or the remarks may tell of a high risk"},
 	{"Pesan dari *", "Message from *"},
 	{"Beri tahu *: persetujuan berbagi data ditarik", "Tell *: the consent to share data was withdrawn"},
 	{"menerima kembali PM yang dirujuk", "to take back the person who was referred"},

@@ -153,32 +153,42 @@ const round = n => Math.sign(n) * Math.round(Math.abs(n));
 
 /** @param {Form} form @param {Field} field @param {string} answer */
 function pointsOf(form, field, answer) {
-  if (field.kind === 'scale' || field.kind === 'number') return {points: toNumber(answer), highest: field.max ?? 0};
+  if (field.kind === 'scale' || field.kind === 'number') {
+    return {points: toNumber(answer), highest: field.max ?? 0, least: field.min ?? 0, greatest: field.max ?? Infinity};
+  }
   const options = optionsOf(form, field);
   const points = options.find(option => option.code === answer)?.points ?? Number.NaN;
-  return {points, highest: Math.max(0, ...options.map(option => option.points ?? 0))};
+  const possible = options.flatMap(option => option.points ?? []);
+  const [least, greatest] = possible.length ? [Math.min(...possible), Math.max(...possible)] : [0, 0];
+  return {points, highest: Math.max(0, greatest), least, greatest};
 }
 
-/** @param {Form} form @param {Score} score @param {Section} section @param {Values} values */
-function scoreValue(form, score, section, values) {
+/**
+ * The least and the most that a score can come to with its missing answers, if any is given.
+ * @param {Form} form @param {Score} score @param {Section} section @param {Values} values
+ */
+function scoreRange(form, score, section, values) {
   const fields = score.fields.flatMap(key => section.fields.filter(field => field.key === key));
   const all = fields.map(field => pointsOf(form, field, one(values, field.key)));
   const points = all.map(answer => answer.points).filter(Number.isFinite);
   if (!points.length) return undefined;
-  if (score.how === 'worst') return Math.max(0, ...points);
-  if (points.length < score.fields.length) return undefined;
-  const sum = points.reduce((a, b) => a + b);
-  if (score.how === 'mean') return round((sum / points.length) * 10) / 10;
-  if (score.how !== 'percent') return sum;
   const most = all.reduce((total, answer) => total + answer.highest, 0);
-  return most > 0 ? round((sum / most) * 100) : 0;
+  /** @param {'least' | 'greatest'} missing */
+  const valueWith = missing => {
+    const sum = all.reduce((total, answer) => total + (Number.isFinite(answer.points) ? answer.points : answer[missing]), 0);
+    if (score.how === 'worst') return Math.max(0, ...points);
+    if (score.how === 'mean') return round((sum / all.length) * 10) / 10;
+    if (score.how !== 'percent') return sum;
+    return most > 0 ? round((sum / most) * 100) : 0;
+  };
+  return {low: valueWith('least'), high: valueWith('greatest'), known: score.how === 'worst' || points.length === score.fields.length};
 }
 
 /** The scores for which enough is answered. @param {Form} form @param {Section} section @param {Values} values */
 export function scores(form, section, values) {
   return (form.scores ?? []).filter(score => score.section === section.key).flatMap(score => {
-    const value = scoreValue(form, score, section, values);
-    return value === undefined ? [] : [{score, value, band: score.bands?.findLast(band => value >= band.from)}];
+    const range = scoreRange(form, score, section, values);
+    return range?.known ? [{score, value: range.low, band: score.bands?.findLast(band => range.low >= band.from)}] : [];
   });
 }
 
@@ -189,14 +199,24 @@ function isDangerous({is, atLeast, atMost}, answer) {
   return is?.includes(answer) || (isBounded && Number.isFinite(n) && n >= (atLeast ?? n) && n <= (atMost ?? n));
 }
 
+/** Up to which value a rule and those that adjoin it call a score dangerous. @param {DangerRule} rule @param {DangerRule[]} all @returns {number} */
+function reach({atMost = Infinity}, all) {
+  const next = all.find(rule => (rule.atLeast ?? Infinity) <= atMost + 1 && (rule.atMost ?? Infinity) > atMost);
+  return next ? reach(next, all) : atMost;
+}
+
 /** The kinds of danger. @param {Form} form @param {Section} section @param {Record<string, DangerRule[]>} rules @param {Values} values */
 export function dangers(form, section, rules, values) {
   const answers = Object.entries(values);
-  for (const {score, value} of scores(form, section, values)) answers.push([`#${score.key}`, [String(value)]]);
   const byQuestion = new Map(Object.entries(rules));
   const found = answers.flatMap(([key, given]) => {
     const ofQuestion = byQuestion.get(key.replace(/\.\d+\./, '.')) ?? [];
     return ofQuestion.filter(rule => given.some(answer => isDangerous(rule, answer)));
   });
+  for (const score of (form.scores ?? []).filter(score => score.section === section.key)) {
+    const range = scoreRange(form, score, section, values);
+    const all = byQuestion.get(`#${score.key}`) ?? [];
+    if (range) found.push(...all.filter(rule => isDangerous(rule, String(range.low)) && range.high <= reach(rule, all)));
+  }
   return [...new Set(found.map(rule => rule.kind))];
 }
