@@ -122,6 +122,9 @@ func copyFields(to, from reflect.Value) {
 		}
 	default:
 		for field, value := range from.Fields() {
+			if field.Tag.Get("into") == "-" { // the handler passes it on by itself
+				continue
+			}
 			if field.Anonymous {
 				copyFields(to, value)
 			} else if target := to.FieldByName(field.Name); target.IsValid() {

@@ -110,7 +110,7 @@ type noteInput struct {
 	Confidential bool      `json:"confidential,omitempty"`
 	Addendum     bool      `json:"addendum,omitempty" doc:"You know that the case is on its way"`
 	Corrects     string    `json:"corrects,omitempty" doc:"A note of your own that this one takes the place of; it stays readable at this balai"`
-	Danger       string    `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
+	Danger       string    `json:"danger,omitempty" into:"-" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
 type consentInput struct {

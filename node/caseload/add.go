@@ -82,6 +82,9 @@ func (cs *Cases) addNote(
 		if err := f.putNote(n, fears); err != nil {
 			return err
 		}
+		if by.FromField && fears == "" && danger.Suspected(n.Text) { // the page on the phone may be older than its question
+			return f.askToCheck()
+		}
 		return f.save(true)
 	})
 	return stored.UnlessFailed(n, err)

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/phoneseal"
@@ -192,8 +193,14 @@ func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework
 	if a.cs.day(visit.At) < a.cs.day(c.Opened) {
 		return casework.Invalid.Because("the clock of the phone was wrong")
 	}
-	_, err = a.cs.caseIn(r, c, by.User).addOwnNote(by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At})
-	return err
+	f := a.cs.caseIn(r, c, by.User)
+	if _, err := f.addOwnNote(by, OwnNote{Kind: "visit", Text: visit.Text, At: visit.At}); err != nil {
+		return err
+	}
+	if danger.Suspected(visit.Text) { // such a visit cannot say that it is urgent
+		return f.askToCheck()
+	}
+	return nil
 }
 
 // unsealVisit opens a visit and returns the id that it is received under.

@@ -190,6 +190,16 @@ func TestSomebodyHearsOfEveryRefusal(t *testing.T) {
 	}
 }
 
+func TestAPartnersWordsOfDangerAreReadThatDay(t *testing.T) {
+	w := newWorld(t)
+	id := w.send(district.ReferralText{})
+	must(w.Decide(ctx, worker, id, acceptAndTell))
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Tidak ada riwayat bunuh diri"))
+	w.waitsFor("inbound reading", worker)
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Semalam ia bilang ingin mati"))
+	w.waitsFor("inbound reading", worker, supervisor, head)
+}
+
 func TestASenderOnPaperIsOwedNews(t *testing.T) {
 	w := newWorld(t)
 	in := district.PaperReferral{Partner: "M00001", ReferralText: district.ReferralText{Number: "9/2026", Need: "tongkat"}}

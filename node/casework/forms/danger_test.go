@@ -70,3 +70,36 @@ func TestAnOlderCopyOfAFormKeepsTheProgramsRules(t *testing.T) {
 		t.Errorf("a plan to kill oneself is %v", got)
 	}
 }
+
+func TestAScoreThatIsDangerousWhateverIsMissingCounts(t *testing.T) {
+	const words = `{"id":"x","en":"x"}`
+	const item = `"label":` + words + `,"kind":"scale","min":0,"max":10`
+	for _, c := range []struct {
+		how, rules string
+		answers    []string
+		want       []danger.Kind
+	}{
+		{"sum", `{"kind":"harm","atLeast":15}`, []string{"9", "6"}, []danger.Kind{danger.Harm}},
+		{"sum", `{"kind":"harm","atLeast":15}`, []string{"9", "5"}, nil},
+		{"sum", `{"kind":"medical","atMost":12}`, []string{"1", "1"}, []danger.Kind{danger.Medical}},
+		{"sum", `{"kind":"medical","atLeast":0,"atMost":12}`, []string{"1", "2"}, nil},
+		{"sum", `{"kind":"other","atLeast":10,"atMost":14},{"kind":"harm","atLeast":15}`, []string{"6", "6"}, []danger.Kind{danger.Other}},
+		{"sum", `{"kind":"other","atMost":2},{"kind":"harm","atLeast":10}`, []string{"1", "0"}, nil},
+		{"sum", `{"kind":"other","atMost":30}`, nil, nil},
+		{"mean", `{"kind":"harm","atLeast":6}`, []string{"9", "9"}, []danger.Kind{danger.Harm}},
+		{"mean", `{"kind":"harm","atLeast":6}`, []string{"10"}, nil},
+		{"percent", `{"kind":"harm","atLeast":50}`, []string{"8", "7"}, []danger.Kind{danger.Harm}},
+	} {
+		f, err := forms.Read(fmt.Appendf(nil, `{"code":"SRQ","balai":"SRK","from":"2026-01-01","title":%[1]s,
+			"sections":[{"key":"s","title":%[1]s,"fields":[{"key":"q0",%[2]s},{"key":"q1",%[2]s},{"key":"q2",%[2]s}]}],
+			"scores":[{"key":"total","title":%[1]s,"section":"s","fields":["q0","q1","q2"],"how":%[3]q,"danger":[%[4]s]}]}`,
+			words, item, c.how, c.rules))
+		values := forms.Values{}
+		for i, answer := range c.answers {
+			values[fmt.Sprint("q", i)] = []string{answer}
+		}
+		if got := feared(f, "s", values); err != nil || !slices.Equal(got, c.want) {
+			t.Errorf("%s of %v by %s: %v, %v; want %v", c.how, c.answers, c.rules, got, err, c.want)
+		}
+	}
+}

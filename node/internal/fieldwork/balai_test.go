@@ -84,13 +84,14 @@ func everyKind(id casework.CaseID) []entry {
 		{Kind: fieldwork.KindConsent, Case: id, Values: values("scope", "photo", "purpose", "Arsip", "how", "written", "givenBy", "person")},
 		{Kind: fieldwork.KindPhoto, Case: id, Values: values("title", "Rumah"), Picture: picture.Bytes()},
 		{Kind: fieldwork.KindSignature, Case: id, Values: values("title", "Paraf"), Picture: picture.Bytes()},
+		{Kind: fieldwork.KindIncident, Case: id, Values: values("incident", "sakit", "text", "Demam tinggi")},
 	}
 }
 
 // tracesOfEveryKind are the words that everyKind leaves in the parts of a case.
 var tracesOfEveryKind = [][2]string{
 	{"notes", "Atapnya bocor"}, {"services", "150000"}, {"consents", "Arsip"}, {"documents", "Rumah"}, {"documents", "Paraf"},
-	{"danger", `"kind":"suicide plan"`},
+	{"danger", `"kind":"suicide plan"`}, {"notes", "Demam tinggi"},
 }
 
 func (b balai) read(login, path string) string {

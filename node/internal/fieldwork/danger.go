@@ -75,8 +75,8 @@ func (a *attempt) markMatches(r *casework.Reader, person Card, waiting []Card) e
 	}
 	nik, malformed := casework.ParseNIK(registration.Values.One("nik"))
 	waiting = slices.DeleteFunc(waiting, func(c Card) bool { return !c.Danger || c.Case != "" })
-	if malformed != nil || len(waiting) == 0 {
-		return nil //nolint:nilerr // without a NIK no match is certain
+	if malformed != nil || nik == "" || len(waiting) == 0 {
+		return nil // without a NIK no match is certain
 	}
 	matches := a.cfg.Cases.Assistance().Match(registration.intake(person.At).Claims).Cases
 	for _, card := range waiting {

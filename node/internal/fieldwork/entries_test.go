@@ -118,7 +118,7 @@ func TestAnEntryMayArriveBeforeItsPerson(t *testing.T) {
 	})
 }
 
-func TestFormsThatChangedMeanwhileWait(t *testing.T) {
+func TestAFormIsFiledUnderTheVersionThatWasFilled(t *testing.T) {
 	atBalai(t, func(_ *testing.T, b balai) {
 		id := b.open("Paimin").ID
 		phone := b.TakeAlong("worker", id)
@@ -126,7 +126,7 @@ func TestFormsThatChangedMeanwhileWait(t *testing.T) {
 		changed.Version, changed.Title.ID = 0, "Asesmen cepat balai"
 		b.Must("head", http.MethodPost, "/forms", changed, nil)
 		phone.Send(rapid(id, "zat", "yes"))
-		b.accept("worker", fieldwork.FormChanged)
+		b.waiting("worker")
 
 		earlier := rapid(id, "kekerasan", "no")
 		earlier.At = daysAgo(2)

@@ -116,10 +116,9 @@ func (a *attempt) setTime(pack packRow, phoneNow time.Time) {
 // classify notes whether the entry signals danger, and which grants its content needs. It does not rely on the phone for either.
 func (a *attempt) classify(r *casework.Reader) error {
 	e := a.entry
-	a.card.Danger = e.fears() != "" || e.Kind == KindIncident
+	a.card.Danger = e.fears() != "" || e.Kind == KindIncident || danger.Suspected(e.Values.One("text"), e.Values.One("need"))
 	if e.Kind == KindPerson {
 		a.card.Groups = e.intake(a.card.At).Case().Groups()
-		a.card.Danger = a.card.Danger || danger.Suspected(e.Values.One("need"))
 	}
 	if e.Kind != KindForm {
 		return nil
