@@ -195,7 +195,7 @@ var doubtsByWay = map[string]struct {
 		b.post("head", "/partners", object{"name": "LKS Kasih", "kind": "lks"})
 		b.post("desk", "/inbound", object{"partner": "M00001", "number": "88", "name": "Paimin", "need": alarming})
 	}},
-	"a referral that is accepted": {"head", func(b balai) {
+	"a referral that is accepted": {"worker", func(b balai) {
 		var sent struct{ ID string }
 		b.post("head", "/partners", object{"name": "LKS Kasih", "kind": "lks"})
 		b.Must("desk", http.MethodPost, "/inbound", object{"partner": "M00001", "number": "88", "name": "Paimin", "need": alarming}, &sent)
