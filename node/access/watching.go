@@ -61,6 +61,8 @@ type WatchRecipient struct {
 	Confirmed bool // the person has said that a message arrived, in a way that does not fail now
 
 	ConfirmedAt time.Time
+	Mail        string // of an IT admin, if a message has arrived there
+	Language    casework.Language
 }
 
 // WatchRecipients says whether alerts about balai reach anybody. It is for the node itself; usual is as in Watching.
@@ -73,6 +75,10 @@ func (a *Accounts) WatchRecipients(usual []casework.BalaiCode) (list []WatchReci
 			}
 			failing := a.failingFor(row.ID)
 			working := AlertWays{Mail: ways.Mail && !failing.Mail, Phone: ways.Phone && !failing.Phone}
+			mail := ""
+			if ways.Mail && row.Arrived.Mail && slices.Contains(row.Roles, casework.AdminIT) {
+				mail = row.Alerts.Mail
+			}
 			list = append(list, WatchRecipient{
 				Watching:  row.watching(usual),
 				Sent:      working.overlaps(a.sentTo(row)),
@@ -80,6 +86,8 @@ func (a *Accounts) WatchRecipients(usual []casework.BalaiCode) (list []WatchReci
 				Confirmed: working.overlaps(row.Arrived),
 
 				ConfirmedAt: row.confirmedAt(),
+				Mail:        mail,
+				Language:    casework.ReadDisplay(row.Look).Lang,
 			})
 			return true
 		})

@@ -15,6 +15,7 @@ import (
 	"maps"
 	"net"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -53,6 +54,8 @@ const (
 	longestRest = 10
 	// failureShown is how long the admin sees a failure after the last try: it may have been at night.
 	failureShown = 72 * time.Hour
+	// absentRemembered is how long another balai's admin is still told of a recovery, if this node no longer knows of them.
+	absentRemembered = 30 * 24 * time.Hour
 	// While an emergency waits, people are told again after firstRepeat. Each pause is twice as long as
 	// the one before, up to four hours.
 	firstRepeat   = 15 * time.Minute
@@ -62,6 +65,9 @@ const (
 // A Sender sends messages in one way. Each runs by itself, so a silent relay delays no call.
 type Sender struct {
 	Setting string // the name of the setting that switches it on
+
+	// AbsentAdmins are mailed if their server falls silent. It may be set before Run.
+	AbsentAdmins func() []AbsentAdmin
 
 	cfg     Config
 	way     access.AlertWays
@@ -155,6 +161,7 @@ func (s *Sender) Round(ctx context.Context) error {
 			err = errors.Join(err, s.tell(ctx, p, to), s.save(ctx))
 		}
 	}
+	s.tellAbsentAdmins(ctx, addresses)
 	for user := range s.told {
 		if addresses[user] == "" {
 			delete(s.told, user)
@@ -171,17 +178,20 @@ func (s *Sender) Round(ctx context.Context) error {
 // publish tells the monitor and the accounts how the round went.
 func (s *Sender) publish() {
 	cause := ""
-	for _, f := range s.failed {
-		cause = max(cause, f.cause) // any of them, but the same in each round
+	for user, f := range s.failed {
+		if !isAbsentAdmin(user) { // a wrong address at another balai is no fault of this one
+			cause = max(cause, f.cause) // any of them, but the same in each round
+		}
 	}
 	s.cause.Store(cause)
-	s.cfg.Failing(s.way, slices.Collect(maps.Keys(s.failed)))
+	s.cfg.Failing(s.way, slices.DeleteFunc(slices.Collect(maps.Keys(s.failed)), isAbsentAdmin))
 	last := map[casework.UserID]time.Time{}
 	for user, r := range s.told {
 		if last[user] = slices.MaxFunc([]time.Time{r.At, r.IllAt}, time.Time.Compare); last[user].After(s.LastDelivery()) {
 			s.last.Store(last[user])
 		}
 	}
+	maps.DeleteFunc(last, func(user casework.UserID, _ time.Time) bool { return isAbsentAdmin(user) })
 	s.cfg.Delivered(s.way, last)
 }
 
@@ -237,9 +247,15 @@ func (s *Sender) stopTrying(user casework.UserID) {
 }
 
 // try reports whether the message has left. After each failure it rests one round longer.
-func (s *Sender) try(ctx context.Context, p access.AlertRecipient, to string, words casework.Label) bool {
+func (s *Sender) try(ctx context.Context, p access.AlertRecipient, to string, words casework.Label, details ...string) bool {
 	user, subject := p.Actor.User, words.In(p.Language)
-	text := subject + ". " + signInWords.In(p.Language) + " " + s.cfg.SignIn
+	text := subject + "."
+	if !isAbsentAdmin(user) {
+		text += " " + signInWords.In(p.Language) + " " + s.cfg.SignIn
+	}
+	if s.way.Mail { // a gateway may take only a short text
+		text = strings.Join(append([]string{text}, details...), "\n\n")
+	}
 	f := s.failed[user]
 	if f.To != to || f.Text != text {
 		f = failure{message: message{ID: rand.Text(), To: to, Language: p.Language, Text: text, subject: subject}}

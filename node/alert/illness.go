@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -19,12 +20,16 @@ type Ward struct {
 	Ill, Known bool   // nothing is said of one whose state is not known
 	HandedOut  bool   // it is no illness: the copy of this balai was handed out. That is told once, while Ill is set
 	Repeated   bool   // it has repeated short outages. That is also told once
+	DiskFills  bool   // its disk will be full. That is also told once
 	Cause      string // in English; may be empty
+
+	Since       time.Time // in the zone of this balai
+	Step, Phone string    // what to do first, in English, and whom to phone; may be empty
 }
 
 // WardsOf returns the wards for the alarm of one watched thing.
 func WardsOf(key string, name casework.Label, a health.Alarm) []Ward {
-	wards := []Ward{{Key: key, Name: name, Ill: a.Ill, Known: a.Known, Cause: a.Cause.Words()}}
+	wards := []Ward{{Key: key, Name: name, Ill: a.Ill, Known: a.Known, Cause: a.Cause.Words(), Since: a.Since, Step: a.Cause.FirstStep()}}
 	if a.Repeated != "" {
 		wards = append(wards, Ward{Key: "outages of " + key, Name: name, Ill: true, Known: true, Repeated: true, Cause: a.Repeated.Words()})
 	}
@@ -36,6 +41,23 @@ func (w Ward) nameWithCause(l casework.Language) string {
 		return w.Name.In(l)
 	}
 	return w.Name.In(l) + " (" + l.Words(w.Cause) + ")"
+}
+
+// details are the paragraph of a mail about w.
+func (w Ward) details(l casework.Language) string {
+	lines := []string{w.Name.In(l)}
+	add := func(label casework.Label, text string) {
+		if text != "" {
+			lines = append(lines, label.In(l)+": "+text)
+		}
+	}
+	if !w.Since.IsZero() {
+		add(casework.Label{ID: "Sejak", EN: "Since"}, w.Since.Format("02-01-2006 15.04 MST"))
+	}
+	add(casework.Label{ID: "Kemungkinan penyebab", EN: "Likely cause"}, l.Words(w.Cause))
+	add(casework.Label{ID: "Langkah pertama", EN: "First step"}, l.Words(w.Step))
+	add(casework.Label{ID: "Telepon petugas piket", EN: "Phone the person on duty"}, w.Phone)
+	return strings.Join(lines, "\n")
 }
 
 // namesMost is how many wards a message names; a gateway may take only a short text.
@@ -50,6 +72,7 @@ var (
 		ID: "gangguan singkat berulang pada %s, selanjutnya hanya dilaporkan bila lebih dari 2 jam",
 		EN: "repeated short outages at %s, from now on reported only after 2 hours",
 	}
+	diskWords   = casework.Label{ID: "disk %s akan penuh", EN: "the disk will be full at %s"}
 	othersWords = casework.Label{ID: " dan %d lainnya", EN: " and %d more"}
 )
 
@@ -63,6 +86,12 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 			return err
 		}
 	}
+	s.tellOfWards(ctx, p, r, wards)
+	return nil
+}
+
+func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *record, wards []Ward) {
+	var details []string
 	ifTold, ifNot, news := map[string]bool{}, map[string]bool{}, map[casework.Label][]string{}
 	for _, w := range wards {
 		told, wasIll := r.Ill[w.Key]
@@ -76,8 +105,12 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 			ifTold[w.Key], news[handedWords] = true, append(news[handedWords], name)
 		case w.Repeated:
 			ifTold[w.Key], news[repeatWords] = true, append(news[repeatWords], w.nameWithCause(p.Language))
+		case w.DiskFills:
+			ifTold[w.Key], news[diskWords] = true, append(news[diskWords], name)
+			details = append(details, w.details(p.Language))
 		case w.Ill:
 			ifTold[w.Key], news[illWords] = true, append(news[illWords], w.nameWithCause(p.Language))
+			details = append(details, w.details(p.Language))
 		case told:
 			news[wellWords] = append(news[wellWords], name)
 		default:
@@ -85,22 +118,22 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 		}
 		ifNot[w.Key] = told
 	}
+	slices.Sort(details) // the same text at each try
 	now := ifNot
 	if len(news) == 0 {
 		s.stopTrying(p.Actor.User)
-	} else if text := illnessWords(news, p.Language); s.try(ctx, p, r.To, casework.Label{ID: text, EN: text}) {
+	} else if text := illnessWords(news, p.Language); s.try(ctx, p, r.To, casework.Label{ID: text, EN: text}, details...) {
 		now, r.IllAt = ifTold, s.cfg.Clock() // a message always changes what was told
 	}
 	if !maps.Equal(now, r.Ill) {
 		r.Ill = now
 		s.told[p.Actor.User], s.unsaved = *r, true
 	}
-	return nil
 }
 
 func illnessWords(news map[casework.Label][]string, l casework.Language) string {
 	var parts []string
-	for _, words := range []casework.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords} {
+	for _, words := range []casework.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords, diskWords} {
 		names := slices.Sorted(slices.Values(news[words]))
 		list := strings.Join(names[:min(len(names), namesMost)], ", ")
 		if len(names) > namesMost {

@@ -71,3 +71,37 @@ func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
 	}
 	b.expect("kritis pada Antasena")
 }
+
+func TestADiskThatWillBeFullIsMailedOnce(t *testing.T) {
+	b := newBalai(t, "local")
+	b.expect("Pesan uji")
+	b.cfg.Wards = func(casework.Actor) ([]alert.Ward, error) {
+		return []alert.Ward{{Key: "disk", Name: casework.Label{ID: "Antasena"}, Ill: true, Known: true, DiskFills: true}}, nil
+	}
+	b.restart()
+	b.expect("disk Antasena akan penuh")
+	b.expect("")
+}
+
+func TestAnAbsentAdminHearsOfTheEndAlsoAfterARestart(t *testing.T) {
+	b := newBalai(t, "local")
+	b.expect("Pesan uji")
+	silent := func(ill bool) {
+		ward := alert.Ward{Key: "MGL", Name: casework.Label{ID: "Antasena"}, Ill: ill, Known: true, Phone: "0800-0000-0002"}
+		b.sender.AbsentAdmins = func() []alert.AbsentAdmin {
+			return []alert.AbsentAdmin{{Mail: "ti@mgl.test", Ward: ward}, {Mail: "x@mgl.test>\r\nRCPT", Ward: ward}}
+		}
+	}
+	silent(false)
+	b.expect("")
+	silent(true)
+	b.expect("Telepon petugas piket: 0800-0000-0002")
+	b.restart()
+	b.sender.AbsentAdmins = func() []alert.AbsentAdmin { return nil } // no statement has come yet
+	b.expect("")
+	silent(false)
+	b.expect("Antasena sudah pulih")
+	if len(b.delivered) != 1 {
+		t.Errorf("the accounts hear of %v", b.delivered)
+	}
+}

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -30,9 +29,6 @@ func (p Peer) plan() ServerPlan {
 
 func (p Peer) hasShutDown() bool { return p.Said != nil && p.Said.Shutdown != nil }
 
-// goneSince is when p was last heard, or else when this node began to listen.
-func (p Peer) goneSince(f Facts) time.Time { return cmp.Or(p.lastHeard(f), f.Now.Add(-f.Up)) }
-
 // seemsGone is true minutes before Silent is, for a member that does not vote.
 func (p Peer) seemsGone(f Facts) bool {
 	return !p.Alive || p.Silent(f) || p.quiet(f) > f.VoterSilence() && (p.hasShutDown() || p.unreached(f) || p.Astray(f))
@@ -43,7 +39,7 @@ func (p Peer) ownAbsence(f Facts) *PlannedAbsence {
 	if p.plan().IsZero() || !p.seemsGone(f) {
 		return nil
 	}
-	if a := p.plan().absenceFrom(p.goneSince(f)); a.lastsAt(f.Now) {
+	if a := p.plan().absenceAfterStop(p.goneSince(f), p.hasShutDown()); a.lastsAt(f.Now) {
 		return &a
 	}
 	return nil
@@ -101,10 +97,11 @@ func (f Facts) expectedPeers() (count int) {
 }
 
 // isPaused reports whether planned absences alone leave no majority of the voters.
+// A voter that has failed counts too while it would be off anyway.
 func (f Facts) isPaused() bool {
 	excused := 0
 	for _, p := range f.Peers {
-		if p.Voter && p.isExcused(f) {
+		if off, _ := p.plan().stateAt(f.Now); p.Voter && (p.isExcused(f) || off != "" && p.seemsGone(f)) {
 			excused++
 		}
 	}
@@ -154,7 +151,7 @@ func withoutPlanned(f Facts, all []*fault) []*fault {
 // outageEvent describes the silence of p that no plan excuses, with its likely cause.
 func (p Peer) outageEvent(f Facts) *HealthEvent {
 	e := &HealthEvent{Balai: p.Code, Kind: EventOutage, Cause: CauseNoAnswer, Start: p.goneSince(f)}
-	switch a := p.plan().absenceFrom(e.Start); {
+	switch a := p.plan().absenceAfterStop(e.Start, p.hasShutDown()); {
 	case a.Cause != "" && (a.Until.After(e.Start) || p.lastHeard(f).IsZero()):
 		e.Cause, e.Start = CauseNotStarted, a.Until
 	case p.hasShutDown():

@@ -11,6 +11,7 @@ import (
 type Alarm struct {
 	Known, Ill bool // nothing is known for some minutes after a start
 	Cause      EventCause
+	Since      time.Time
 	Repeated   EventCause // if set, it has repeated short outages, which do not make it Ill
 }
 
@@ -19,6 +20,7 @@ func (w *Watcher) Alarm(of casework.BalaiCode) Alarm {
 	a := Alarm{Repeated: w.repeatedOutages(of)}
 	if s := w.ill[of]; s != nil {
 		a.Known, a.Ill, a.Cause = s.known && !w.waitsForOthers(s), s.on, s.cause
+		a.Since = s.since
 	}
 	return a
 }

@@ -36,6 +36,7 @@ type logState struct {
 	Seen    time.Time                          `json:"seen"`              // the last look
 	Stopped bool                               `json:"stopped,omitempty"` // cleanly, after that look
 	Members map[casework.BalaiCode]memberState `json:"members,omitempty"`
+	Lost    map[casework.BalaiCode]time.Time   `json:"lost,omitempty"` // see Peer.Lost
 }
 
 type memberState struct {
@@ -185,6 +186,7 @@ func (l *EventLog) Load(body []byte) error {
 		maps.DeleteFunc(s.Members, func(code casework.BalaiCode, m memberState) bool {
 			return !casework.IsBalai(code) || !printable(m.Since)
 		})
+		maps.DeleteFunc(s.Lost, func(code casework.BalaiCode, at time.Time) bool { return !casework.IsBalai(code) || !printable(at) })
 		s.Begun, s.Seen = stamp(s.Begun), stamp(s.Seen)
 		l.state = *s
 	}
@@ -251,7 +253,7 @@ const (
 )
 
 func (l *EventLog) isShort(e *HealthEvent) bool {
-	return e.Duration(l.state.Seen) < shortOutage && !e.EndUnknown
+	return e.Duration(l.state.Seen) < shortOutage && !e.EndUnknown && e.Cause != CauseLeftEarly
 }
 
 // repeatedOutages returns the cause of a balai's short outages while they repeat, and else "".

@@ -37,6 +37,7 @@ const (
 	CauseRelayHours  EventCause = "relay-hours"
 	CauseNotStarted  EventCause = "not-started"
 	CauseShutdown    EventCause = "shutdown"
+	CauseLeftEarly   EventCause = "left-early"
 	CausePower       EventCause = "power"
 	CauseNotRunning  EventCause = "not-running"
 	CauseNetwork     EventCause = "network"
@@ -84,6 +85,7 @@ var causeWords = map[EventCause]string{
 	CauseRelayHours:  "all relays are outside their hours",
 	CauseNotStarted:  "not switched on at the declared time",
 	CauseShutdown:    "shut down without a declared absence",
+	CauseLeftEarly:   "shut down shortly before the declared time",
 	CausePower:       "a power cut or a crash",
 	CauseNotRunning:  "the machine answers, but the program does not run",
 	CauseNetwork:     "the network connection failed",
@@ -115,7 +117,7 @@ func (c EventCause) Words() string {
 		return ""
 	}
 	group, _, _ := strings.Cut(string(c), ".")
-	if words := cmp.Or(causeWords[c], causeWords[EventCause(group)]); words != "" {
+	if words := cmp.Or(causeWords[c], criticalWords[c], causeWords[EventCause(group)], criticalWords[EventCause(group)]); words != "" {
 		return words
 	}
 	for _, k := range checks {
@@ -144,6 +146,8 @@ func (e HealthEvent) In(l casework.Language) HealthEvent {
 // Severity is empty for an event that is no fault.
 func (e HealthEvent) Severity() Severity {
 	switch {
+	case e.Cause == CauseLeftEarly:
+		return Mild
 	case e.isOutage(), e.Kind == EventFault:
 		return Grave
 	case e.isFinding():

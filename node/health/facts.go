@@ -146,7 +146,8 @@ type Peer struct {
 	Carries   bool // it can be dialled, and offers to carry
 	Older     bool // its program knows no carriers
 
-	Incarnation uint32 // 0: not known
+	Incarnation uint32    // 0: not known
+	Lost        time.Time // when it fell silent while this node listened, perhaps before a restart
 }
 
 // Group is the node's part in the replicated ledger.

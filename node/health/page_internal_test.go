@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"text/template"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/nodetest/guidepage"
 )
 
@@ -52,5 +54,23 @@ func TestHealthPageIsCurrent(t *testing.T) {
 	guidepage.Check(t, "reference/health-codes.md", template.FuncMap{"code": row}, periods, *update)
 	if len(unlisted) > 0 {
 		t.Errorf("add to testdata/health-codes.md.tmpl: %v", slices.Sorted(maps.Keys(unlisted)))
+	}
+}
+
+func TestEveryCriticalCodeHasWordsForAnAlert(t *testing.T) {
+	codes := []string{"clock.apart", "group.unanswered", "keeper.newer", "ledger.replaced", "revocation.failed"} // critical in some findings
+	for _, c := range checks {
+		if c.severity == Grave {
+			codes = append(codes, c.code)
+		}
+	}
+	for _, code := range append(codes, slices.Collect(maps.Keys(seenOfOthers))...) {
+		words, step := EventCause(code).Words(), EventCause(code).FirstStep()
+		if seenOfOthers[code] == Mild {
+			continue
+		}
+		if strings.HasPrefix(words, "health check") || casework.Indonesian.Words(words) == words || casework.Indonesian.Words(step) == step {
+			t.Errorf("%s: %q, %q", code, words, step)
+		}
 	}
 }

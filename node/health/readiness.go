@@ -103,6 +103,7 @@ type Alerting struct {
 	Confirmed  bool // one of them has said that a message arrived, and messages still leave
 	Muted      bool // nobody who has said so watches this balai
 	Watches    Watches
+	Admins     []AdminMail // the confirmed mail addresses of those who watch this balai
 
 	ConfirmedAt time.Time // of the newest confirmation by somebody who watches this balai
 }

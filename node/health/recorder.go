@@ -90,25 +90,6 @@ func (w *Watcher) bridgeGap(f Facts, now time.Time) {
 	}
 }
 
-// explainDowntime divides a time in which this node did not run into its planned part and the rest.
-func explainDowntime(gap HealthEvent, plan ServerPlan, stopped bool) []HealthEvent {
-	absence := plan.absenceFrom(gap.Start)
-	planned, outage := gap, gap
-	planned.Kind, planned.Cause = EventPlanned, absence.Cause
-	outage.Kind, outage.Cause = EventOutage, CausePower
-	switch {
-	case absence.lastsAt(gap.End):
-		return []HealthEvent{planned}
-	case absence.Until.After(gap.Start):
-		planned.End = stamp(absence.Until)
-		outage.Start, outage.Cause = planned.End, CauseNotStarted
-		return []HealthEvent{planned, outage}
-	case stopped:
-		outage.Cause = CauseShutdown
-	}
-	return []HealthEvent{outage}
-}
-
 // currentEvents are those that the last look saw going on.
 func (w *Watcher) currentEvents(f Facts) (events []HealthEvent) {
 	if w.last.CutOff {
@@ -129,6 +110,8 @@ func (w *Watcher) currentEvents(f Facts) (events []HealthEvent) {
 		}
 		if b.absence != nil {
 			events = append(events, *b.absence)
+		}
+		if b.Silent {
 			continue
 		}
 		for _, a := range b.Ailments {
@@ -189,6 +172,8 @@ func (w *Watcher) endEvents(current map[eventKey]HealthEvent, now time.Time) {
 		end, unknown := now, b.Silent || e.Balai == "" && w.last.CutOff
 		if outage, overdue := current[eventKey{e.Balai, EventOutage, ""}]; overdue && e.Kind == EventPlanned {
 			end, unknown = outage.Start, false
+		} else if part := b.Plan.present(e.Start, now); b.Silent && e.isOutage() && part.off != "" { // its hours are over
+			end, unknown = stamp(part.From), false
 		}
 		w.Events.setEnd(e, end, unknown)
 		delete(w.rec.open, key)

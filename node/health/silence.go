@@ -151,8 +151,9 @@ func contacts(f Facts) []Contact {
 			WayIn:     p.wayIn(),
 			Astray:    p.Astray(f),
 		}
-		if !p.Silent(f) {
-			c.Said = p.Said
+		if !p.Silent(f) && p.Said != nil {
+			c.Said = new(*p.Said)
+			c.Said.Admins = nil
 		}
 		switch {
 		case p.off(f):
@@ -168,6 +169,9 @@ func contacts(f Facts) []Contact {
 // lastHeard is when p was last heard, by this node or by the node that hears all voters; zero
 // if nobody knows.
 func (p Peer) lastHeard(f Facts) (t time.Time) {
+	if !p.Lost.IsZero() { // a node that has restarted since would name its own start
+		return p.Lost
+	}
 	age, _ := p.heard()
 	if p.Missed > 0 && (age < 0 || p.Missed < age) {
 		age = p.Missed

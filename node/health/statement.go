@@ -31,6 +31,8 @@ type Statement struct {
 	Plan     ServerPlan    `json:"plan,omitzero" doc:"When its server is planned to be off"`
 	Shutdown *Shutdown     `json:"shutdown,omitempty" doc:"Present if it said this while it stopped cleanly"`
 	Events   []HealthEvent `json:"events,omitempty" doc:"Its last outages and faults that have ended, the newest first"`
+
+	Admins []AdminMail `json:"admins,omitempty" hidden:"true"` // for its backup peers; no page or call shows them
 }
 
 // A StatedFinding is an ailment as other nodes are told of it.
@@ -64,6 +66,7 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 	s.Plan = f.Plan
 	if a := f.Setup.Alerting; a != nil {
 		s.Watches = a.Watches.bounded()
+		s.Admins = a.Admins[:min(len(a.Admins), MaxAdminMails)]
 	}
 	for _, own := range []bool{true, false} { // if there are too many, what only this node can know comes first
 		for _, a := range c.Ailments {
@@ -111,6 +114,7 @@ func ReadStatement(body []byte) (Statement, error) {
 			good = good && checkCode.MatchString(x.Code) && (x.About == "" || casework.IsBalai(x.About)) && printable(x.Since)
 		}
 	}
+	s.Admins = s.Admins[:min(len(s.Admins), MaxAdminMails)]
 	s.Events = validEvents(s.Events[:min(len(s.Events), maxStatedEvents)])
 	good = good && (s.Shutdown == nil || s.Shutdown.Successor == "" || casework.IsBalai(s.Shutdown.Successor))
 	if !good || !allBalai(s.Astray) || !s.Watches.valid() || !s.Plan.valid() {

@@ -34,7 +34,7 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 		return true
 	case !s.Watches.equal(t.last.Watches): // another balai's readiness rests on it
 		return true
-	case !reflect.DeepEqual(s.Plan, t.last.Plan):
+	case !reflect.DeepEqual(s.Plan, t.last.Plan), !slices.Equal(s.Admins, t.last.Admins):
 		return true
 	case len(s.Events) > 0 && !slices.Contains(t.last.Events, s.Events[0]) && (f.Local || t.owed-rested < changesInARow*rest(f)):
 		return true

@@ -70,7 +70,8 @@ type Watched struct {
 	Planned *PlannedAbsence `json:"planned,omitempty" doc:"Why it is off, and until when"`
 	Cause   EventCause      `json:"cause,omitempty" doc:"The likely cause, if it is silent and that was not planned"`
 
-	absence *HealthEvent // its outage or planned absence
+	absence     *HealthEvent // its outage or planned absence
+	silentSince time.Time
 }
 
 // IsReady reports whether the whole readiness list of b is known to hold.
@@ -148,13 +149,17 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 		b.Stated, b.Vitals, b.Version = s.At, s.Vitals, releases.Numbered(s.Vitals.Version)
 	}
 	switch {
+	case b.Planned != nil && b.Planned.Cause == CauseHours && p.leftUnseen(): // it may as well have failed during its hours
+		b.Silent, b.Condition, b.Planned = true, Unheard, nil
+		return b
 	case b.Planned != nil:
 		b.Silent, b.Condition = true, Off
-		b.absence = &HealthEvent{Balai: p.Code, Kind: EventPlanned, Cause: b.Planned.Cause, Start: p.goneSince(f)}
+		b.absence = p.excusedEvent(f, *b.Planned)
 		return b
 	case p.Silent(f) && listened:
-		b.absence = p.outageEvent(f)
-		b.Silent, b.Cause = true, b.absence.Cause
+		outage := p.outageEvent(f)
+		b.Silent, b.Cause, b.absence = true, outage.Cause, p.missedHours(f, *outage)
+		b.silentSince = outage.Start
 		b.ails(f, "peer.silent", Grave, "Its node does not answer", b.Heard, p.evidence())
 		b.Condition = Ill
 		return b

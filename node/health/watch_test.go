@@ -39,6 +39,7 @@ func (l *lookout) pass(d time.Duration, spoil func(*health.Facts)) health.Watch 
 		if spoil != nil {
 			spoil(&f)
 		}
+		l.RecallAbsences(f)
 		l.Look(f, l.history.Examine(f), l.trusted)
 		for code, ill := range l.Lasting() {
 			if ill != l.ill[code] {

@@ -50,6 +50,7 @@ type spell struct {
 	bad, good time.Duration
 	relapses  int
 	cause     EventCause // when it was last bad
+	since     time.Time  // when it began
 }
 
 func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
@@ -101,7 +102,9 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 		w.pass(OwnLine, CauseNetwork, step)
 	} else {
 		w.pass(OwnLine, "", step)
-		w.pass(Federation, criticalCause(w.last.Federation, func(Ailment) bool { return true }), step)
+		if cause := criticalCause(w.last.Federation, func(Ailment) bool { return true }); cause != "" || !f.isPaused() {
+			w.pass(Federation, cause, step) // a planned pause is no recovery: only an answer is
+		}
 	}
 	for _, b := range w.last.Balais {
 		w.follow(b, step)
@@ -125,6 +128,10 @@ func (w *Watcher) pass(of casework.BalaiCode, cause EventCause, step time.Durati
 		return
 	default:
 		s.cause = cause
+		if s.bad == 0 {
+			b, _ := w.last.Of(of)
+			s.since = cmp.Or(b.silentSince, w.last.At)
+		}
 	}
 	patience := cmp.Or(w.Patience, wellAfter)
 	s.pass(cause != "", step, min(illAfter, patience), min(wellAfter, patience))

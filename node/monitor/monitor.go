@@ -89,6 +89,7 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	trusted := m.clockIsBorneOut(facts)
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.watcher.RecallAbsences(facts)
 	facts.LongShutdowns = m.watcher.Events.LongShutdowns(facts.Balai)
 	m.history.Patience = m.Folder.Config.Tuning.Patience
 	m.facts, m.last, m.at = facts, m.history.Examine(facts), time.Now()
@@ -104,6 +105,9 @@ func (m *Monitor) NoteStart() error {
 	m.loadDays()
 	m.loadEvents()
 	m.loadEvidence()
+	for _, sender := range m.Alerts {
+		sender.AbsentAdmins = m.AbsentAdmins
+	}
 	return m.Folder.NoteStart(m.started)
 }
 

@@ -105,6 +105,9 @@ func (m *Monitor) alerting(f health.Facts) *health.Alerting {
 		a.Sent = a.Sent || r.Sent
 		a.Failing = a.Failing || r.Failing
 		a.Confirmed = a.Confirmed || r.Confirmed
+		if r.Mail != "" && r.Watching.Has(f.Balai) {
+			a.Admins = append(a.Admins, health.AdminMail{Address: r.Mail, Language: r.Language})
+		}
 		if r.Confirmed && r.Watching.Has(f.Balai) && r.ConfirmedAt.After(a.ConfirmedAt) {
 			a.ConfirmedAt = r.ConfirmedAt
 		}

@@ -130,11 +130,13 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 			names[code] = casework.Label{ID: name, EN: name}
 		}
 	}
-	m.mu.Lock()
+	facts, checkup := m.examine()
 	for code, name := range names {
-		wards = append(wards, alert.WardsOf(string(code), name, m.watcher.Alarm(code))...)
+		wards = append(wards, m.wardsOf(facts, code, name)...)
 	}
-	m.mu.Unlock()
+	if watching.Has(facts.Balai) {
+		wards = append(wards, diskForecast(checkup, names[facts.Balai])...)
+	}
 	return append(wards, m.handedOut()...), nil
 }
 

@@ -123,6 +123,7 @@ func (m *machine) step(t *testing.T, all []*machine, now time.Time) {
 	}
 	m.lastRan = now
 	f := m.facts(all, now)
+	m.watcher.RecallAbsences(f)
 	checkup := m.history.Examine(f)
 	m.watcher.Look(f, checkup, true)
 	if m.warned.IsZero() && slices.ContainsFunc(checkup.Reminders, func(a health.Ailment) bool { return a.Code == "disk.forecast" }) {

@@ -1,0 +1,69 @@
+package monitor
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/alert"
+	"serasi/node/casework"
+	"serasi/node/health"
+)
+
+// ownAdminFirst is how long the admin of a silent server has before the watchers at its backup peers are told too.
+const ownAdminFirst = 30 * time.Minute
+
+// adminsOf returns the admins that this node mails if the server of a member falls silent.
+func (m *Monitor) adminsOf(f health.Facts, p health.Peer) []health.AdminMail {
+	if p.Said == nil || m.Folder.Config.Alerts.Relay == "" || !slices.Contains(watchedByDefault(f), p.Code) {
+		return nil
+	}
+	return p.Said.Admins
+}
+
+// AbsentAdmins returns the admins of the balai that this node backs up, each with the state of their server.
+func (m *Monitor) AbsentAdmins() (list []alert.AbsentAdmin) {
+	facts, _ := m.examine()
+	for _, p := range facts.Peers {
+		for _, admin := range m.adminsOf(facts, p) {
+			name := m.Folder.Names.Of(p.Code).ForAlert()
+			alarm := m.alarmOf(p.Code)
+			ward := alert.WardsOf(string(p.Code), casework.Label{ID: name, EN: name}, alarm)[0]
+			ward.Known = alarm.Known && (!alarm.Ill || alarm.IsSilence()) // a node that runs tells its own admin
+			ward.Phone = m.Folder.Names.Of(p.Code).Phone
+			list = append(list, alert.AbsentAdmin{Mail: admin.Address, Language: admin.Language, Ward: ward})
+		}
+	}
+	return list
+}
+
+func (m *Monitor) alarmOf(code casework.BalaiCode) health.Alarm {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	alarm := m.watcher.Alarm(code)
+	alarm.Since = alarm.Since.In(m.Folder.Zone)
+	return alarm
+}
+
+// wardsOf returns the wards of a watcher here for a balai, the connection or the ledger.
+func (m *Monitor) wardsOf(f health.Facts, code casework.BalaiCode, name casework.Label) []alert.Ward {
+	alarm := m.alarmOf(code)
+	wards := alert.WardsOf(string(code), name, alarm)
+	p, isPeer := casework.First(f.Peers, func(p health.Peer) bool { return p.Code == code })
+	if !isPeer {
+		return wards
+	}
+	wards[0].Phone = m.Folder.Names.Of(code).Phone
+	if alarm.Ill && alarm.IsSilence() && len(m.adminsOf(f, p)) > 0 && casework.Since(f.Now, alarm.Since) < ownAdminFirst {
+		wards[0].Known = false
+	}
+	return wards
+}
+
+// diskForecast is told once, while there is still time to make room.
+func diskForecast(c health.Checkup, name casework.Label) []alert.Ward {
+	reminder, due := casework.First(c.Reminders, func(a health.Ailment) bool { return a.Code == "disk.forecast" })
+	if !due {
+		return nil
+	}
+	return []alert.Ward{{Key: "disk forecast", Name: name, Ill: true, Known: true, DiskFills: true, Step: reminder.Step}}
+}
