@@ -28,8 +28,9 @@ type File struct {
 }
 
 // List returns the backups that the node in dir keeps, the newest first.
-func List(dir string) ([]File, error) {
-	dir = filepath.Join(dir, "backups")
+func List(dir string) ([]File, error) { return listFolder(filepath.Join(dir, "backups")) }
+
+func listFolder(dir string) ([]File, error) {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -59,6 +60,7 @@ func List(dir string) ([]File, error) {
 
 // Try restores a backup into a scratch folder beside it, opens every row
 // and file of it, and throws it away. The keys of the copy are only in memory.
+// For a backup on read-only media, the scratch folder is in the system's temporary folder.
 // A daily backup needs the other files of its folder beside it.
 // The error is Invalid if the file does not restore with that recovery key.
 func Try(ctx context.Context, cfg folder.Config, path, recovery string) (_ File, err error) {
@@ -68,6 +70,9 @@ func Try(ctx context.Context, cfg folder.Config, path, recovery string) (_ File,
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	dir, err := os.MkdirTemp(filepath.Dir(path), scratchPrefix)
+	if err != nil {
+		dir, err = os.MkdirTemp("", "serasi"+scratchPrefix)
+	}
 	if err != nil {
 		return File{}, err
 	}

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 	"serasi/node/handoff"
 	"serasi/node/health"
 	"serasi/node/internal/schedule"
+	"serasi/node/loop"
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/replication/ledger"
@@ -39,7 +41,7 @@ const (
 )
 
 // Keeper backs the node up every day, once it knows the recovery key, into the
-// folder "backups", which the operator copies to another disk. Once a week it restores
+// folder "backups", and copies that to a second folder if one is set. Once a week it restores
 // the new backup as a test, with a second key that exists only in memory.
 type Keeper struct {
 	folder   *folder.Folder
@@ -51,11 +53,15 @@ type Keeper struct {
 	pruned   bool                  // the last pruning succeeded; turn guards it
 	bell     chan struct{}         // rings when the recovery key becomes known
 	failure  atomic.Pointer[error] // of the last try in the node's folder
+	second   *copyJob              // nil: no second folder is set
 }
 
 // NewKeeper returns a keeper that makes no backup by itself before Run.
 func NewKeeper(f *folder.Folder, m *member.Member, accounts *access.Accounts, handoffs *handoff.Service) *Keeper {
 	k := &Keeper{folder: f, member: m, accounts: accounts, handoffs: handoffs, turn: make(chan struct{}, 1), bell: make(chan struct{}, 1)}
+	if f.Config.BackupCopy != "" {
+		k.second = newCopyJob(repository{f})
+	}
 	accounts.SetBackupHooks(access.BackupHooks{SetKey: k.storeKey, HeadAdded: k.wake})
 	return k
 }
@@ -66,6 +72,11 @@ func (k *Keeper) Run(ctx context.Context) {
 		for _, path := range left { // of a test that a crash ended
 			_ = os.RemoveAll(path)
 		}
+	}
+	if k.second != nil {
+		var copying sync.WaitGroup
+		defer copying.Wait()
+		copying.Go(func() { k.second.run(ctx, k.member.LedgerBearsClockOut) })
 	}
 	looks := 0
 	k.folder.Jobs.Run(ctx, schedule.Job{Name: "backup", Retry: backupRetry, Wake: k.bell, Run: func(ctx context.Context) error {
@@ -146,6 +157,9 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 	if err := k.failure.Load(); err != nil {
 		b.Failed, b.NoRoom = true, store.Full(*err)
 		b.Expired = k.expiredAge(now)
+	}
+	if k.second != nil {
+		b.Copy = k.second.facts(now)
 	}
 	_ = k.folder.Setting(damagedID, &b.Damaged) // an unreadable store has a check of its own
 	made, proven := lastBackups(k.folder)
@@ -271,11 +285,19 @@ func (k *Keeper) pruneIfDue(ctx context.Context) error {
 	}
 	err = daily.prune(ctx, clockConfirmed)
 	k.pruned = err == nil
+	k.wakeCopy()
 	return err
+}
+
+func (k *Keeper) wakeCopy() {
+	if k.second != nil {
+		loop.Ring(k.second.bell)
+	}
 }
 
 // backUp makes one backup, and tests it if a test is due. The caller has the turn.
 func (k *Keeper) backUp(ctx context.Context, recipient string, line casework.Line) error {
+	defer k.wakeCopy()
 	daily := repository{k.folder}
 	// Pruning comes first, to make room. Its failure prevents no backup: pruneIfDue repeats and reports it.
 	k.pruned = daily.prune(ctx, k.member.LedgerBearsClockOut()) == nil

@@ -26,6 +26,10 @@ type repository struct{ *folder.Folder }
 
 func (r repository) dir() string { return filepath.Join(r.Config.Dir, "backups") }
 
+func (r repository) nameOf(made time.Time) string {
+	return string(r.ID.Code) + "-" + made.Format(backupName) + ".age"
+}
+
 // add makes a backup, and returns how many documents are damaged. With test it first repairs the
 // shared documents, and keeps the backup only if it restores with a second key that exists only in memory.
 func (r repository) add(ctx context.Context, recipient string, test bool) (damaged int, err error) {
@@ -51,7 +55,7 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 			return 0, fmt.Errorf("the new backup does not restore: %w", err)
 		}
 	}
-	path := filepath.Join(r.dir(), string(r.ID.Code)+"-"+info.Made.Format(backupName)+".age")
+	path := filepath.Join(r.dir(), r.nameOf(info.Made))
 	if stat, err := os.Stat(untested); err == nil { // "ls -t" must list it before a pack of the same clock tick
 		_ = os.Chtimes(untested, time.Time{}, stat.ModTime().Add(time.Microsecond))
 	}

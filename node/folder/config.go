@@ -66,6 +66,8 @@ type Config struct {
 	TrustedAuthority string // PEM file of an office's own authority, for mail, calls, webhooks, traces and ACME; empty: none
 	WebhookAllow     string // addresses of the own network, each with its port, that a webhook may go to; with commas
 
+	BackupCopy string // folder on another disk, to which the daily backups are copied; empty: none
+
 	// Settings are the operator's settings by their names in the settings file. The node only saves them, so
 	// that a restore can return them. Nil leaves the saved ones alone.
 	Settings map[string]string
@@ -146,6 +148,9 @@ func (c Config) Check() error {
 	}
 	if c.InsecureHTTP && !IsLoopback(c.People) {
 		fault("insecure-http", "is only for a loopback address, and people is %q", c.People)
+	}
+	if c.BackupCopy != "" && !filepath.IsAbs(c.BackupCopy) {
+		fault("backup-copy", "must be a full path, such as /mnt/cadangan")
 	}
 	if c.Version == "" {
 		fault("version", "is missing")

@@ -125,7 +125,7 @@ var (
 	ofAbsentMajority = []string{
 		"quorum.lost", "quorum.thin", "group.leaderless", "group.stalled", "ledger.behind", "outbox.old", "handoff.stuck", "key.old",
 	}
-	ofOwnAbsence = []string{"backup.old", "backup.unproven", "outbox.old", "key.old"}
+	ofOwnAbsence = []string{"backup.old", "backup.copy-old", "backup.unproven", "outbox.old", "key.old"}
 )
 
 // catchUpTime is how long a server with declared hours may take after its start for the work that it missed.

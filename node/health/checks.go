@@ -17,7 +17,7 @@ const (
 
 // checks are all checks, in the order in which causes are looked for.
 var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, reachChecks, timeChecks, workChecks,
-	trustChecks, releaseChecks, keepingChecks, callerChecks, jobChecks)
+	trustChecks, releaseChecks, copyChecks, keepingChecks, callerChecks, jobChecks)
 
 // strandedChecks are for a node that does not run.
 var strandedChecks = []check{

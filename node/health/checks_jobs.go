@@ -24,9 +24,11 @@ var jobChecks = []check{
 		code:     "job.failing",
 		severity: Mild,
 		known:    func(f Facts) bool { return f.Work != nil },
-		causes:   []string{"disk.full", "disk.stalled", "store.stopped", "store.damaged", "backup.failed", "keeper.none", "keeper.fails"},
-		impact:   "Old data may be kept too long, or damage may go unnoticed.",
-		step:     "Search the node's log for the job's name, and fix the cause. The node tries again by itself.",
+		causes: []string{
+			"disk.full", "disk.stalled", "store.stopped", "store.damaged", "backup.failed", "backup.copy-failed", "keeper.none", "keeper.fails",
+		},
+		impact: "Old data may be kept too long, or damage may go unnoticed.",
+		step:   "Search the node's log for the job's name, and fix the cause. The node tries again by itself.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(len(f.FailingJobs) > 0, "A periodic job keeps failing",
 				fmt.Sprintf("these jobs did not finish several times in a row: %s", strings.Join(f.FailingJobs, ", ")))

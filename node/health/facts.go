@@ -207,6 +207,8 @@ type Backup struct {
 	Damaged        int  // documents that the last backup left out
 	LostDocuments  int  // documents whose content is lost, and that nobody has brought again or given up
 
+	Copy *SecondCopy // nil: no second folder is set
+
 	Keepers []Keeping
 	Keeping *KeepingFacts // nil: the node takes no part in keeping
 }

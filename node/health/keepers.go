@@ -93,6 +93,9 @@ var keepingChecks = []check{
 			if k.Failed {
 				return findingIf(true, "No other balai keeps a copy of this one", "the copy could not be made; the log of the node has the cause")
 			}
+			if len(f.Peers) == 0 && f.Backup.Copy != nil { // a balai that is alone can do no more, and the copy has its own checks
+				return nil
+			}
 			return findingIf(k.settled() && len(k.Keepers) == 0, "No other balai keeps a copy of this one", "no other member runs a program that can")
 		},
 	},

@@ -45,7 +45,7 @@ func TestHealthPageIsCurrent(t *testing.T) {
 	periods := map[string]string{}
 	for name, period := range map[string]time.Duration{
 		"backupAgeMost": backupAgeMost, "provenAgeMost": provenAgeMost, "signInSkew": signInSkew,
-		"waitsLong": waitsLong, "waitsTooLong": waitsTooLong, "lease": lease,
+		"waitsLong": waitsLong, "waitsTooLong": waitsTooLong, "lease": lease, "copyAgeMost": copyAgeMost,
 	} {
 		periods[name] = guidepage.Duration(period)
 	}

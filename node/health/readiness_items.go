@@ -21,7 +21,7 @@ const backupPeersWanted = 2
 
 // The steps that an item shares with the check of the same fault.
 const (
-	copyElsewhereStep    = "Copy the backups to another machine until this balai has a backup peer."
+	copyElsewhereStep    = "Until this balai has a backup peer, keep a second copy on another disk: the setting backup-copy."
 	askKeeperStep        = "Ask that balai whether its node is on and has room, or choose another backup peer."
 	failingKeeperStep    = "What was damaged is sent again. If this stays, have its disk looked at and choose another backup peer."
 	newerKeeperStep      = "Restore again with an invitation. Or the head gives up what the backup peers have."

@@ -30,6 +30,7 @@ type Settings struct {
 	LogLevel, LogFormat, Traces string
 	PerSecond, Burst            int    // proposals of one member at the leader
 	MinFree                     uint64 // bytes of free disk below which nothing is written; 0: the default
+	BackupCopy                  string // folder
 
 	DialProxy                   string
 	Carry, NoCases, RefuseDials bool
@@ -390,6 +391,12 @@ var keys = []Key{
 		EN:   "largest burst of ledger proposals that the leader accepts from one balai",
 		Live: true,
 		at:   func(s *Settings) value { return count{&s.Burst, 10_000_000} },
+	},
+	{
+		Name: "backup-copy",
+		ID:   "folder di disk lain untuk salinan kedua cadangan harian; kosong: tidak ada",
+		EN:   "folder on another disk for a second copy of the daily backups; empty: none",
+		at:   func(s *Settings) value { return text{&s.BackupCopy} },
 	},
 	{
 		Name: "min-free",

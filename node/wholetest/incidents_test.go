@@ -548,6 +548,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 
 	covered = append(covered, "peer.ill", "peer.unreached", "group.unanswered", "carry.spent") // in well_test.go
 	covered = append(covered, "backup.expired", "job.failing")                                 // in periodic_test.go
+
+	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go, also of package backup
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")
 		covered = append(covered, code)

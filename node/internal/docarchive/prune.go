@@ -10,8 +10,6 @@ import (
 	"os"
 	"slices"
 
-	"golang.org/x/sys/unix"
-
 	"serasi/node/internal/durable"
 )
 
@@ -86,15 +84,14 @@ func (r retired) save(path string, stored []byte) error {
 	})
 }
 
-// Scrub reads every pack in dir and removes damaged copies, which the next backup then adds again. It also
-// renews each pack's modification time, because scripts delete copied files that are 35 days old.
+// Scrub reads every pack in dir and removes damaged copies, which the next backup then adds again.
+// A sound pack keeps its modification time, so that rsync and the like do not copy it again.
 func Scrub(ctx context.Context, dir string) error {
 	a, err := Open(dir)
 	if err != nil {
 		return err
 	}
 	for _, pack := range a.packs {
-		_ = unix.Utimes(a.path(pack), nil) // some network drives refuse it
 		if err := a.rewrite(ctx, pack, func(string) bool { return false }); err != nil {
 			return err
 		}

@@ -95,8 +95,8 @@ func (a Commands) backupList() *cobra.Command {
 				return err
 			}
 			if len(kept) > 0 {
-				a.Tell("%s", a.T("Salin seluruh foldernya ke disk lain: dokumen ada di berkas tersendiri di sana.",
-					"Copy their whole folder to another disk: the documents are in separate files there."))
+				a.Tell("%s", a.T("Dokumen ada di berkas tersendiri di folder itu. Setelan backup-copy menyalin semuanya ke disk lain.",
+					"The documents are in separate files of that folder. The setting backup-copy copies all to another disk."))
 				a.SuggestNext("backup", "test", kept[0].File, "--recovery", "FILE")
 			} else {
 				a.SuggestNext("backup", "start", "--recipient-file", "recovery.key.pub")

@@ -172,6 +172,7 @@ func (c Settings) NodeConfig(a *cli.App) (node.Config, error) {
 		Clock:        c.Clock,
 		DialProxy:    c.DialProxy,
 		WebhookAllow: c.WebhookAllow,
+		BackupCopy:   c.BackupCopy,
 		RefuseDials:  c.RefuseDials,
 		NoCarry:      !c.Carry,
 		CarryPerDay:  c.CarryPerDay,
