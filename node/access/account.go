@@ -21,6 +21,7 @@ type UserPatch struct {
 	Roles    *[]casework.Role `json:"roles,omitempty"`
 	Unit     *string          `json:"unit,omitempty"`
 	Disabled *bool            `json:"disabled,omitempty"`
+	Outgoing *bool            `json:"outgoing,omitempty" doc:"Disable this head's account when another head signs in"`
 }
 
 // Scope limits what an API token may do, whatever the roles of its owner.

@@ -394,6 +394,9 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 	if err := putAccount(tx, row); err != nil {
 		return by, out, err
 	}
+	if err := a.endOutgoingHeads(tx, row.User); err != nil {
+		return by, out, err
+	}
 	if by, err = a.actorAt(tx, row, in.Via); err != nil {
 		return by, out, err
 	}

@@ -179,7 +179,10 @@ func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, se
 		if err := putAccount(tx, row); err != nil {
 			return err
 		}
-		return a.trail.Record(tx, lineOf(by, act, outcome, ""))
+		if err := a.trail.Record(tx, lineOf(by, act, outcome, "")); err != nil || !good {
+			return err
+		}
+		return a.endOutgoingHeads(tx, row.User)
 	})
 	if err != nil {
 		return casework.Actor{}, fmt.Errorf("sign in: %w", err)

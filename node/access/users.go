@@ -136,9 +136,14 @@ func patchedUser(u casework.User, c UserPatch) casework.User {
 	if c.Unit != nil {
 		u.Unit = *c.Unit
 	}
+	if c.Outgoing != nil {
+		u.Outgoing = *c.Outgoing
+	}
+	wasDisabled := u.Disabled
 	if c.Disabled != nil {
 		u.Disabled = *c.Disabled
 	}
+	u.Outgoing = u.Outgoing && isHead(u) && !wasDisabled
 	u.Version++
 	return u
 }
@@ -165,6 +170,9 @@ func (a *Accounts) Change(ctx context.Context, by casework.Actor, id casework.Us
 			return id, a.repeatedChange(tx, by, version, row.User, next)
 		}
 		if err := casework.Faulty(newUserFaults(asNew(next))...); err != nil {
+			return id, err
+		}
+		if err := checkOutgoing(tx, c, next); err != nil {
 			return id, err
 		}
 		var confirmed Second
@@ -248,23 +256,19 @@ func asNew(u casework.User) NewUser {
 	return NewUser{Login: u.Login, Name: u.Name, Roles: u.Roles, Unit: u.Unit}
 }
 
+var errNoAdminLeft = casework.Conflict.Because("nobody would be left who can manage accounts")
+
 // adminLeft refuses a change after which nobody could undo it.
 func adminLeft(tx casework.Tx) error {
 	left, err := anyAdmin(tx)
 	if err == nil && !left {
-		return casework.Conflict.Because("nobody would be left who can manage accounts")
+		return errNoAdminLeft
 	}
 	return err
 }
 
 // anyAdmin reports whether an admin IT can sign in. Only the review after a restore can shut out the last.
-func anyAdmin(tx casework.Tx) (found bool, err error) {
-	err = eachAccount(tx, func(row account) bool {
-		found = !row.Disabled && row.Password != "" && slices.Contains(row.Roles, casework.AdminIT)
-		return !found
-	})
-	return found, err
-}
+func anyAdmin(tx casework.Tx) (bool, error) { return hasOtherAdmin(tx, "") }
 
 // SetPassword gives an account a new password. For one's own account old is the
 // present password, and the login session that asks goes on; for another's, only

@@ -18,6 +18,7 @@ type User struct {
 	Disabled     bool      `json:"disabled,omitempty"`
 	SecondFactor bool      `json:"secondFactor" doc:"A code is asked for at sign-in"`
 	Unclaimed    bool      `json:"unclaimed,omitempty" doc:"Its owner has yet to set it up, behind a link"`
+	Outgoing     bool      `json:"outgoing,omitempty" doc:"A head whose account is disabled when another head signs in"`
 	Created      time.Time `json:"created"`
 	Version      uint64    `json:"version" doc:"Grows by one with each change"`
 }

@@ -7962,6 +7962,7 @@ type User struct {
 	Disabled     bool      `json:"disabled,omitempty"`
 	SecondFactor bool      `json:"secondFactor"`        // A code is asked for at sign-in
 	Unclaimed    bool      `json:"unclaimed,omitempty"` // Its owner has yet to set it up, behind a link
+	Outgoing     bool      `json:"outgoing,omitempty"`  // A head whose account is disabled when another head signs in
 	Created      time.Time `json:"created"`
 	Version      uint64    `json:"version"` // Grows by one with each change
 }
@@ -7970,6 +7971,7 @@ type User struct {
 type UserPatch struct {
 	Disabled *bool     `json:"disabled,omitempty"`
 	Name     *string   `json:"name,omitempty"`
+	Outgoing *bool     `json:"outgoing,omitempty"` // Disable this head's account when another head signs in
 	Roles    *[]string `json:"roles,omitempty"`
 	Unit     *string   `json:"unit,omitempty"`
 }

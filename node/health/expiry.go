@@ -85,6 +85,9 @@ func judgeHead(f Facts, _ *Evidence) ReadinessItem {
 		return unreadable()
 	case !*has && !f.Setup.HadHead && f.Backup != nil && f.Backup.Lived < 7*oneDay: // setup ends before the head opens their link
 		return notApplicable("a new balai has a week to set up its head's account")
+	case !*has && f.Setup.HeadAwaited:
+		next := step{text: "The head's account exists. Have its owner set it up with the link, or give them a new link.", page: "/pengguna"}
+		return todo("no head of the balai can sign in", next)
 	case !*has:
 		next := step{text: "Make an account for the head, and have them set it up with its link.", page: "/pengguna"}
 		return todo("no head of the balai can sign in", next)

@@ -91,6 +91,7 @@ type SetupFacts struct {
 	Holidays     *YearsHolidays
 	HasHead      *bool // a head of the balai can sign in
 	HadHead      bool
+	HeadAwaited  bool      // a head has an account, and has not set it up
 	TokenEnds    time.Time // when the first long-lived token in use expires; zero: there is none
 }
 

@@ -147,7 +147,10 @@ var situations = map[health.ItemID]map[health.ItemState][]change{
 		health.ItemUnknown: {func(f *health.Facts) { hush(f, "LMP") }},
 	},
 	health.ItemHead: {
-		health.ItemTodo:    {func(f *health.Facts) { f.Setup.HasHead = new(false) }},
+		health.ItemTodo: {
+			func(f *health.Facts) { f.Setup.HasHead = new(false) },
+			func(f *health.Facts) { f.Setup.HasHead, f.Setup.HeadAwaited = new(false), true },
+		},
 		health.ItemUnknown: {func(f *health.Facts) { f.Setup.HasHead = nil }},
 	},
 	health.ItemHolidays: {

@@ -74,6 +74,9 @@ func (m *Monitor) setupFacts(f health.Facts) (setup health.SetupFacts) {
 	})
 	if has, had, err := m.Accounts.HasHead(); err == nil {
 		setup.HasHead, setup.HadHead = &has, had
+		if !has {
+			setup.HeadAwaited, _ = m.Accounts.HeadIsAwaited() // the same rows were just read
+		}
 	}
 	setup.TokenEnds = m.firstTokenEnd(f.Now)
 	setup.Alerting = m.alerting(f)

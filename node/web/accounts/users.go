@@ -155,7 +155,7 @@ func (v *visit) showUser(f *ui.Form) error {
 		return err
 	}
 	if !f.Bad() {
-		ui.Fill(f, u, "name", "unit", "roles", "disabled")
+		ui.Fill(f, u, "name", "unit", "roles", "disabled", "outgoing")
 	}
 	return v.Show(ui.PageProps{Title: v.T("user.one"), Head: u.Name, Form: f}, userBody(v, f, u, logins, liveTokens(tokens, v.Now())))
 }
@@ -164,9 +164,25 @@ func (v *visit) changeUser() error {
 	f := v.Form()
 	name, unit, disabled := f.Trim("name"), f.Trim("unit"), f.Has("disabled", "1")
 	list := ui.Chosen[casework.Role](f, "roles")
+	hadHead := v.hasHead()
 	_, err := v.people.Change(v.Ctx, v.By, casework.UserID(v.Part("id")), v.Version(),
-		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list})
-	return v.Finish(f, err, v.showUser, v.Request.URL.Path, v.T("user.saved"))
+		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list, Outgoing: new(f.Has("outgoing", "1"))})
+	told := v.T("user.saved")
+	if err == nil && hadHead && !v.hasHead() {
+		told = v.T("uptime.head.none")
+	}
+	return v.Finish(f, err, v.showUser, v.Request.URL.Path, told)
+}
+
+// hasHead reports whether a head can sign in. It only chooses a message, so it does not ask for a visitor who would be refused.
+func (v *visit) hasHead() bool {
+	if !v.May(casework.ManageUsers) {
+		return false
+	}
+	all, err := v.people.List(v.By)
+	return err != nil || slices.ContainsFunc(all, func(u casework.User) bool {
+		return slices.Contains(u.Roles, casework.Head) && !u.Disabled && !u.Unclaimed
+	})
 }
 
 func (v *visit) dropFactor() error {

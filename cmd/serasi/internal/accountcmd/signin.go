@@ -214,5 +214,5 @@ func (a Commands) passwordFlag(field string) string {
 
 func (a Commands) showUser(u client.User) error {
 	return a.Facts(u, "Id", u.ID, "Login", u.Login, a.T("Nama", "Name"), u.Name, a.T("Peran", "Roles"), strings.Join(u.Roles, ", "),
-		"Unit", u.Unit, a.T("Status", "State"), format.Either(u.Disabled, a.T("dinonaktifkan", "disabled"), ""))
+		"Unit", u.Unit, a.T("Status", "State"), format.Either(u.Disabled, a.T("dinonaktifkan", "disabled"), a.outgoingNote(u)))
 }

@@ -2,6 +2,7 @@ package accountcmd
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -9,15 +10,16 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
+	"serasi/node/casework"
 	"serasi/node/client"
 )
 
 func (a Commands) UserCommand() *cobra.Command {
 	return a.Group("user", a.T("Akun petugas (admin IT)", "Manage staff accounts (IT admin)"),
 		a.userAdd(), a.userList(), a.userLink(), a.userPassword(),
-		a.userSwitch("disable", true, a.T("Nonaktifkan akun", "Disable an account")),
-		a.userSwitch("enable", false, a.T("Aktifkan akun lagi", "Enable an account again")))
+		a.userDisable(), a.userEnable())
 }
 
 func (a Commands) userAdd() *cobra.Command {
@@ -141,7 +143,8 @@ func (a Commands) userList() *cobra.Command {
 			}
 			var rows [][]string
 			for _, u := range list.Items {
-				rows = append(rows, []string{u.Login, u.Name, strings.Join(u.Roles, ", "), u.Unit, format.Either(u.Disabled, a.T("nonaktif", "disabled"), ""), u.ID})
+				state := format.Either(u.Disabled, a.T("nonaktif", "disabled"), a.outgoingNote(u))
+				rows = append(rows, []string{u.Login, u.Name, strings.Join(u.Roles, ", "), u.Unit, state, u.ID})
 			}
 			columns := a.Columns("LOGIN|NAMA|PERAN|UNIT||ID", "LOGIN|NAME|ROLES|UNIT||ID")
 			return a.Show(list, columns, rows)
@@ -216,17 +219,63 @@ func (a Commands) accountID(ctx context.Context, c *client.Client, args []string
 	return me.User, err
 }
 
-func (a Commands) userSwitch(use string, off bool, short string) *cobra.Command {
-	return &cobra.Command{
-		Use: use + " LOGIN", Short: short, Args: cobra.ExactArgs(1),
+func (a Commands) userDisable() *cobra.Command {
+	var later bool
+	cmd := &cobra.Command{
+		Use: "disable LOGIN", Short: a.T("Nonaktifkan akun", "Disable an account"), Args: cobra.ExactArgs(1),
 		RunE: cli.OnRecord(a.App, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
-			return a.askOnce(ctx, c, u.Login, func(c *client.Client) error {
-				u, err := c.ChangeUser(ctx, u.ID, u.Version, client.UserPatch{Disabled: &off})
-				if err != nil {
-					return err
-				}
-				return a.showUser(u)
-			})
+			if later {
+				return a.changeUser(ctx, c, u, client.UserPatch{Outgoing: new(true)})
+			}
+			all, err := c.ListUsers(ctx) // first, because admins can disable themselves
+			if err != nil {
+				return err
+			}
+			if err := a.changeUser(ctx, c, u, client.UserPatch{Disabled: new(true)}); err != nil {
+				return err
+			}
+			otherHead := slices.ContainsFunc(all.Items, func(other client.User) bool { return other.ID != u.ID && isActiveHead(other) })
+			if isActiveHead(u) && !otherHead {
+				a.Tell("%s", a.Paint(terminal.Amber, a.T(
+					"Sekarang tidak ada kepala balai yang dapat masuk. Minta penggantinya segera mengaktifkan akunnya.",
+					"No head of the balai can sign in now. Have the successor set up their account soon.")))
+			}
+			return nil
 		}),
 	}
+	cmd.Flags().BoolVar(&later, "after-successor", false,
+		a.T("untuk kepala balai: baru saat kepala balai lain masuk", "for a head: only when another head signs in"))
+	return cmd
+}
+
+func isActiveHead(u client.User) bool {
+	return slices.Contains(u.Roles, string(casework.Head)) && !u.Disabled && !u.Unclaimed
+}
+
+func (a Commands) userEnable() *cobra.Command {
+	return &cobra.Command{
+		Use: "enable LOGIN", Short: a.T("Aktifkan akun lagi", "Enable an account again"), Args: cobra.ExactArgs(1),
+		RunE: cli.OnRecord(a.App, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
+			patch := client.UserPatch{Disabled: new(false)}
+			if u.Outgoing { // an earlier release refuses the field
+				patch.Outgoing = new(false)
+			}
+			return a.changeUser(ctx, c, u, patch)
+		}),
+	}
+}
+
+func (a Commands) changeUser(ctx context.Context, c *client.Client, u client.User, patch client.UserPatch) error {
+	a.FieldName = func(field string) string { return format.Either(field == "body.outgoing", "--after-successor", field) }
+	return a.askOnce(ctx, c, u.Login, func(c *client.Client) error {
+		u, err := c.ChangeUser(ctx, u.ID, u.Version, patch)
+		if err != nil {
+			return err
+		}
+		return a.showUser(u)
+	})
+}
+
+func (a Commands) outgoingNote(u client.User) string {
+	return format.Either(u.Outgoing, a.T("berakhir saat penggantinya masuk", "ends when the successor signs in"), "")
 }
