@@ -15,8 +15,6 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-const leavePatience = 300 * time.Millisecond // to say goodbye
-
 // State is how well a member can be reached from here.
 type State string
 
@@ -126,10 +124,8 @@ func Open(c Config) (*Gossip, error) {
 func (g *Gossip) Close() error {
 	g.stop()
 	g.wg.Wait()
+	g.sayGoodbye()
 	g.conf.Port.SetHint(func(string) string { return "" })
-	if err := g.list.Leave(leavePatience); err != nil {
-		g.log.Debug("left without a goodbye", "err", err)
-	}
 	return g.list.Shutdown()
 }
 
