@@ -123,6 +123,7 @@ func TestUnchangedDocumentsKeepTheirFilesAndDates(t *testing.T) {
 	own, copied := packsIn(t, o.dir()), packsIn(t, disk.dir)
 	o.pass(40)
 	o.backUp(true)
+	must(t, o.prune(t.Context(), true))
 	disk.expect("")
 	if len(copied) != 1 || !maps.Equal(own, packsIn(t, o.dir())) || !maps.Equal(copied, packsIn(t, disk.dir)) {
 		t.Errorf("packs were touched: %v, %v", packsIn(t, o.dir()), packsIn(t, disk.dir))
@@ -170,6 +171,7 @@ func TestTheSecondCopyLeavesOtherFilesAlone(t *testing.T) {
 	}
 	o.pass(40)
 	o.backUp(false)
+	must(t, o.prune(t.Context(), true))
 	disk.expect("")
 	for _, name := range others {
 		_, err := os.Stat(filepath.Join(disk.dir, name))

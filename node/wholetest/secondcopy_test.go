@@ -32,13 +32,18 @@ func testSecondCopy(t *testing.T) {
 		return err == nil && !plu.Checkup().Has("backup.copy-missing")
 	})
 
-	// A folder in the place of the backup makes the next update fail.
-	if err := os.Remove(copied); err != nil {
+	// A marker that cannot be read makes every update fail, as a bad sector would.
+	marker := filepath.Join(dir, ".second-copy-1.json")
+	if err := os.Remove(marker); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Mkdir(copied, 0o700); err != nil {
+	if err := os.Mkdir(marker, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	virtual.Sleep(11 * time.Minute)
 	c.WaitFor("the failure", func() bool { return plu.Checkup().Has("backup.copy-failed") })
+	plu.Stop()
+	plu.SetClock(3 * 24 * time.Hour)
+	plu.Start()
+	c.WaitFor("the copy to be old", func() bool { return plu.Checkup().Has("backup.copy-old") })
 }
