@@ -55,7 +55,8 @@ func TestAnOutgoingHeadEndsWhenTheSuccessorSetsUpTheirAccount(t *testing.T) {
 	}
 	_, err := h.SignIn(t.Context(), access.Credentials{Login: "lama", Password: goodPassword})
 	wants(t, "the former head signs in", err, casework.Unknown)
-	if !slices.ContainsFunc(h.lines(), func(l casework.Line) bool { return l.Via == "node" && l.Why == "account "+string(h.account("lama")) }) {
+	about := "account " + string(h.account("lama"))
+	if !slices.ContainsFunc(h.lines(), func(l casework.Line) bool { return l.Via == "node" && l.Why == about }) {
 		t.Error("the audit trail does not show the end of the account")
 	}
 }
