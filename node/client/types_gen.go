@@ -5829,11 +5829,12 @@ type ProgramRelease struct {
 	Version   string            `json:"version"`
 	Made      time.Time         `json:"made"`
 	State     string            `json:"state"`
-	Text      string            `json:"text"`      // The manifest, which officers sign
-	Approvals []OfficerApproval `json:"approvals"` // Of today's officers
-	Here      map[string]int64  `json:"here"`      // Bytes of its packages at this node, by platform
-	Fetched   []string          `json:"fetched"`   // Members that say they hold the package for their platform
-	Running   []string          `json:"running"`   // Members that say they run it
+	Text      string            `json:"text"`             // The manifest, which officers sign
+	Approvals []OfficerApproval `json:"approvals"`        // Of today's officers
+	Here      map[string]int64  `json:"here"`             // Bytes of its packages at this node, by platform
+	Fetched   []string          `json:"fetched"`          // Members that say they hold the package for their platform
+	Running   []string          `json:"running"`          // Members that say they run it
+	Failed    []string          `json:"failed,omitempty"` // Members that say it did not come up there
 }
 
 // ProgramReleases is the schema ProgramReleases of the OpenAPI document.
@@ -6488,11 +6489,14 @@ type Relative struct {
 
 // Release is the schema Release of the OpenAPI document.
 type Release struct {
-	Fetched   string `json:"fetched,omitempty"`   // Newest signed version that lies there whole and checked
-	Running   string `json:"running,omitempty"`   // Its version, if that is a signed release
-	Waits     bool   `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
-	Withdrawn bool   `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
-	Lapsed    string `json:"lapsed,omitempty"`    // A newer version that the federation officers must sign again
+	Fetched   string    `json:"fetched,omitempty"`   // Newest signed version that lies there whole and checked
+	Running   string    `json:"running,omitempty"`   // Its version, if that is a signed release
+	Waits     bool      `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
+	Withdrawn bool      `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
+	Lapsed    string    `json:"lapsed,omitempty"`    // A newer version that the federation officers must sign again
+	Failed    string    `json:"failed,omitempty"`    // A newer version that did not come up there
+	FailedAt  time.Time `json:"failedAt,omitzero"`   // When it was tried
+	Failures  int       `json:"failures,omitempty"`  // Members at which the fetched version did not come up
 }
 
 // ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.

@@ -27,8 +27,25 @@ var releaseWaits = check{
 	step:     "Install it on the node's machine, at a quiet hour.",
 	command:  "upgrade",
 	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.Release.Waits, "A new version of the program has arrived",
+		return findingIf(f.Release.Waits && f.Release.Failures == 0, "A new version of the program has arrived",
 			fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
+	},
+}
+
+var releaseFailed = check{
+	code:     "release.failed",
+	severity: Mild,
+	known:    released,
+	impact:   "Until it is fixed, this balai stays on its present version.",
+	step:     "Ask a federation officer before you try it. They can withdraw the release.",
+	command:  "release list",
+	find: func(f Facts, _ *History) []finding {
+		r := f.Release
+		title := "The new version of the program failed at another balai"
+		if r.Failed == r.Fetched {
+			title = "The upgrade of this node failed"
+		}
+		return findingIf(r.Waits && r.Failures > 0, title, fmt.Sprintf("version %s did not come up at %d balai", r.Fetched, r.Failures))
 	},
 }
 

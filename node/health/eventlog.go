@@ -298,5 +298,6 @@ func (l *EventLog) ToState(own casework.BalaiCode) (events []HealthEvent) {
 }
 
 func isStated(e HealthEvent) bool {
-	return !e.End.IsZero() && slices.Contains([]EventKind{EventOutage, EventPlanned, EventPartition, EventFault, EventBackupFailed}, e.Kind)
+	stated := []EventKind{EventOutage, EventPlanned, EventPartition, EventFault, EventBackupFailed, EventUpgradeFailed}
+	return !e.End.IsZero() && slices.Contains(stated, e.Kind)
 }

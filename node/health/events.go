@@ -14,17 +14,18 @@ type EventKind string
 
 // The kinds of events.
 const (
-	EventOutage       EventKind = "outage"
-	EventPlanned      EventKind = "planned" // a planned absence of a server, or of the majority
-	EventPartition    EventKind = "partition"
-	EventNoMajority   EventKind = "no-majority"
-	EventFault        EventKind = "fault" // a critical finding
-	EventWarning      EventKind = "warning"
-	EventBackupFailed EventKind = "backup-failed"
-	EventLeader       EventKind = "leader"
-	EventRestore      EventKind = "restore"
-	EventUpgrade      EventKind = "upgrade"
-	EventUnknown      EventKind = "unknown" // this node saw nothing
+	EventOutage        EventKind = "outage"
+	EventPlanned       EventKind = "planned" // a planned absence of a server, or of the majority
+	EventPartition     EventKind = "partition"
+	EventNoMajority    EventKind = "no-majority"
+	EventFault         EventKind = "fault" // a critical finding
+	EventWarning       EventKind = "warning"
+	EventBackupFailed  EventKind = "backup-failed"
+	EventLeader        EventKind = "leader"
+	EventRestore       EventKind = "restore"
+	EventUpgrade       EventKind = "upgrade"
+	EventUpgradeFailed EventKind = "upgrade-failed"
+	EventUnknown       EventKind = "unknown" // this node saw nothing
 )
 
 // EventCause is one of the constants below, or the code of a check.
@@ -64,17 +65,18 @@ type HealthEvent struct {
 }
 
 var eventTitles = map[EventKind]string{
-	EventOutage:       "The server was down",
-	EventPlanned:      "Off as planned",
-	EventPartition:    "Cut off from other balai",
-	EventNoMajority:   "No majority: handoffs had to wait",
-	EventFault:        "Critical fault",
-	EventWarning:      "Something to fix",
-	EventBackupFailed: "A backup failed",
-	EventLeader:       "Became the leader",
-	EventRestore:      "Restored, or rejoined as a new instance",
-	EventUpgrade:      "Changed to another version",
-	EventUnknown:      "Not known here",
+	EventOutage:        "The server was down",
+	EventPlanned:       "Off as planned",
+	EventPartition:     "Cut off from other balai",
+	EventNoMajority:    "No majority: handoffs had to wait",
+	EventFault:         "Critical fault",
+	EventWarning:       "Something to fix",
+	EventBackupFailed:  "A backup failed",
+	EventLeader:        "Became the leader",
+	EventRestore:       "Restored, or rejoined as a new instance",
+	EventUpgrade:       "Changed to another version",
+	EventUpgradeFailed: "An upgrade failed",
+	EventUnknown:       "Not known here",
 }
 
 // causeWords has the causes, some checks, and the first parts of the codes of other checks.
@@ -130,7 +132,7 @@ func (c EventCause) Words() string {
 func (e HealthEvent) In(l casework.Language) HealthEvent {
 	title, reason := eventTitles[e.Kind], e.Cause.Words()
 	switch {
-	case e.isFinding(), e.Kind == EventUpgrade:
+	case e.isFinding(), e.Kind == EventUpgrade, e.Kind == EventUpgradeFailed:
 		reason = e.Detail
 	case e.Kind == EventPlanned && e.Balai == "":
 		title = "Handoffs paused as planned"

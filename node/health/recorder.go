@@ -52,6 +52,7 @@ func (w *Watcher) record(f Facts, skew time.Duration, trusted bool) {
 	}
 	w.rec.pending = pending
 	w.recordLeader(f, now)
+	w.recordFailedUpgrade(f, now)
 	w.recordMember(f.Balai, memberState{now, f.Version, f.Incarnation}, f.Group != nil && f.Group.Restoring)
 	for _, p := range f.Peers {
 		w.recordPeer(p, now)
@@ -226,6 +227,19 @@ func (w *Watcher) recordLeader(f Facts, now time.Time) {
 		cause = CauseHandover
 	}
 	w.Events.add(&HealthEvent{Balai: f.Group.Leader, Kind: EventLeader, Cause: cause, Start: now, End: now})
+}
+
+// recordFailedUpgrade notes each failed trial once. The other members get it with this node's events.
+func (w *Watcher) recordFailedUpgrade(f Facts, now time.Time) {
+	if f.Release == nil || f.Release.Failed == "" {
+		return
+	}
+	at := stamp(f.Release.FailedAt)
+	e := HealthEvent{Balai: f.Balai, Kind: EventUpgradeFailed, Detail: plain(f.Release.Failed), Start: at, End: at}
+	last := w.Events.last(e.key())
+	if (last == nil || at.After(last.Start)) && !at.After(now) && casework.Since(now, at) <= DaysKept*oneDay {
+		w.Events.add(&e)
+	}
 }
 
 func (w *Watcher) recordPeer(p Peer, now time.Time) {

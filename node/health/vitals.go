@@ -34,6 +34,10 @@ type Release struct {
 	Waits     bool   `json:"waits,omitempty" doc:"What it has fetched is newer than what it runs"`
 	Withdrawn bool   `json:"withdrawn,omitempty" doc:"It runs a release that was withdrawn"`
 	Lapsed    string `json:"lapsed,omitempty" doc:"A newer version that the federation officers must sign again"`
+
+	Failed   string    `json:"failed,omitempty" doc:"A newer version that did not come up there"`
+	FailedAt time.Time `json:"failedAt,omitzero" doc:"When it was tried"`
+	Failures int       `json:"failures,omitempty" doc:"Members at which the fetched version did not come up"`
 }
 
 // A StatedBackup is what others are told of a node's backups.
@@ -140,7 +144,10 @@ func (v *Vitals) tidy() bool {
 	}
 	versions := []*string{&v.Version}
 	if r := v.Release; r != nil {
-		versions = append(versions, &r.Fetched, &r.Running)
+		versions = append(versions, &r.Fetched, &r.Running, &r.Failed)
+		if !printable(r.FailedAt) {
+			return false
+		}
 	}
 	for _, version := range versions {
 		*version = plain((*version)[:min(len(*version), versionBytes)])

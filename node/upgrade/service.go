@@ -50,7 +50,8 @@ type Service struct {
 	cfg      Config
 	shelf    shelf
 	exchange *spread.Exchange
-	trip     trip // only Run uses it
+	trip     trip    // only Run uses it
+	failure  Failure // never changes while the node runs
 
 	mu      sync.Mutex // guards the shelf and all below
 	council council.Council
@@ -69,6 +70,7 @@ func New(c Config) *Service {
 	s.exchange = spread.NewList(spread.Config{
 		Topic: spread.Releases, Call: peer.Releases, Self: c.Self, Members: c.Members, Every: c.Every, Log: c.Log, Download: s.download,
 	}, spread.List{Own: s.ownStock, Merge: s.takeList})
+	s.failure = s.shelf.loadFailure(c.Made)
 	s.lastSigned = s.shelf.loadLastSigned()
 	text, err := os.ReadFile(s.shelf.path(listFile))
 	if err == nil {
@@ -128,6 +130,7 @@ type Release struct {
 	Here      map[string]int64     `json:"here" doc:"Bytes of its packages at this node, by platform"`
 	Fetched   []casework.BalaiCode `json:"fetched" doc:"Members that say they hold the package for their platform"`
 	Running   []casework.BalaiCode `json:"running" doc:"Members that say they run it"`
+	Failed    []casework.BalaiCode `json:"failed,omitempty" doc:"Members that say it did not come up there"`
 }
 
 // Releases returns what this node knows.
@@ -152,6 +155,7 @@ func (s *Service) Known() (Releases, error) {
 		r := Release{
 			Version: e.Version, Made: e.Made, State: e.state, Text: e.Text, Approvals: append([]council.Approval{}, e.Approvals...),
 			Here: map[string]int64{}, Fetched: []casework.BalaiCode{}, Running: []casework.BalaiCode{},
+			Failed: failedAt(stocks, e.Version),
 		}
 		for _, b := range e.Builds {
 			r.Here[b.Platform] = s.shelf.has(b)
@@ -173,8 +177,11 @@ func (s *Service) Known() (Releases, error) {
 
 // Progress says how far this node is.
 func (s *Service) Progress() (p health.Release) {
+	stocks := spread.Notices[stock](s.exchange.View())
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	stocks[s.cfg.Self] = s.stock()
+	p.Failed, p.FailedAt = s.failure.Version, s.failure.At
 	current, signed := s.list.current()
 	judged := s.text != nil || len(s.list) == 0
 	if judged && !signed && s.lastSigned.Made.After(s.cfg.Made) {
@@ -182,6 +189,7 @@ func (s *Service) Progress() (p health.Release) {
 	}
 	if b, built := current.For(Platform); built && s.shelf.has(b) == b.Bytes {
 		p.Fetched, p.Waits = current.Version, current.Made.After(s.cfg.Made)
+		p.Failures = len(failedAt(stocks, current.Version))
 	}
 	for _, e := range s.list {
 		if e.Version == s.cfg.Version && e.state == Signed {

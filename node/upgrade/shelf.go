@@ -103,7 +103,7 @@ func (s shelf) clear(keep map[string]Build) error {
 	files, err := os.ReadDir(string(s))
 	for _, f := range files {
 		name, _, _ := strings.Cut(f.Name(), ".")
-		if _, kept := keep[name]; !kept && f.Name() != listFile && f.Name() != lastSignedFile {
+		if _, kept := keep[name]; !kept && f.Name() != listFile && f.Name() != lastSignedFile && f.Name() != failureFile {
 			err = errors.Join(err, os.Remove(s.path(f.Name())))
 		}
 	}

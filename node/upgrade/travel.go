@@ -39,13 +39,14 @@ type stock struct {
 	Holds    []string `json:"holds,omitempty"` // the packages of the current release that it has whole
 	Platform string   `json:"platform"`
 	Runs     string   `json:"runs"`
+	Failed   string   `json:"failed,omitempty"` // a later version that did not come up there
 }
 
 func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) }
 
 // stock is what this node has. The caller holds mu.
 func (s *Service) stock() stock {
-	k := stock{List: Checksum(s.text), Platform: Platform, Runs: s.cfg.Version}
+	k := stock{List: Checksum(s.text), Platform: Platform, Runs: s.cfg.Version, Failed: s.failure.Version}
 	current, _ := s.list.current()
 	for _, b := range current.Builds {
 		if s.shelf.has(b) == b.Bytes {

@@ -479,3 +479,24 @@ func FuzzUnpack(f *testing.F) {
 		}
 	})
 }
+
+func TestAFailedUpgradeIsToldUntilItSucceeds(t *testing.T) {
+	f := newFederation(t)
+	srk, mgl, v1 := f.start("SRK"), f.start("MGL"), f.build(1)
+	srk.release(v1, 1, 2)
+	mgl.fetches(v1)
+	made := past.AddDate(0, 0, 1)
+	f.must(upgrade.NoteFailure(srk.cfg.Dir, upgrade.Failure{Version: "v1", Made: made, At: made.Add(time.Hour)}))
+	srk = srk.restart()
+	f.until("MGL is warned", func() bool { return mgl.Progress().Failures == 1 })
+	f.must(mgl.say(3, approves, v1)) // a changed list clears the folder of releases
+	f.until("SRK has the signature", func() bool { return len(srk.of(v1).Approvals) == 3 })
+	srk = srk.restart()
+	srk.fetches(v1)
+	if p := srk.Progress(); p.Failed != "v1" || p.Failures != 1 || !slices.Equal(mgl.of(v1).Failed, []casework.BalaiCode{"SRK"}) {
+		t.Errorf("%+v; MGL lists %v", p, mgl.of(v1).Failed)
+	}
+	srk.stop()
+	f.start("SRK", func(c *upgrade.Config) { c.Dir, c.Version, c.Made = srk.cfg.Dir, "v1", made })
+	f.until("the warning ends", func() bool { return mgl.Progress().Failures == 0 })
+}

@@ -50,10 +50,12 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 	var rows [][]string
 	for _, r := range all.Items {
 		signatures := format.Either(r.State == upgrade.Withdrawn, "", fmt.Sprintf("%d / %d", len(r.Approvals), all.Council.K))
-		rows = append(rows, []string{r.Version, format.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running)})
+		rows = append(rows, []string{
+			r.Version, format.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running), format.List(r.Failed),
+		})
 	}
-	err := a.Show(all,
-		a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN", "VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY"), rows)
+	err := a.Show(all, a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN|GAGAL DI",
+		"VERSION|MADE|STATE|SIGNATURES|FETCHED BY|RUN BY|FAILED AT"), rows)
 	if len(rows) == 0 {
 		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}

@@ -22,6 +22,7 @@ import (
 	"serasi/cmd/serasi/internal/poll"
 	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/upgrade"
 )
 
 // ErrTrial ends the running node, so that a new program can be tried in its place.
@@ -153,6 +154,10 @@ func (s *Supervisor) Try(ctx context.Context) error {
 	}
 	s.log.Error("the new program has failed; the installed one goes on", "version", t.Version, "err", err)
 	s.outcome.Why = err.Error() + "\n" + said.String()
+	failure := upgrade.Failure{Version: t.Version, Made: t.Made, At: time.Now().UTC()}
+	if err := upgrade.NoteFailure(s.Dir, failure); err != nil {
+		s.log.Error("the failed upgrade cannot be recorded", "err", err)
+	}
 	return nil
 }
 

@@ -114,6 +114,7 @@ type offer struct {
 	build    upgrade.Build
 	officers council.Council
 	signed   int
+	failedAt []string // the balai at which it did not come up
 }
 
 // lookAtUpgrade shows what an upgrade would install, and changes nothing.
@@ -192,7 +193,7 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 		for _, one := range r.Approvals {
 			approvals = append(approvals, council.Approval(one))
 		}
-		o := offer{Manifest: m, officers: federationcmd.CouncilOf(all)}
+		o := offer{Manifest: m, officers: federationcmd.CouncilOf(all), failedAt: r.Failed}
 		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
 			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d admin pusat yang diperlukan",
 				"%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
@@ -227,6 +228,11 @@ func (a Commands) showOffer(ctx context.Context, c *client.Client, o offer) (led
 		a.T("SHA-256 program", "SHA-256 of the program"), o.build.Program, a.T("SHA-256 paket", "SHA-256 of the package"), o.build.Package,
 		a.T("Siapa pun dapat membangunnya lagi", "Anybody can build it again"), fmt.Sprintf("git checkout %s && GOTOOLCHAIN=%s make dist VERSION=%s", o.Commit, o.Go, o.Version),
 	})
+	if len(o.failedAt) > 0 {
+		warning := fmt.Sprintf(a.T("Rilis ini tidak hidup di %s. Tanyakan dahulu kepada admin pusat.",
+			"This release did not come up at %s. Ask a federation officer first."), format.List(o.failedAt))
+		a.Tell("%s", a.Paint(terminal.Amber, format.Plain(warning)))
+	}
 	for _, warning := range a.badTime(s, members.Items) {
 		a.Tell("%s", a.Paint(terminal.Amber, format.Plain(warning)))
 	}
