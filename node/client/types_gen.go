@@ -5829,11 +5829,12 @@ type ProgramRelease struct {
 	Version   string            `json:"version"`
 	Made      time.Time         `json:"made"`
 	State     string            `json:"state"`
-	Text      string            `json:"text"`      // The manifest, which officers sign
-	Approvals []OfficerApproval `json:"approvals"` // Of today's officers
-	Here      map[string]int64  `json:"here"`      // Bytes of its packages at this node, by platform
-	Fetched   []string          `json:"fetched"`   // Members that say they hold the package for their platform
-	Running   []string          `json:"running"`   // Members that say they run it
+	Text      string            `json:"text"`             // The manifest, which officers sign
+	Approvals []OfficerApproval `json:"approvals"`        // Of today's officers
+	Here      map[string]int64  `json:"here"`             // Bytes of its packages at this node, by platform
+	Fetched   []string          `json:"fetched"`          // Members that say they hold the package for their platform
+	Running   []string          `json:"running"`          // Members that say they run it
+	Failed    []string          `json:"failed,omitempty"` // Members that say it did not come up there
 }
 
 // ProgramReleases is the schema ProgramReleases of the OpenAPI document.
@@ -6488,11 +6489,14 @@ type Relative struct {
 
 // Release is the schema Release of the OpenAPI document.
 type Release struct {
-	Fetched   string `json:"fetched,omitempty"`   // Newest signed version that lies there whole and checked
-	Running   string `json:"running,omitempty"`   // Its version, if that is a signed release
-	Waits     bool   `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
-	Withdrawn bool   `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
-	Lapsed    string `json:"lapsed,omitempty"`    // A newer version that the federation officers must sign again
+	Fetched   string    `json:"fetched,omitempty"`   // Newest signed version that lies there whole and checked
+	Running   string    `json:"running,omitempty"`   // Its version, if that is a signed release
+	Waits     bool      `json:"waits,omitempty"`     // What it has fetched is newer than what it runs
+	Withdrawn bool      `json:"withdrawn,omitempty"` // It runs a release that was withdrawn
+	Lapsed    string    `json:"lapsed,omitempty"`    // A newer version that the federation officers must sign again
+	Failed    string    `json:"failed,omitempty"`    // A newer version that did not come up there
+	FailedAt  time.Time `json:"failedAt,omitzero"`   // When it was tried
+	Failures  int       `json:"failures,omitempty"`  // Members at which the fetched version did not come up
 }
 
 // ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.
@@ -7962,6 +7966,7 @@ type User struct {
 	Disabled     bool      `json:"disabled,omitempty"`
 	SecondFactor bool      `json:"secondFactor"`        // A code is asked for at sign-in
 	Unclaimed    bool      `json:"unclaimed,omitempty"` // Its owner has yet to set it up, behind a link
+	Outgoing     bool      `json:"outgoing,omitempty"`  // A head whose account is disabled when another head signs in
 	Created      time.Time `json:"created"`
 	Version      uint64    `json:"version"` // Grows by one with each change
 }
@@ -7970,6 +7975,7 @@ type User struct {
 type UserPatch struct {
 	Disabled *bool     `json:"disabled,omitempty"`
 	Name     *string   `json:"name,omitempty"`
+	Outgoing *bool     `json:"outgoing,omitempty"` // Disable this head's account when another head signs in
 	Roles    *[]string `json:"roles,omitempty"`
 	Unit     *string   `json:"unit,omitempty"`
 }
