@@ -137,6 +137,8 @@ type Config struct {
 	// Hours reports whether a member is switched off regularly, and whether it may be off now by its own plan.
 	// It must not block; nil means that all stay on.
 	Hours func(ledger.NodeID) (partTime, mayBeOff bool)
+	// Week returns the weekly hours of a member. It must not block; nil means that all stay on.
+	Week func(ledger.NodeID) Week
 	// PlannedGap reports whether this node planned to be off between two times. It may be nil.
 	PlannedGap func(from, until time.Time) bool
 
@@ -213,6 +215,9 @@ func (c Config) filled() Config {
 	}
 	if c.Hours == nil {
 		c.Hours = func(ledger.NodeID) (bool, bool) { return false, false }
+	}
+	if c.Week == nil {
+		c.Week = func(ledger.NodeID) Week { return Week{} }
 	}
 	c.Budget = c.Budget.filled()
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 20_000)

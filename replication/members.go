@@ -158,18 +158,24 @@ func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 }
 
 // seat proposes who votes: more, while seats are free and there are always an
-// odd number; or another in the place of one that has been away for long.
+// odd number; or another in the place of one that has been away for long; or
+// those whose hours give a majority for more of the week.
 func (l *Log) seat(ctx context.Context) error {
 	r := l.book.roster.Load()
 	free := l.candidates(r)
-	if !r.members[l.conf.Self].Voter || time.Now().Before(l.housekeeping.seatRest) || len(free) == 0 || l.nextChange() != nil {
+	if !r.members[l.conf.Self].Voter || time.Now().Before(l.housekeeping.seatRest) || l.nextChange() != nil {
 		return nil
 	}
 	// Beyond three voters, one that is off at night only makes a majority harder to reach.
 	seats := min(int(r.realm.Seats), max(3, len(r.voters())+len(slices.DeleteFunc(slices.Clone(free), l.isPartTime))))
 	next := grown(r.voters(), free, seats)
 	if next == nil && l.stamp() >= r.realm.Seated.Add(ledger.SeatCooldown) {
-		next = l.exchanged(r.voters(), free[0])
+		if len(free) > 0 {
+			next = l.exchanged(r, free[0])
+		}
+		if next == nil {
+			next = l.betterByHours(r, free)
+		}
 	}
 	if next == nil {
 		return nil
@@ -199,13 +205,13 @@ func grown(voters, free []ledger.NodeID, seats int) []ledger.NodeID {
 
 // exchanged returns the voters with by in place of one that has long not followed, or
 // else of one that is a worse voter than by; or nil. A planned absence alone changes nothing.
-func (l *Log) exchanged(voters []ledger.NodeID, by ledger.NodeID) []ledger.NodeID {
-	after := l.conf.Timing.AwayAfter
+func (l *Log) exchanged(r *roster, by ledger.NodeID) []ledger.NodeID {
+	voters, after := r.voters(), l.conf.Timing.AwayAfter
 	at := slices.IndexFunc(voters, func(code ledger.NodeID) bool {
 		_, mayBeOff := l.conf.Hours(code)
 		return code != l.conf.Self && !mayBeOff && l.astray(l.trans.peers.get(string(code))) > after
 	})
-	if at < 0 && !l.isPartTime(by) {
+	if at < 0 && !l.isPartTime(by) && !r.realm.VotersAreChosen() {
 		dialable := slices.DeleteFunc(append(slices.Clone(voters), by), l.conf.Closed) // one must remain, to lead
 		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool {
 			return code != l.conf.Self && l.isPartTime(code) && !slices.Equal(dialable, []ledger.NodeID{code})

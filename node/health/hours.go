@@ -24,18 +24,47 @@ type ServerHours struct {
 	From          string `json:"from,omitempty" maxLength:"5" doc:"Such as 07:30"`
 	Until         string `json:"until,omitempty" maxLength:"5" doc:"Later on the same day; 24:00 is midnight"`
 	OffOnHolidays bool   `json:"offOnHolidays,omitempty" doc:"It also stays off on the holidays of the balai's calendar"`
+
+	Other []DayHours `json:"other,omitempty" maxItems:"7" doc:"The days among days that have other hours"`
+}
+
+// DayHours are the hours of one day of the week.
+type DayHours struct {
+	Day   int    `json:"day"`
+	From  string `json:"from" maxLength:"5"`
+	Until string `json:"until" maxLength:"5"`
+}
+
+// on returns when the server is switched on and off on a day of the week, as times since midnight.
+func (h ServerHours) on(weekday int) (from, until time.Duration) {
+	if other, differs := casework.First(h.Other, func(d DayHours) bool { return d.Day == weekday }); differs {
+		return timeOfDay(other.From), timeOfDay(other.Until)
+	}
+	return timeOfDay(h.From), timeOfDay(h.Until)
 }
 
 // Check returns what is wrong with h.
 func (h ServerHours) Check() []casework.Fault {
-	if len(h.Days) == 0 && h.From+h.Until == "" && !h.OffOnHolidays {
+	if len(h.Days) == 0 && h.From+h.Until == "" && !h.OffOnHolidays && len(h.Other) == 0 {
 		return nil
 	}
 	var faults casework.Checker
 	if len(h.Days) == 0 || len(h.Days) > 7 || slices.Min(h.Days) < 1 || slices.Max(h.Days) > 7 {
 		faults.Addf("days", "must name the days of the week on which the server is on")
 	}
-	from, until := timeOfDay(h.From), timeOfDay(h.Until)
+	for i, other := range h.Other {
+		at := casework.Indexed("other", i)
+		if !slices.Contains(h.Days, other.Day) || slices.ContainsFunc(h.Other[:i], func(d DayHours) bool { return d.Day == other.Day }) {
+			faults.Addf(at+".day", "must be one of the days on which the server is on, and be named once")
+		}
+		faults.Within(at, other.check())
+	}
+	return append(faults, DayHours{From: h.From, Until: h.Until}.check()...)
+}
+
+func (d DayHours) check() []casework.Fault {
+	var faults casework.Checker
+	from, until := timeOfDay(d.From), timeOfDay(d.Until)
 	if from < 0 {
 		faults.Addf("from", "must be a time of day such as 07:30")
 	}
@@ -122,8 +151,9 @@ func (p ServerPlan) weeklyStateAt(t time.Time) (off EventCause, next time.Time) 
 	offset := time.Duration(p.UTCOffset) * time.Hour
 	local := t.UTC().Add(offset)
 	midnight := local.Truncate(oneDay).Add(-offset)
-	opens, closes := midnight.Add(timeOfDay(p.Hours.From)), midnight.Add(timeOfDay(p.Hours.Until))
 	weekday := (int(local.Weekday())+6)%7 + 1
+	from, until := p.Hours.on(weekday)
+	opens, closes := midnight.Add(from), midnight.Add(until)
 	switch {
 	case !t.Before(closes), !slices.Contains(p.Hours.Days, weekday), slices.Contains(p.Holidays, casework.DayOf(local)):
 		return CauseHours, midnight.Add(oneDay)

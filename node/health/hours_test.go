@@ -83,6 +83,40 @@ func TestABalaiWhoseOnlyRelayIsOffIsExcused(t *testing.T) {
 	}
 }
 
+func TestADayCanHaveItsOwnHours(t *testing.T) {
+	plan := officeHours
+	plan.Hours.Other = []health.DayHours{{Day: 5, From: "07:00", Until: "11:30"}}
+	off := plan.WeeklyOff()
+	for at, want := range map[time.Time]bool{week(4, 14, 0): false, week(5, 10, 0): false, week(5, 14, 0): true, week(1, 5, 0): true} {
+		quarter := (int(at.Weekday())+6)%7*96 + at.Hour()*4
+		if plan.MayBeOff(at) != want || off[quarter] != want {
+			t.Errorf("%v: want off %t", at, want)
+		}
+	}
+	if plan.Hours.Other[0].Day = 6; len(plan.Hours.Check()) != 1 {
+		t.Errorf("hours for a day on which it is off: %v", plan.Hours.Check())
+	}
+}
+
+func TestOfficersAreAdvisedOfThreeVoters(t *testing.T) {
+	for ledger, want := range map[int]bool{4: true, 5: false} {
+		f := ready()
+		f.Data, f.Group.Votes = &health.DataVersions{Ledger: ledger, Knows: 5}, true
+		for i := range f.Peers {
+			f.Peers[i].Voter = i < 4
+			if i < 3 {
+				f.Peers[i].Said = &health.Statement{At: f.Now, Plan: officeHours}
+			}
+		}
+		var w health.Watcher
+		c := new(health.History).Examine(f)
+		w.Look(f, c, true)
+		if advised := reminderOf(t, c, "voters.hours") != ""; advised != want || w.Watch().Completed(nil, nil).KeepOn == "" {
+			t.Errorf("with version %d: advised %t, keep on %q", ledger, advised, w.Watch().Completed(nil, nil).KeepOn)
+		}
+	}
+}
+
 func TestMaintenanceEnds(t *testing.T) {
 	plan := health.ServerPlan{Maintenance: health.TimeSpan{From: noon, Until: noon.Add(3 * aDay)}}
 	for after, want := range map[time.Duration]bool{-time.Hour: false, 0: true, 3 * aDay: true, 3*aDay + time.Hour: false} {

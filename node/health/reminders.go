@@ -17,6 +17,7 @@ var reminders = []check{
 	testMessageExpires,
 	tokenExpires,
 	hoursUndeclared,
+	fewerVoters,
 	{
 		code:     "ledger.switch",
 		severity: Mild,

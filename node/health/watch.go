@@ -39,8 +39,9 @@ type Watch struct {
 	Group      *Following         `json:"group,omitempty" doc:"The ledger as this node sees it; absent before admission"`
 	Today      casework.Day       `json:"today" doc:"In western Indonesian time: the last of each balai's days"`
 
-	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"Of the balai whose node says this"`
-	Pauses    []TimeSpan      `json:"pauses,omitempty" doc:"When all handoffs will wait in the next week, because most voters plan to be off"`
+	Readiness []ReadinessItem    `json:"readiness,omitempty" doc:"Of the balai whose node says this"`
+	Pauses    []TimeSpan         `json:"pauses,omitempty" doc:"When all handoffs will wait in the next week, because most voters plan to be off"`
+	KeepOn    casework.BalaiCode `json:"keepOn,omitempty" doc:"If this one voter stayed on, handoffs would wait in no hour of the week"`
 }
 
 // A Watched is one balai of a Watch.
@@ -297,6 +298,7 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 		}
 	}
 	w.Pauses = plannedPauses(voters, stamp(w.At))
+	w.KeepOn = keepOn(w.Balais, stamp(w.At))
 	return w
 }
 

@@ -130,7 +130,7 @@ func (c *Connection) openLedger() (err error) {
 	conf := ledgerConfig(c.folder, c.id)
 	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client, c.port}
 	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
-	conf.Hours, conf.PlannedGap = c.hoursOf, c.rooms.Plan().ExplainsGap
+	conf.Hours, conf.Week, conf.PlannedGap = c.hoursOf, c.weekOf, c.rooms.Plan().ExplainsGap
 	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
 	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files

@@ -10,15 +10,24 @@ import (
 	"serasi/replication/ledger"
 )
 
-// hoursOf goes by the statements as the monitor last read them, so it never waits.
-func (c *Connection) hoursOf(code ledger.NodeID) (partTime, mayBeOff bool) {
+// planOf goes by the statements as the monitor last read them, so it never waits.
+func (c *Connection) planOf(code ledger.NodeID) health.ServerPlan {
+	if code == c.id.Code {
+		return c.rooms.Plan()
+	}
 	all := c.health.Load()
 	if all == nil || (*all)[string(code)].Statement == nil {
-		return false, false
+		return health.ServerPlan{}
 	}
-	plan := (*all)[string(code)].Plan
+	return (*all)[string(code)].Plan
+}
+
+func (c *Connection) hoursOf(code ledger.NodeID) (partTime, mayBeOff bool) {
+	plan := c.planOf(code)
 	return plan.IsPartTime(), plan.MayBeOff(c.clock())
 }
+
+func (c *Connection) weekOf(code ledger.NodeID) replication.Week { return c.planOf(code).WeeklyOff() }
 
 // Presence says how far another member can be counted on.
 func (m *Member) Presence(code casework.BalaiCode) (p health.Presence) {

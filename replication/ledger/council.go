@@ -5,7 +5,7 @@ import (
 )
 
 // seat changes who votes. Without officers a voter may let the group grow to
-// its seats, or exchange one voter, no more than once in SeatCooldown.
+// its seats, or exchange one voter or do with two fewer, no more than once in SeatCooldown.
 func (x *turn) seat() (Outcome, Reason) {
 	b := x.cmd.Body.(*SeatBody)
 	if x.cmd.Subject != Federation() || len(b.Voters)%2 == 0 {
@@ -52,13 +52,27 @@ func (x *turn) seatByRule(old, next []NodeID) Reason {
 		return BadTerms
 	case gone == 0 && len(next) > len(old):
 		return NotRefused
-	case gone != 1 || len(next) != len(old):
+	case (gone != 1 || len(next) != len(old)) && !x.shrinks(old, next, gone):
 		return BadTerms
 	case x.now < x.realm.Seated.Add(SeatCooldown):
 		return TooSoon
 	}
 	return NotRefused
 }
+
+// From ShrinkVersion on, a voter may also take two votes away, down to FewestByRule.
+const (
+	ShrinkVersion uint16 = 5
+	FewestByRule         = 3
+)
+
+func (x *turn) shrinks(old, next []NodeID, gone int) bool {
+	isAllowed := x.realm.Version >= ShrinkVersion && !x.realm.VotersAreChosen()
+	return isAllowed && gone == 2 && len(next) == len(old)-2 && len(next) >= FewestByRule
+}
+
+// VotersAreChosen reports whether the voters are still those that the founders or the officers have named.
+func (r Realm) VotersAreChosen() bool { return r.SeatHead == r.SeatDocket }
 
 func (v View) voters() (codes []NodeID) {
 	for _, m := range v.Members() {

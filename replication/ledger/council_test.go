@@ -271,6 +271,43 @@ func TestSeats(t *testing.T) {
 	w.consistent()
 }
 
+var fiveVoters, threeVoters = []ledger.NodeID{"BKS", "BTR", "GWA", "MGL", "SRK"}, []ledger.NodeID{"BKS", "MGL", "SRK"}
+
+func grownToFive(t tb, version uint16) *world {
+	w := found(t, "MGL", "SRK", "GWA")
+	w.join("MGL", "BTR", 1)
+	w.join("MGL", "BKS", 1)
+	w.must(w.seat("MGL", fiveVoters), nil)
+	w.switchTo(version)
+	w.now = w.now.Add(ledger.SeatCooldown)
+	return w
+}
+
+// shrunk is a ledger whose five voters have become three by rule.
+func shrunk(t tb) *world {
+	w := grownToFive(t, 5)
+	w.must(w.seat("MGL", threeVoters), nil)
+	return w
+}
+
+func TestVotersGoDownToThreeByRule(t *testing.T) {
+	w := grownToFive(t, 4)
+	w.refused(w.seat("MGL", threeVoters), nil, ledger.BadTerms)
+	w.switchTo(5)
+	w.refused(w.seat("MGL", []ledger.NodeID{"MGL"}), nil, ledger.BadTerms)
+
+	w = shrunk(t)
+	w.now = w.now.Add(ledger.SeatCooldown)
+	w.refused(w.seat("MGL", []ledger.NodeID{"MGL"}), nil, ledger.BadTerms)
+	w.must(w.seat("MGL", fiveVoters), nil)
+	w.refused(w.seat("MGL", threeVoters), nil, ledger.TooSoon)
+
+	w.must(w.seat("MGL", fiveVoters, w.officers[:2]...), nil)
+	w.now = w.now.Add(ledger.SeatCooldown)
+	w.refused(w.seat("MGL", threeVoters), nil, ledger.BadTerms) // the officers' choice stands
+	w.consistent()
+}
+
 // A voter that exchanges voters as often as it may does not outrun officers.
 func TestSeatsCannotOutrunOfficers(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")

@@ -218,6 +218,9 @@ func TestGolden(t *testing.T) {
 	files["commands4.txt"] = fmt.Appendf(nil, "%d %v %x\n", ledger.Void, ledger.Void, void.state.Since(void.head()-1, 1)[0].Signed.Bytes)
 	files["void-entries.txt"] = lines(void.entries)
 	files["void-state.txt"] = table(void.state.View)
+	fewer := shrunk(t)
+	files["shrink-entries.txt"] = lines(fewer.entries)
+	files["shrink-state.txt"] = table(fewer.state.View)
 	for name, got := range files {
 		if *update {
 			if err := os.MkdirAll(goldenDir, 0o755); err != nil {
@@ -255,7 +258,7 @@ func TestGoldenReplays(t *testing.T) {
 		}
 	}
 	restored.same(t, applied)
-	for _, story := range []string{"recovered", "setback", "void"} {
+	for _, story := range []string{"recovered", "setback", "void", "shrink"} {
 		after := newRows()
 		for i, e := range unlines(t, golden(t, story+"-entries.txt")) {
 			if r, err := ledger.New(after, nil).Apply(e); err != nil || r.Refused != 0 {

@@ -16,5 +16,5 @@ func known(before string) uint16 {
 	if before != "" {
 		return 2
 	}
-	return 4
+	return 5
 }

@@ -3,6 +3,7 @@ package nodeadmin
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -43,12 +44,34 @@ func (v *visit) showHours(f *ui.Form) error {
 		f.Set("always", strconv.FormatBool(!plan.IsPartTime()))
 		ui.Fill(f, hours, "from", "until", "offOnHolidays")
 		f.Values["days"] = sliceutil.Map(hours.Days, strconv.Itoa)
+		for _, other := range hours.Other {
+			f.Set(otherField(strconv.Itoa(other.Day), "from"), other.From)
+			f.Set(otherField(strconv.Itoa(other.Day), "until"), other.Until)
+		}
 	}
 	var days []ui.Option
 	for day := 1; day <= 7; day++ {
 		days = append(days, ui.Option{Value: strconv.Itoa(day), Label: v.weekday(day)})
 	}
 	return v.Show(ui.PageProps{Title: v.T("uptime.hours"), Lead: v.T("uptime.hours.lead"), Form: f}, hoursBody(v, f, days))
+}
+
+func otherField(day, end string) string { return end + "-" + day }
+
+// atOtherFields moves the faults of single days to their fields on the page.
+func atOtherFields(err error, other []health.DayHours) error {
+	faults := slices.Clone(casework.Faults(err))
+	if len(faults) == 0 {
+		return err
+	}
+	for i, fault := range faults {
+		for n, day := range other {
+			if end, ofDay := strings.CutPrefix(fault.Field, casework.Indexed("other", n)+"."); ofDay {
+				faults[i].Field = otherField(strconv.Itoa(day.Day), end)
+			}
+		}
+	}
+	return casework.Faulty(faults...)
 }
 
 func (v *visit) saveHours() error {
@@ -60,9 +83,13 @@ func (v *visit) saveHours() error {
 		for _, text := range f.Values["days"] {
 			day, _ := strconv.Atoi(text) // 0 is refused
 			hours.Days = append(hours.Days, day)
+			if from, until := otherField(text, "from"), otherField(text, "until"); f.Trim(from)+f.Trim(until) != "" {
+				hours.Other = append(hours.Other, health.DayHours{Day: day, From: clock(from), Until: clock(until)})
+			}
 		}
 	}
 	_, err := v.console.SetServerHours(v.Ctx, v.By, hours)
+	err = atOtherFields(err, hours.Other)
 	return v.Finish(f, err, v.showHours, paths.ClusterHealth, v.T("uptime.saved"))
 }
 
@@ -116,6 +143,9 @@ func (v *visit) planWords(plan health.ServerPlan, now time.Time) string {
 		}
 		zone := cmp.Or(map[int]string{7: "WIB", 8: "WITA", 9: "WIT"}[plan.UTCOffset], fmt.Sprintf("UTC%+d", plan.UTCOffset))
 		all = append(all, v.T("uptime.on", "days", days, "from", h.From, "until", h.Until, "zone", zone))
+		for _, other := range h.Other {
+			all = append(all, v.T("uptime.on.other", "day", v.weekday(other.Day), "from", other.From, "until", other.Until))
+		}
 		all = append(all, v.WordsIf(h.OffOnHolidays, "uptime.holidays"))
 	}
 	if m := plan.Maintenance; m.Until.After(now) {

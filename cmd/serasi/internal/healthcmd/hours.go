@@ -3,6 +3,7 @@ package healthcmd
 import (
 	"context"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -31,12 +32,23 @@ func (a Commands) HoursCommand() *cobra.Command {
 
 func (a Commands) setHours() *cobra.Command {
 	var hours client.ServerHours
+	var other []string
 	short := a.T("Nyatakan jam aktif server ini, misalnya 07:00 17:00", "Declare when this server is on, such as 07:00 17:00")
 	cmd := a.SignedInCommand("set FROM UNTIL", short, func(ctx context.Context, c *client.Client, args []string) error {
 		hours.From, hours.Until = args[0], args[1]
+		for _, text := range other {
+			day, span, _ := strings.Cut(text, "=")
+			from, until, isSpan := strings.Cut(span, "-")
+			number, err := strconv.Atoi(day)
+			if err != nil || !isSpan {
+				return exit.Usagef("--on", "%s", a.T("tulis misalnya 5=07:00-11:30", "write for example 5=07:00-11:30"))
+			}
+			hours.Other = append(hours.Other, client.DayHours{Day: number, From: from, Until: until})
+		}
 		return a.showPlan(c.SetServerHours(ctx, hours))
 	})
 	cmd.Flags().IntSliceVar(&hours.Days, "days", []int{1, 2, 3, 4, 5}, a.T("hari: 1 Senin, 7 Minggu", "days: 1 is Monday, 7 is Sunday"))
+	cmd.Flags().StringSliceVar(&other, "on", nil, a.T("jam lain pada satu hari: 5=07:00-11:30", "other hours on one day: 5=07:00-11:30"))
 	cmd.Flags().BoolVar(&hours.OffOnHolidays, "off-on-holidays", true, a.T("mati pada hari libur", "it stays off on holidays"))
 	return cmd
 }
@@ -77,6 +89,9 @@ func (a Commands) showPlan(plan client.ServerPlan, err error) error {
 			days = append(days, names[max(0, day)%7])
 		}
 		hours = fmt.Sprintf("%s %s-%s (UTC%+d)", format.List(days), h.From, h.Until, plan.UtcOffset)
+		for _, other := range h.Other {
+			hours += fmt.Sprintf(", %s %s-%s", names[max(0, other.Day)%7], other.From, other.Until)
+		}
 		hours += format.Either(h.OffOnHolidays, a.T(", kecuali hari libur", ", except on holidays"), "")
 	}
 	if m := plan.Maintenance; !m.Until.IsZero() {

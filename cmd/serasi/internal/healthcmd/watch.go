@@ -141,6 +141,9 @@ func (a Commands) watchAdvice(w client.Watch) string {
 		fmt.Fprintf(&text, a.T("\nSemua rujukan menunggu dari %s sampai %s\n", "\nAll handoffs wait from %s until %s\n"),
 			format.Time(p.From), format.Time(p.Until))
 	}
+	if w.KeepOn != "" {
+		fmt.Fprintf(&text, a.T("Itu tidak terjadi bila server %s tetap menyala.\n", "They would not if the server of %s stayed on.\n"), w.KeepOn)
+	}
 	why := map[string]string{
 		"undelivered": a.T("belum sampai", "not arrived"), "unanswered": a.T("belum dijawab", "not answered"), "overdue": a.T("lewat tenggat", "past the deadline"),
 	}
