@@ -122,6 +122,7 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"User name at the mail server", ""},
 		{"Your mail address", b.mailAddress()},
 		{"Phone number of whoever", "0271 000111"},
+		{"Hours of the server", ""},
 		{"Do you have the recovery key", "yes"},
 	} {
 		if strings.HasPrefix(question, known[0]) {

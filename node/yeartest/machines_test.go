@@ -58,7 +58,7 @@ func (m *machine) start(t *testing.T, now time.Time) {
 func (m *machine) stop(t *testing.T) {
 	if m.shutDown {
 		m.watcher.Events.NoteShutdown()
-		m.said.Shutdown = &health.Shutdown{}
+		m.said.At, m.said.Shutdown = m.lastRan, &health.Shutdown{}
 	}
 	maps.Copy(m.eventFiles, m.watcher.Events.Changes())
 	var err error

@@ -36,7 +36,7 @@ type setupFlags struct {
 	head, headName  string
 	balai, region   string
 	phone, alertsTo string
-	sheet           string
+	sheet, hours    string
 	wait            time.Duration
 	keepRunning     bool
 }
@@ -93,6 +93,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.StringVar(&s.in.head, "head", "", s.T("nama akun kepala balai", "login of the head"))
 	f.StringVar(&s.in.headName, "head-name", "", s.T("nama lengkap kepala balai", "full name of the head"))
 	f.StringVar(&s.in.phone, "phone", "", s.T("nomor telepon piket", "phone number of whoever is on duty"))
+	f.StringVar(&s.in.hours, "hours", "", s.T("jam aktif pada hari kerja, mis. 07:00-17:00", "hours on working days, such as 07:00-17:00"))
 	f.StringVar(&s.in.alertsTo, "alerts-to", "", s.T("email atau nomor admin IT untuk peringatan", "the IT admin's mail address or number for alerts"))
 	backupcmd.New(s.App).SheetFlag(cmd, &s.in.sheet)
 	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain", "how long to wait for other people and balai"))
@@ -139,7 +140,8 @@ func (s *setup) walk(ctx context.Context) error {
 		s.ensureName, s.ensureOutsideAddress,
 		s.whenOpen(node.ItemRecoveryKey, s.makeSheet),
 		s.whenOpen(node.ItemTestMessage, s.sendTestMessage),
-		s.whenOpen(node.ItemPhone, s.enterPhone),
+		s.whenOpen(node.ItemPhone, s.enterDuty),
+		s.applyHoursFlag,
 		s.ensureHead,
 	} {
 		if err := step(ctx); err != nil {
