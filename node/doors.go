@@ -96,7 +96,7 @@ func (n *Node) addAreas(ops operations) {
 		casecare.Pages(n.cases, forms, care, n.privacy, n.waits, n.handoffs, n.directory, n.letters, n.proposals))
 	n.doors.add(api.FamilyCalls(n.cases, care, n.requests), family.Pages(n.cases, care, n.privacy, n.partners, n.requests))
 	n.doors.add(api.DayCalls(n.waits),
-		today.Pages(n.cases, care, n.waits, n.directory, n.letters, n.reports, admin),
+		today.Pages(n.cases, care, n.waits, n.directory, n.letters, n.reports, n.fieldwork, admin),
 		help.Pages(n.district, n.letters))
 	n.doors.add(api.WorkshopCalls(n.workshop), workshops.Pages(n.cases, care, n.directory, n.workshop))
 	n.doors.add(api.HandoffCalls(n.handoffs, n.waits),

@@ -11,6 +11,11 @@ func FieldCalls(field *fieldwork.Service) Calls {
 	return func(a *API) { fieldRoutes(a.chapter("professions"), field) }
 }
 
+type fieldChangesQuery struct {
+	Have    string `query:"have" maxLength:"1400" doc:"With commas: the phone's versions, and the first 12 digits of each case it deleted"`
+	Entries string `query:"entries" maxLength:"1700" doc:"With commas: up to 50 entries that you have sent"`
+}
+
 func fieldRoutes(r chapter, field *fieldwork.Service) {
 	r.get("/field", "getFieldRule", casework.ReadStatus).does("Whether workers may take people along on a phone", passActor(field.Rule))
 	r.put("/field", "setFieldRule", access.AllowOffline).does("Allow or forbid taking people along", passBody(field.SetRule))
@@ -19,6 +24,10 @@ func fieldRoutes(r chapter, field *fieldwork.Service) {
 			return field.Take(c, c.by, in, c.lang)
 		}))
 	r.get("/field/packs/{id}", "getFieldStatus", casework.AddToCase).does("Who may stay on the phone", passID(field.Status))
+	r.get("/field/packs/{id}/changes", "getFieldChanges", casework.AddToCase).does("Changed cards and forms, and the states of sent entries",
+		withParams(func(c call, q fieldChangesQuery) (fieldwork.FieldChanges, error) {
+			return field.Changes(c, c.by, fieldwork.PhoneCopy{Pack: c.id(), Have: q.Have, Entries: q.Entries}, c.lang)
+		}))
 
 	r.post("/field/entries", "sendFieldEntry", casework.AddToCase).does("Hand in a sealed entry; sending it again changes nothing",
 		passBody(field.Receive))

@@ -26,6 +26,7 @@ func everyFieldCall(w *world, do doer) {
 	var pack fieldwork.FieldPack
 	do(w, "budi", "POST", at+"/packs", fmt.Sprintf(`{"device":%q,"label":"Biru","cases":[%q]}`, device, id), 200).into(&pack)
 	do(w, "budi", "GET", at+"/packs/"+pack.ID, "", 200)
+	do(w, "budi", "GET", at+"/packs/"+pack.ID+"/changes?have="+pack.Version+"&entries="+device, "", 200)
 	do(w, "head", "GET", at+"/phones", "", 200)
 	do(w, "head", "GET", at+"/phones/"+device, "", 200)
 	do(w, "head", "POST", at+"/phones/"+device+"/lost", "", 204)

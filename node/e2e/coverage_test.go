@@ -23,6 +23,7 @@ var unseen = map[string]string{
 	"/sertifikat/balai.crt":   "a download",
 	"/lapangan/peramban":      "words for a script",
 	"/lapangan/pekerja.js":    "a script",
+	"/lapangan/bawa/berubah":  "data for a script",
 	"/lapangan/bawa/keadaan":  "data for a script",
 	"/lapangan/bawa/manifest": "data for the browser",
 	"/lapangan/bawa/ikon.svg": "a picture",

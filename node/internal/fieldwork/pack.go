@@ -41,6 +41,7 @@ type FieldPack struct {
 	LeftOut int             `json:"leftOut" doc:"How many of the cases are confidential, restricted, ended or not yours"`
 	Forms   []FieldForm     `json:"forms"`
 	Current []forms.Ref     `json:"current" doc:"The forms for a new person"`
+	Version string          `json:"version" doc:"Of rule, forms and current"`
 }
 
 // A FieldForm is a form's definition with the danger rules that hold for it.
@@ -99,9 +100,14 @@ func (s *Service) Take(ctx context.Context, by casework.Actor, in NewFieldPack, 
 		if !rule.Allowed {
 			return casework.Conflict.Because("the head has not allowed taking people along on a phone")
 		}
-		pack.Rule = rule.FieldRule
 		pack.Key, err = phoneseal.PublicKey(rule.Private)
-		return cmp.Or(err, s.fill(r, by, &pack, in.Cases, lang))
+		if err != nil {
+			return err
+		}
+		if err := s.fill(r, by, &pack, rule, in.Cases, lang); err != nil {
+			return err
+		}
+		return nameInTrail(r, pack.People)
 	})
 	if err != nil {
 		return FieldPack{}, err
@@ -110,12 +116,19 @@ func (s *Service) Take(ctx context.Context, by casework.Actor, in NewFieldPack, 
 		row.Cases = append(row.Cases, p.Case)
 	}
 	err = s.cfg.WriteVia(ctx, by, casework.AddToCase, ofPhones, func(r *casework.Reader) error {
-		return cmp.Or(mayEver(r, by), r.Put(table.FieldPacks, casework.NodeOwner, row.ID, row))
+		if err := mayEver(r, by); err != nil {
+			return err
+		}
+		return r.Put(table.FieldPacks, casework.NodeOwner, row.ID, row)
 	})
 	return stored.UnlessFailed(pack, err)
 }
 
-func (s *Service) fill(r *casework.Reader, by casework.Actor, pack *FieldPack, ids []casework.CaseID, lang casework.Language) error {
+// fill builds the cards and the library. The caller names in the audit trail the cards that it gives out.
+func (s *Service) fill(
+	r *casework.Reader, by casework.Actor, pack *FieldPack, rule ruleRow, ids []casework.CaseID, lang casework.Language,
+) error {
+	pack.Rule = rule.FieldRule
 	library, err := forms.Available(r)
 	if err != nil {
 		return err
@@ -140,7 +153,7 @@ func (s *Service) fill(r *casework.Reader, by casework.Actor, pack *FieldPack, i
 	for _, ref := range slices.Sorted(maps.Keys(needed)) {
 		pack.Forms = append(pack.Forms, FieldForm{Ref: ref, Form: needed[ref], Rules: needed[ref].DangerRules()})
 	}
-	return nil
+	return pack.setVersions(rule.Private)
 }
 
 type formSet map[forms.Ref]forms.Form

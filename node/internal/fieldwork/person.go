@@ -29,6 +29,7 @@ type FieldPerson struct {
 	LastVisit FieldVisit      `json:"lastVisit,omitzero"`
 	Traits    FieldTraits     `json:"traits" doc:"What the conditions of forms ask"`
 	Forms     []forms.Ref     `json:"forms"`
+	Version   string          `json:"version" doc:"Changes whenever the card does"`
 }
 
 // A FieldContact is somebody around the person.
@@ -66,7 +67,10 @@ type FieldTraits struct {
 func (s *Service) personOf(
 	r *casework.Reader, by casework.Actor, id casework.CaseID, lang casework.Language, needed formSet,
 ) (FieldPerson, error) {
-	c, err := r.Case(casework.ReadCase, id)
+	c, readable, err := r.Listed(casework.ReadCase, id)
+	if err == nil && !readable {
+		c, err = r.Case(casework.ReadCase, id) // for the refusal and its audit line
+	}
 	if err != nil {
 		return FieldPerson{}, err
 	}

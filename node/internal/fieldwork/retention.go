@@ -20,7 +20,7 @@ func (*Service) Answers() room.Answers {
 		Joined:          room.Nothing[room.Joined]("an entry is filed in the case that it names"),
 		ClosedAccount:   room.Nothing[room.ClosedAccount]("an entry of a closed account waits for a decision"),
 		ChangedCalendar: room.Nothing[room.ChangedCalendar]("a pack expires after calendar days"),
-		Retracted:       room.Nothing[room.Retracted]("no phone can be reached; its copy stays until the pack is renewed or expires"),
+		Retracted:       room.Nothing[room.Retracted]("a phone gets the changed card at its next contact"),
 	}
 }
 

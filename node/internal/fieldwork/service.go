@@ -1,7 +1,10 @@
 // Package fieldwork lets workers take people along on a phone, and files what they entered there without a connection.
 //
-// A pack is what a phone gets (pack.go), and the node remembers who was in it (phones.go). The phone only adds entries,
-// each sealed to the node (entry.go). An entry is one write of an ordinary use case, and its receipt is saved in the same
+// A pack is what a phone gets (pack.go), and the node remembers who was in it (phones.go). At each contact the phone
+// takes the cards that have changed (changes.go).
+//
+// The phone only adds entries, each sealed to the node (entry.go).
+// An entry is one write of an ordinary use case, and its receipt is saved in the same
 // transaction, so sending it again changes nothing (receive.go, file.go). An entry that cannot be filed waits for a
 // person's decision (waiting.go, decide.go), under the protection of its person (protection.go).
 package fieldwork

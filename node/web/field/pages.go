@@ -40,6 +40,7 @@ func Pages(field *fieldwork.Service, cases *caseload.Cases, lists *caselist.Serv
 	r.Open("GET /lapangan/bawa/ikon.svg", (*visit).icon, web.OnlyAsset)
 	r.Page("POST /lapangan/bawa/ambil", (*visit).takePack, "takeFieldPack", casework.AddToCase)
 	r.Page("GET /lapangan/bawa/keadaan", (*visit).packStatus, "getFieldStatus", casework.AddToCase)
+	r.Page("GET /lapangan/bawa/berubah", (*visit).packChanges, "getFieldChanges", casework.AddToCase)
 	r.Page("POST /lapangan/bawa/kirim", (*visit).receiveEntry, "sendFieldEntry", casework.AddToCase)
 
 	r.Page("GET /lapangan/isian", (*visit).entriesPage, "listFieldEntries", casework.AddToCase)

@@ -31,6 +31,18 @@ func fieldVisitRoutes(r router) {
 	r.Setting(paths.FieldVisit, (*visit).offlineState)
 }
 
+const fieldPagePath = "/lapangan/bawa"
+
+// usesFieldPage reports whether the field page takes the place of the offline note for this reader.
+func (v *visit) usesFieldPage() bool {
+	if v.field == nil || v.Practice || !v.May(casework.AddToCase) {
+		return false
+	}
+	rule, err := v.field.Rule(v.Ctx, v.By)
+	v.WarnIf(err, "the rule for field work could not be read")
+	return rule.Allowed
+}
+
 // fieldState is what a page knows about the visits of its reader.
 type fieldState struct {
 	ui.OfflineProps
@@ -92,7 +104,21 @@ func (v *visit) fieldVisitForm() *ui.Form {
 	return f
 }
 
-func (v *visit) fieldVisitPage() error { return v.showFieldVisit(v.fieldVisitForm()) }
+// fieldVisitPage leads to the field page, unless the reader has something to do here. The field page links back with
+// a query, for a note about somebody who cannot be taken along.
+func (v *visit) fieldVisitPage() error {
+	if v.Request.URL.RawQuery != "" || v.May(access.AllowOffline) || !v.usesFieldPage() {
+		return v.showFieldVisit(v.fieldVisitForm())
+	}
+	state, err := v.fieldState()
+	if err != nil {
+		return err
+	}
+	if len(state.unfiled) > 0 {
+		return v.showFieldVisit(v.fieldVisitForm())
+	}
+	return v.Redirect(fieldPagePath)
+}
 
 func (v *visit) showFieldVisit(f *ui.Form) error {
 	state, err := v.fieldState()

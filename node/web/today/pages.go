@@ -4,6 +4,7 @@ package today
 import (
 	"serasi/node/caseload"
 	"serasi/node/directory"
+	"serasi/node/internal/fieldwork"
 	"serasi/node/letter"
 	"serasi/node/report"
 	"serasi/node/waits"
@@ -20,6 +21,7 @@ type visit struct {
 	directory *directory.Directory
 	letters   *letter.Service
 	reports   *report.Service
+	field     *fieldwork.Service // nil on a site without field work
 	console   healthparts.Console
 }
 
@@ -33,10 +35,11 @@ func Pages(
 	directory *directory.Directory,
 	letters *letter.Service,
 	reports *report.Service,
+	field *fieldwork.Service,
 	console healthparts.Console,
 ) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, waits, directory, letters, reports, console}
+		return &visit{v, cases, care, waits, directory, letters, reports, field, console}
 	})
 	fieldVisitRoutes(r)
 	todayRoutes(r)

@@ -15,6 +15,9 @@ export const labelText = label => (language === 'en' && label?.en) || label?.id 
 /** @param {string | number} time */
 export const dateText = time => new Date(time).toLocaleDateString(language === 'en' ? 'en-GB' : language, {dateStyle: 'long'});
 
+/** @param {number} time */
+export const timeText = time => new Date(time).toLocaleString(language === 'en' ? 'en-GB' : language, {dateStyle: 'medium', timeStyle: 'short'});
+
 /** @param {(string | undefined)[]} parts */
 export const dotted = (...parts) => parts.filter(Boolean).join(' · ');
 

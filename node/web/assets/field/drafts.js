@@ -1,9 +1,11 @@
 // What a draft asks, and the entries that it becomes.
 /** @import {Draft, DraftKind, Fault, Outgoing, Pack, PackedForm, Person, Section, Subject, Traits} from './types.js' */
+/** @import {Vault} from './vault.js' */
 import {labelText, setup, t} from './dom.js';
 import {answersTo, check, clean, dangers, missing, one} from './rules.js';
 import {seal} from './seal.js';
 import {newID, read} from './store.js';
+import {encrypt} from './vault.js';
 
 const sealPurpose = 'serasi field entry 1';
 
@@ -49,7 +51,9 @@ export function traitsOf({traits, values}) {
 }
 
 /** @param {Draft} draft */
-export function dangersOf({form: packed, answers, values}) {
+export function dangersOf({kind, form: packed, answers, values}) {
+  if (kind === 'incident') return ['incident'];
+  if (kind === 'visit') return answersTo(values, 'danger').filter(Boolean);
   const kinds = packed?.form.sections.flatMap(section => {
     return dangers(packed.form, section, packed.rules[section.key] ?? {}, clean(section.fields, answers[section.key]));
   }) ?? [];
@@ -110,8 +114,14 @@ export function newcomerOf(draft, pack) {
   };
 }
 
-/** @param {Draft} draft @param {Pack} pack */
-export async function sealEntries(draft, pack) {
+/** What the phone may still tell of an entry. @param {Draft} draft @param {Subject} subject @param {string} kind */
+function summaryOf(draft, subject, kind) {
+  const form = kind === 'form' ? draft.form?.form.title : undefined;
+  return {kind, case: subject.case, isNew: subject.isNew, at: Date.now(), form, dangers: kind === 'photo' ? [] : dangersOf(draft)};
+}
+
+/** @param {Draft} draft @param {Vault} vault */
+export async function sealEntries(draft, {pack, secret}) {
   const day = one(draft.values, 'day');
   const times = {at: day === dayOf(new Date(draft.started)) ? draft.started : new Date(`${day}T12:00`), written: new Date()};
   const urgent = dangersOf(draft).length > 0;
@@ -123,7 +133,8 @@ export async function sealEntries(draft, pack) {
     for (const content of contentsOf(draft)) {
       const id = content.kind === 'person' ? draft.id : newID();
       const sealed = await seal(pack.key, sealPurpose, pack.user, {id, pack: subject.pack, ...about, ...times, ...content});
-      entries.push({id, writer: pack.user, sealed, urgent, parent: about.parent, order: last + entries.length + 1});
+      const summary = await encrypt(secret, summaryOf(draft, subject, content.kind));
+      entries.push({id, writer: pack.user, sealed, summary, urgent, parent: about.parent, order: last + entries.length + 1});
     }
   }
   return entries;

@@ -86,7 +86,7 @@ function checkComplete(draft) {
 /** @param {App} app @param {Vault} vault @param {Draft} draft */
 async function finish(app, vault, draft) {
   checkComplete(draft);
-  const entries = await sealEntries(draft, vault.pack);
+  const entries = await sealEntries(draft, vault);
   if (entries.some(entry => entry.sealed.length > maxSealed)) throw new Refusal(t('large'));
   const isConfidential = draft.kind === 'person' && Boolean(traitsOf(draft).secrecy?.length);
   const newcomer = draft.kind === 'person' && !isConfidential ? newcomerOf(draft, vault.pack) : undefined;

@@ -2,12 +2,18 @@
 /** @import {Draft} from './types.js' */
 /** @import {Vault} from './vault.js' */
 import {takeScreen, unlockScreen} from './access.js';
-import {alertBox, el, notice, root, showError, t} from './dom.js';
+import {alertBox, el, notice, Refusal, root, showError, t} from './dom.js';
 import {editorScreen} from './editor.js';
+import {entriesScreen} from './entries.js';
+import {journalOf} from './journal.js';
+import {guardLinks} from './links.js';
 import {home, storePage} from './node.js';
+import {hasNotes} from './notes.js';
 import {Outbox} from './outbox.js';
 import {homeScreen, personScreen} from './people.js';
+import {replaceQuietly} from './redraw.js';
 import {read} from './store.js';
+import {applyUpdates} from './updates.js';
 import {expirePeople} from './vault.js';
 
 const idleTime = 5 * 60 * 1000;
@@ -30,6 +36,7 @@ const app = {
     vault = unlocked;
     lastActive = Date.now();
     tabs.postMessage('lock');
+    if (vault) applyUpdates(vault).then(app.sync, showError);
   },
   lock() {
     vault = undefined;
@@ -58,13 +65,16 @@ async function currentScreen(vault) {
   const [route, id = ''] = location.hash.slice(1).split('=');
   const chosen = route === 'ambil' ? id.split(',').filter(Boolean) : [];
   if (!vault) return (await read('vault')).length ? unlockScreen(app, (await read('drafts')).length) : takeScreen(app, vault, chosen, []);
+  await applyUpdates(vault).catch(console.error); // the page then shows the older time of its data
   const people = await vault.people();
   if (route === 'ambil') return takeScreen(app, vault, chosen, people);
   const drafts = await vault.drafts();
   const draft = route === 'draf' && [...drafts, blankDraft].find(draft => draft?.id === id);
   if (draft) return editorScreen(app, vault, draft, people);
   const person = people.find(person => person.case === id);
-  return person ? personScreen(app, vault, person, drafts) : homeScreen(app, vault, people, drafts);
+  const lines = await journalOf(vault);
+  if (route === 'isian') return entriesScreen(lines, people);
+  return person ? personScreen(app, vault, person, drafts, lines) : homeScreen(app, vault, people, drafts, lines);
 }
 
 const isEditing = () => vault !== undefined && location.hash.startsWith('#draf');
@@ -85,8 +95,12 @@ async function render(message = '', warning = '') {
   }
 }
 
-function peopleChanged() {
-  if (vault && !isEditing()) render();
+/** Keeps the message, the search and the place of the reader, because a contact may end at any moment. */
+async function peopleChanged() {
+  if (!vault || isEditing() || location.hash.startsWith('#ambil')) return;
+  const turn = renders;
+  const screen = await currentScreen(vault).catch(showError);
+  if (screen && turn === renders) replaceQuietly(view, screen);
 }
 
 // Timers stop while a phone sleeps, so each event checks the time too.
@@ -101,7 +115,7 @@ function noteActivity() {
 
 async function everyMinute() {
   if (await expirePeople()) peopleChanged();
-  if ((await read('outbox')).length) app.sync(); // asking for nothing would keep the session alive
+  await outbox.syncIfDue().catch(showError);
 }
 
 async function start() {
@@ -113,11 +127,13 @@ async function start() {
   addEventListener('pagehide', app.lock);
   addEventListener('hashchange', () => render());
   addEventListener('online', app.sync);
+  document.addEventListener('visibilitychange', () => document.hidden || everyMinute());
+  guardLinks(() => showError(new Refusal(t('unreachable'))));
   setInterval(lockIfIdle, 5000);
   setInterval(everyMinute, 60000);
   await expirePeople();
   await render();
-  if (!(await read('device')).length) return;
+  if (!(await read('device')).length) return hasNotes() ? app.sync() : undefined;
   app.sync();
   await storePage().catch(() => {}); // without a connection, the stored copy stays
 }

@@ -1,7 +1,8 @@
 // All that the page asks of the node.
 /** @import {Rows} from './store.js' */
 import {Refusal, setup, t} from './dom.js';
-import {read, write} from './store.js';
+import {presenceHeaders} from './presence.js';
+import {read, sentPrefix, write} from './store.js';
 import {forgetPeople} from './vault.js';
 
 export const home = '/lapangan/bawa';
@@ -15,8 +16,8 @@ const inTraining = () => document.cookie.includes(`${setup.trainingCookie}=`);
 export async function ask(path, fields) {
   if (inTraining()) throw new Refusal(t('training'));
   const post = fields && {method: 'POST', body: new URLSearchParams(fields)};
-  const signal = AbortSignal.timeout(fields ? 120000 : 15000);
-  const response = await fetch(home + path, {...post, signal, redirect: 'manual'}).catch(() => undefined);
+  const signal = AbortSignal.timeout(fields || path.startsWith('/berubah') ? 120000 : 15000);
+  const response = await fetch(home + path, {...post, signal, headers: presenceHeaders(), redirect: 'manual'}).catch(() => undefined);
   if (response?.status === 401 || response?.type === 'opaqueredirect') throw new SignInNeeded(t('signin.needed'));
   const answer = await response?.json().catch(() => undefined);
   if (answer?.error) throw new Refusal(answer.error);
@@ -46,7 +47,7 @@ export function inSendingOrder(entries) {
 }
 
 /** Deletes the entry only if the answer names its id, which only the node can read. @param {Rows['outbox']} entry */
-export async function send({id, writer}) {
+export async function send({id, writer, summary}) {
   const [content] = await read('sealed', id);
   if (!content) return false; // another tab has sent it
   const receipt = await ask('/kirim', {writer, sealed: content.sealed, clock: new Date().toJSON()});
@@ -54,6 +55,7 @@ export async function send({id, writer}) {
   await write(table => {
     table('outbox').delete(id);
     table('sealed').delete(id);
+    table('sealed').put({id: sentPrefix + id, writer, sent: Date.now(), state: 'sent', summary});
   });
   return true;
 }

@@ -1,9 +1,15 @@
-// Sends finished entries, also while the page is locked, and says what is left.
+// Each contact with the node, also while the page is locked: sends finished entries, takes changes, and says what is left.
 /** @import {Pack} from './types.js' */
-import {dangerAlert} from './danger.js';
 import {button, buttons, el, notice, Refusal, t} from './dom.js';
+import {askStates} from './journal.js';
 import {checkIn, home, inSendingOrder, SignInNeeded, send, Unreachable} from './node.js';
+import {sendNotes} from './notes.js';
+import {notePresence} from './presence.js';
 import {read} from './store.js';
+import {fetchUpdates} from './updates.js';
+
+/** The node builds and audits every card to compare it, so a timer asks no more often than this. */
+const refreshEvery = 5 * 60 * 1000;
 
 export class Outbox {
   element = el('div', {role: 'status', id: 'outbox'});
@@ -11,37 +17,67 @@ export class Outbox {
   waiting = 0;
   user = '';
   isSending = false;
+  isAskedAgain = false;
+  refreshed = 0;
   /** @type {unknown} */
   error;
 
-  /** @param {() => Pack | undefined} pack @param {() => void} onForgotten */
-  constructor(pack, onForgotten) {
+  /** @param {() => Pack | undefined} pack @param {() => void} onChanged */
+  constructor(pack, onChanged) {
     this.pack = pack;
-    this.onForgotten = onForgotten;
+    this.onChanged = onChanged;
+  }
+
+  /** For a timer, and for a page that comes back into view. */
+  async syncIfDue() {
+    if (this.isSending) return;
+    const isDue = Math.abs(Date.now() - this.refreshed) >= refreshEvery && (await read('vault')).length > 0;
+    if (isDue || (await read('outbox')).length) await this.sync(false, isDue);
   }
 
   /** @param {boolean} [forColleagues] Their entries then wait at the node for a decision. */
-  async sync(forColleagues = false) {
+  async sync(forColleagues = false, withRefresh = true) {
+    this.isAskedAgain = this.isSending;
     if (this.isSending) return;
     this.isSending = true;
     this.error = undefined;
     try {
-      const before = this.sent;
-      await this.checkIn();
-      await this.sendAll(forColleagues);
-      if (this.sent > before) await this.checkIn();
+      await this.contact(forColleagues, withRefresh);
     } catch (error) {
       this.error = error;
     }
     this.isSending = false;
     await this.draw();
+    this.onChanged();
+    if (this.isAskedAgain) await this.sync();
+  }
+
+  /** @param {boolean} forColleagues @param {boolean} withRefresh */
+  async contact(forColleagues, withRefresh) {
+    const before = this.sent;
+    const status = await this.checkIn();
+    // Side by side, so that a short contact carries danger both ways, and neither waits for photos or forms.
+    const results = await Promise.allSettled([this.sendAll(forColleagues), withRefresh && this.refresh(status), sendNotes()]);
+    const failed = results.find(result => result.status === 'rejected');
+    if (failed) throw failed.reason;
+    if (this.sent > before) await this.refresh(await this.checkIn());
   }
 
   async checkIn() {
     const status = await checkIn();
     this.user = status.user;
     this.waiting = status.waiting;
-    if (status.forgot) this.onForgotten();
+    if (status.forgot) this.onChanged();
+    return status;
+  }
+
+  /** @param {{user: string, keep: string[], revoked: boolean}} status */
+  async refresh({user, keep, revoked}) {
+    const saveStates = await askStates(user);
+    if (!revoked) await fetchUpdates(user, keep);
+    await saveStates();
+    this.refreshed = Date.now();
+    this.onChanged();
   }
 
   /** Looks at the outbox anew for each entry, because an urgent one may be finished meanwhile. @param {boolean} forColleagues */
@@ -53,6 +89,8 @@ export class Outbox {
       tried.add(entry.id);
       try {
         if (await send(entry)) this.sent++;
+        notePresence();
+        if (entry.urgent) this.onChanged();
       } catch (error) {
         if (error instanceof Unreachable || error instanceof SignInNeeded) throw error;
         this.error = error; // one refused entry must not hold up the others
@@ -65,20 +103,24 @@ export class Outbox {
   unsentNotice(count, ofColleagues) {
     const why = this.error instanceof Refusal ? this.error.message : Boolean(this.error) && t('failed');
     const signIn = this.error instanceof SignInNeeded && el('a', {class: 'button', href: `/masuk?kembali=${home}`}, t('signin'));
-    return notice('wait', el('p', {}, el('b', {}, t('unsent', count)), ' ', why),
+    return notice('wait',
+      el('div', {class: 'beside'},
+        el('p', {}, el(this.pack() ? 'a' : 'span', this.pack() && {href: '#isian'}, el('b', {}, t('unsent', count))), ' ', why),
+        signIn || button(t('send'), () => this.sync())),
       ofColleagues > 0 && el('p', {}, t('others', ofColleagues)),
-      buttons(signIn || button(t('send'), () => this.sync()), ofColleagues > 0 && button(t('others.send'), () => this.sync(true))));
+      ofColleagues > 0 && buttons(button(t('others.send'), () => this.sync(true))));
   }
 
+  /** Only unsent work gets a box. The rest is plain lines, so that the first screen still shows people. */
   async draw() {
     const entries = await read('outbox');
-    const pack = this.pack();
     const ofColleagues = entries.filter(entry => this.user && entry.writer !== this.user).length;
+    const mustSignIn = !entries.length && this.error instanceof SignInNeeded;
     const content = el('div', {},
-      pack && entries.some(entry => entry.urgent) && dangerAlert([], pack),
       entries.length > 0 && this.unsentNotice(entries.length, ofColleagues),
-      this.sent > 0 && notice('good', t(entries.length ? 'sent' : 'sent.all', this.sent)),
-      this.waiting > 0 && notice('bad', el('a', {href: '/lapangan/isian'}, t('waiting', this.waiting))));
-    if (content.textContent !== this.element.textContent) this.element.replaceChildren(content);
+      this.sent > 0 && el('p', {}, t(entries.length ? 'sent' : 'sent.all', this.sent)),
+      mustSignIn && el('p', {}, el('a', {href: `/masuk?kembali=${home}`}, t('signin.update'))),
+      this.waiting > 0 && el('p', {}, el('a', {href: '/lapangan/isian'}, el('b', {}, t('waiting', this.waiting)))));
+    if (content.outerHTML !== this.element.innerHTML) this.element.replaceChildren(content);
   }
 }

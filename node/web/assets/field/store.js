@@ -7,8 +7,8 @@
  *
  * @typedef {object} Rows
  * @property {{id: string}} device
- * @property {Derivation & {id: 'vault', user: string, pack: string, taken: number, expires: number, box: Box}} vault
- * @property {{id: string, isNew?: boolean, expires: number, box: Box}} people
+ * @property {Derivation & {id: 'vault', user: string, pack: string, taken: number, expires: number, box: Box} & Updated & Inbox} vault
+ * @property {{id: string, isNew?: boolean, expires: number, box: Box} & Updated} people
  * @property {{id: string, box: Box}} drafts
  * @property {Omit<Outgoing, 'sealed'>} outbox
  * @property {{id: string, sealed: string}} sealed Apart from the outbox, so that listing it reads no photo.
@@ -36,7 +36,7 @@ async function begin(mode) {
   return tx;
 }
 
-/** @template {keyof Rows} T @param {T} table @param {string} [id] @returns {Promise<Rows[T][]>} */
+/** @template {keyof Rows} T @param {T} table @param {string | IDBKeyRange} [id] @returns {Promise<Rows[T][]>} */
 export async function read(table, id) {
   return resultOf((await begin('readonly')).objectStore(table).getAll(id));
 }
@@ -55,6 +55,15 @@ export async function write(change) {
     tx.onabort = () => reject(tx.error);
   });
 }
+
+/**
+ * @typedef {{version?: string, update?: string}} Updated See updates.js.
+ * @typedef {{inbox?: {key: string, box: Box}, checked?: number}} Inbox
+ * @typedef {{id: string, writer: string, sent: number, state: import('./types.js').EntryState, summary?: Box}} Sent
+ */
+
+/** Marks the rows of the table "sealed" that are Sent. A table of their own would stop release 0.5 from opening the database. */
+export const sentPrefix = 'sent ';
 
 export const newID = () => [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, '0')).join('');
 

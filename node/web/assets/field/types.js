@@ -13,7 +13,7 @@
  * @typedef {{kind: string, is?: string[], atLeast?: number, atMost?: number}} DangerRule
  * @typedef {{ref: string, form: Form, rules: Record<string, Record<string, DangerRule[]>>}} PackedForm
  * @typedef {{key: string, word: string, n?: number}} Fault
- * @typedef {'visit' | 'service' | 'form' | 'photo' | 'consent' | 'person'} DraftKind
+ * @typedef {'visit' | 'service' | 'form' | 'photo' | 'consent' | 'person' | 'incident'} DraftKind
  */
 
 /**
@@ -50,6 +50,7 @@
  * @property {string[]} [dangers]
  * @property {string} [allergies]
  * @property {{id: string, aim: string, activity: string}[]} [goals]
+ * @property {string} [version]
  * @property {{at: string, text: string, followUp?: string}} [lastVisit]
  */
 
@@ -64,6 +65,7 @@
  * @property {number} leftOut
  * @property {PackedForm[]} forms
  * @property {string[]} current
+ * @property {string} [version]
  */
 
 /**
@@ -90,6 +92,14 @@
  * @property {number} order
  * @property {boolean} urgent
  * @property {string} [parent]
+ * @property {import('./store.js').Box} [summary] A Summary, under the passphrase.
+ */
+
+/**
+ * @typedef {Pick<Pack, 'version' | 'rule' | 'forms' | 'current'>} Library
+ * @typedef {'unsent' | 'sent' | 'filed' | 'waiting' | 'unfiled' | 'unknown'} EntryState
+ * @typedef {{kind: DraftKind | 'signature', case: string, isNew?: boolean, at: number, form?: Label, dangers: string[]}} Summary
+ * @typedef {Partial<Summary> & {dangers: string[], state: EntryState}} Line
  */
 
 /**

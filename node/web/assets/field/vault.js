@@ -31,6 +31,8 @@ async function decrypt({key}, {iv, data}) {
   return JSON.parse(new TextDecoder().decode(await crypto.subtle.decrypt({name: 'AES-GCM', iv}, key, data)));
 }
 
+export {decrypt, encrypt};
+
 /** @param {Pack} pack */
 const lifeOf = pack => Date.parse(pack.expires) - Date.parse(pack.at);
 

@@ -1,5 +1,6 @@
 // Visits without network. Each is sealed to the node's public key before it is stored, and removed
 // when the node has confirmed it. The node takes a seal once, so sending again is always safe.
+import {guardLinks} from '../field/links.js';
 import {seal} from '../field/seal.js';
 
 const box = document.querySelector('[data-visits]'), data = box.dataset;
@@ -113,6 +114,7 @@ async function takeOver() {
 }
 
 if (signedIn) takeOver();
+else if (form) guardLinks(() => { say(data.unreachable); status.scrollIntoView({block: 'center'}); });
 addEventListener('online', sendAll);
 setInterval(() => kept().length && sendAll(), 60000);
 sendAll();

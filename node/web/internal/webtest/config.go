@@ -76,7 +76,7 @@ func (c Config) Site() (*web.Site, error) {
 		reports.Pages(c.People, c.Reports),
 		imports.Pages(c.Cases, c.People, c.Imports),
 		workshops.Pages(c.Cases, c.Care, c.Directory, c.Workshop),
-		today.Pages(c.Cases, c.Care, c.Waits, c.Directory, c.Letters, c.Reports, c.Console),
+		today.Pages(c.Cases, c.Care, c.Waits, c.Directory, c.Letters, c.Reports, nil, c.Console),
 		help.Pages(c.District, c.Letters),
 	}, c.Sections...)
 	return web.New(server)
