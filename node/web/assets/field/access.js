@@ -2,8 +2,9 @@
 /** @import {Person} from './types.js' */
 /** @import {App} from './main.js' */
 import {backLink, button, buttons, checkedValues, choice, el, fold, labelled, Refusal, screen, t} from './dom.js';
+import {installFirst} from './install.js';
 import {ask, checkIn, storePage} from './node.js';
-import {deviceID, read} from './store.js';
+import {deviceID, freeSlot, read, useSlot, vaults} from './store.js';
 import {newSecret, reset, Vault} from './vault.js';
 
 const minPassphrase = 16;
@@ -11,8 +12,18 @@ const minPassphrase = 16;
 /** @param {string} name */
 const passphraseInput = name => el('input', {type: 'password', name, id: name, autocomplete: 'off'});
 
-/** @param {App} app @param {number} drafts */
-export function unlockScreen(app, drafts) {
+/** On a shared phone, only the account that is signed in tells whose drafts may go. */
+async function slotToReset() {
+  const all = await vaults();
+  if (all.length === 1) return all[0].slot;
+  const {user} = await checkIn();
+  const own = all.find(vault => vault.user === user);
+  if (!own) throw new Refusal(t('share.unknown'));
+  return own.slot;
+}
+
+/** @param {App} app @param {string[]} chosen */
+export function unlockScreen(app, chosen) {
   const passphrase = passphraseInput('passphrase');
   const unlock = async () => {
     const vault = await Vault.unlock(passphrase.value);
@@ -21,13 +32,20 @@ export function unlockScreen(app, drafts) {
     app.open(vault);
     await app.replace(location.hash.slice(1));
   };
-  const startOver = () => confirm(t('reset.hint', drafts)) && reset().then(() => app.open(undefined)).then(app.lock);
+  const startOver = async () => {
+    const slot = await slotToReset();
+    if (!confirm(t('reset.sure', (await read('drafts', undefined, slot)).length))) return;
+    await reset(slot);
+    app.open(undefined);
+    await app.replace(`tambah=${chosen.join()}`);
+  };
   return screen(t('locked'),
     el('form', {}, labelled(t('passphrase'), passphrase), buttons(button(t('unlock'), unlock, 'main'))),
-    fold(t('reset.why'), el('p', {}, t('reset.hint', drafts)), buttons(button(t('reset'), startOver, 'danger'))));
+    fold(t('share'), el('p', {}, t('share.hint')), buttons(button(t('share.add'), () => app.replace(`tambah=${chosen.join()}`)))),
+    fold(t('reset.why'), el('p', {}, t('reset.hint')), buttons(button(t('reset'), startOver, 'danger'))));
 }
 
-/** Asks what a phone needs the first time. */
+/** Asks what a worker needs the first time. */
 function firstUse() {
   const label = el('input', {name: 'label', id: 'label', maxlength: '60', autocomplete: 'off'});
   const passphrase = passphraseInput('passphrase');
@@ -39,8 +57,8 @@ function firstUse() {
     if (!label.value.trim()) throw new Refusal(t('label.missing'));
     if (text.length < minPassphrase || new Set(text.match(/\p{L}/gu)).size < 6) throw new Refusal(t('passphrase.hint', minPassphrase));
     if (text !== again.value) throw new Refusal(t('passphrase.differs'));
-    if ((await read('vault')).length) throw new Refusal(t('locked')); // another tab came first
-    return {label: label.value.trim(), secret: await newSecret(text)};
+    if (await Vault.find(text)) throw new Refusal(t('share.passphrase'));
+    return {label: label.value.trim(), secret: await newSecret(text, await freeSlot())};
   };
   return {element, answers};
 }
@@ -54,16 +72,20 @@ export function takeScreen(app, vault, chosen, people) {
     const {label, secret} = vault ? {label: vault.pack.label, secret: vault.secret} : await first.answers();
     const {user} = await checkIn();
     if (vault && user !== vault.pack.user) throw new Refusal(t('take.other'));
+    if (!vault && (await vaults()).some(other => other.user === user)) throw new Refusal(t('share.exists'));
     await storePage().catch(() => Promise.reject(new Refusal(t('unable'))));
     const cases = checkedValues(keep).length ? [...chosen, ...others] : chosen;
     const pack = await ask('/ambil', {device: await deviceID(), label, cases: cases.join()});
+    if (!vault && (await read('vault', 'vault', secret.slot)).length) throw new Refusal(t('locked')); // another tab came first
+    useSlot(secret.slot);
     app.open(await Vault.store(secret, {...pack, label}));
-    navigator.storage?.persist?.();
+    await app.taken(pack.at);
     const isClockWrong = Math.abs(Date.parse(pack.at) - Date.now()) > 3600000;
     const warnings = [pack.leftOut > 0 && t('take.leftout', pack.leftOut), isClockWrong && t('clock')];
     await app.replace('', t('take.done'), warnings.filter(Boolean).join(' '));
   };
-  return screen(t('selected', chosen.length), vault && backLink(),
+  const steps = el('div', {},
     el('p', {}, t('take.what')), !chosen.length && el('p', {class: 'more'}, el('a', {href: '/kasus'}, t('pick'))),
     el('form', {}, !vault && first.element, others.length > 0 && keep, buttons(button(t('take'), take, 'main'))));
+  return screen(t('selected', chosen.length), vault && backLink(), vault ? steps : installFirst(steps));
 }

@@ -7,7 +7,8 @@ import {editorScreen} from './editor.js';
 import {home, storePage} from './node.js';
 import {Outbox} from './outbox.js';
 import {homeScreen, personScreen} from './people.js';
-import {read} from './store.js';
+import {Safekeeping} from './safekeeping.js';
+import {read, vaults} from './store.js';
 import {expirePeople} from './vault.js';
 
 const idleTime = 5 * 60 * 1000;
@@ -22,6 +23,7 @@ let renders = 0;
 const view = el('div');
 const tabs = new BroadcastChannel('serasi-field');
 const outbox = new Outbox(() => vault?.pack, peopleChanged);
+const safekeeping = new Safekeeping(peopleChanged);
 
 /** @typedef {typeof app} App */
 const app = {
@@ -37,6 +39,8 @@ const app = {
     view.replaceChildren();
     render();
   },
+  /** @param {string} nodeTime */
+  taken: nodeTime => safekeeping.taken(nodeTime),
   /** @param {Draft} draft */
   edit(draft) {
     blankDraft = draft;
@@ -49,15 +53,15 @@ const app = {
     return render(message, warning);
   },
   sync() {
-    outbox.sync().catch(showError);
+    outbox.sync().then(() => safekeeping.contact()).catch(showError);
   },
 };
 
 /** @param {Vault | undefined} vault @returns {Promise<HTMLElement>} */
 async function currentScreen(vault) {
   const [route, id = ''] = location.hash.slice(1).split('=');
-  const chosen = route === 'ambil' ? id.split(',').filter(Boolean) : [];
-  if (!vault) return (await read('vault')).length ? unlockScreen(app, (await read('drafts')).length) : takeScreen(app, vault, chosen, []);
+  const chosen = ['ambil', 'tambah'].includes(route) ? id.split(',').filter(Boolean) : [];
+  if (!vault) return (await vaults()).length && route !== 'tambah' ? unlockScreen(app, chosen) : takeScreen(app, vault, chosen, []);
   const people = await vault.people();
   if (route === 'ambil') return takeScreen(app, vault, chosen, people);
   const drafts = await vault.drafts();
@@ -74,9 +78,11 @@ async function render(message = '', warning = '') {
   try {
     const screen = await currentScreen(vault);
     await outbox.draw();
+    await safekeeping.draw();
     if (turn !== renders) return; // such as when the page was locked meanwhile
     alertBox.replaceChildren(message && notice('good', message), warning && notice('bad', warning));
     outbox.element.hidden = isEditing();
+    safekeeping.element.hidden = isEditing();
     view.replaceChildren(screen);
     screen.querySelector('h2')?.focus();
     scrollTo(0, 0);
@@ -105,7 +111,7 @@ async function everyMinute() {
 }
 
 async function start() {
-  root.replaceChildren(alertBox, outbox.element, view);
+  root.replaceChildren(alertBox, outbox.element, safekeeping.element, view);
   document.head.append(el('link', {rel: 'manifest', href: `${home}/manifest`}));
   tabs.onmessage = app.lock;
   for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, noteActivity, true);
@@ -117,7 +123,8 @@ async function start() {
   setInterval(everyMinute, 60000);
   await expirePeople();
   await render();
-  if (!(await read('device')).length) return;
+  if (!(await read('device')).length) return safekeeping.contact();
+  safekeeping.persist();
   app.sync();
   await storePage().catch(() => {}); // without a connection, the stored copy stays
 }

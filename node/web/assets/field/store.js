@@ -1,4 +1,7 @@
 // The phone's database. Only random ids, times and the mark of an urgent entry are stored unencrypted.
+//
+// Each worker who shares the phone has a slot. The device and finished entries belong to the phone. In every other table,
+// read and write reach only the rows of one slot, whose name stands before their keys. The first slot has the empty name.
 /** @import {Outgoing} from './types.js' */
 
 /**
@@ -6,7 +9,7 @@
  * @typedef {{salt: Uint8Array<ArrayBuffer>, iterations: number}} Derivation
  *
  * @typedef {object} Rows
- * @property {{id: string}} device
+ * @property {{id: string, seen?: number, jump?: {to: number, since: number}}} device See clock.js.
  * @property {Derivation & {id: 'vault', user: string, pack: string, taken: number, expires: number, box: Box}} vault
  * @property {{id: string, isNew?: boolean, expires: number, box: Box}} people
  * @property {{id: string, box: Box}} drafts
@@ -15,6 +18,29 @@
  */
 
 const tables = ['device', 'vault', 'people', 'drafts', 'outbox', 'sealed'];
+
+/** @typedef {{put(row: {id: string, [field: string]: unknown}): unknown, delete(id: string): unknown, clear(): unknown}} Table */
+
+/** @param {string} table */
+const isShared = table => ['device', 'outbox', 'sealed'].includes(table);
+
+/** The slot of the worker who unlocked this page last. */
+export let activeSlot = '';
+
+/** @param {string} slot */
+export function useSlot(slot) {
+  activeSlot = slot;
+}
+
+/** The name of a further slot begins with a tilde, which sorts after every id. @param {string} slot */
+const keysOf = slot => (slot ? IDBKeyRange.bound(slot, `${slot}~`) : IDBKeyRange.upperBound('~', true));
+
+/** @param {IDBObjectStore} store @param {string} slot @returns {Table} */
+const within = (store, slot) => ({
+  put: row => store.put({...row, id: slot + row.id}),
+  delete: id => store.delete(slot + id),
+  clear: () => store.delete(keysOf(slot)),
+});
 
 /** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
 function resultOf(request) {
@@ -37,15 +63,27 @@ async function begin(mode) {
 }
 
 /** @template {keyof Rows} T @param {T} table @param {string} [id] @returns {Promise<Rows[T][]>} */
-export async function read(table, id) {
-  return resultOf((await begin('readonly')).objectStore(table).getAll(id));
+export async function read(table, id, slot = activeSlot) {
+  const store = (await begin('readonly')).objectStore(table);
+  if (isShared(table)) return resultOf(store.getAll(id));
+  const rows = await resultOf(store.getAll(id === undefined ? keysOf(slot) : slot + id));
+  return rows.map(row => ({...row, id: row.id.slice(slot.length)}));
 }
 
-/** Saves all changes or none. @param {(table: (name: keyof Rows) => IDBObjectStore) => void} change */
-export async function write(change) {
+/** Returns the header of each worker's vault, with its slot. */
+export async function vaults() {
+  /** @type {Rows['vault'][]} */
+  const rows = await resultOf((await begin('readonly')).objectStore('vault').getAll());
+  return rows.filter(row => row.id.endsWith('vault')).map(row => ({...row, slot: row.id.slice(0, -'vault'.length)}));
+}
+
+export const freeSlot = async () => ((await vaults()).some(vault => vault.slot === '') ? `~${newID()}/` : '');
+
+/** Saves all changes or none. @param {(table: (name: keyof Rows) => Table) => void} change */
+export async function write(change, slot = activeSlot) {
   const tx = await begin('readwrite');
   try {
-    change(name => tx.objectStore(name));
+    change(name => (isShared(name) ? tx.objectStore(name) : within(tx.objectStore(name), slot)));
   } catch (error) {
     tx.abort();
     throw error;
@@ -59,7 +97,9 @@ export async function write(change) {
 export const newID = () => [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, '0')).join('');
 
 export async function deviceID() {
-  const [device = {id: newID()}] = await read('device');
-  await write(table => table('device').put(device));
-  return device.id;
+  const [device] = await read('device');
+  if (device) return device.id;
+  const id = newID();
+  await write(table => table('device').put({id, seen: Date.now()}));
+  return id;
 }

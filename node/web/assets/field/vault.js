@@ -1,27 +1,29 @@
 // People and drafts, encrypted under the passphrase. The key exists only in the memory of an unlocked page.
 /** @import {Draft, Outgoing, Pack, Person} from './types.js' */
 /** @import {Box, Derivation, Rows} from './store.js' */
+import {checkClock} from './clock.js';
 import {utf8} from './seal.js';
-import {read, write} from './store.js';
+import {activeSlot, read, useSlot, vaults, write} from './store.js';
 
 const iterations = 600000;
 const clockSlack = 24 * 3600 * 1000;
 
-/** @typedef {Derivation & {key: CryptoKey}} Secret */
+/** @typedef {Derivation & {key: CryptoKey, slot: string}} Secret */
 
-/** @param {string} passphrase @param {Derivation} derivation @returns {Promise<Secret>} */
-async function derive(passphrase, {salt, iterations}) {
+/** @param {string} passphrase @param {Derivation & {slot: string}} derivation @returns {Promise<Secret>} */
+async function derive(passphrase, {salt, iterations, slot}) {
   const material = await crypto.subtle.importKey('raw', utf8(passphrase.normalize('NFKC')), 'PBKDF2', false, ['deriveKey']);
   const key = await crypto.subtle.deriveKey(
     {name: 'PBKDF2', hash: 'SHA-256', salt, iterations}, material, {name: 'AES-GCM', length: 256}, false, ['encrypt', 'decrypt']);
-  return {key, salt, iterations};
+  return {key, salt, iterations, slot};
 }
 
-/** @param {string} passphrase */
-export const newSecret = passphrase => derive(passphrase, {salt: crypto.getRandomValues(new Uint8Array(16)), iterations});
+/** @param {string} passphrase @param {string} slot */
+export const newSecret = (passphrase, slot) => derive(passphrase, {salt: crypto.getRandomValues(new Uint8Array(16)), iterations, slot});
 
 /** @param {Secret} secret @param {object} content @returns {Promise<Box>} */
-async function encrypt({key}, content) {
+async function encrypt({key, slot}, content) {
+  if (slot !== activeSlot) throw new Error('a colleague has unlocked the page'); // a late write must not land among their rows
   const iv = crypto.getRandomValues(new Uint8Array(12));
   return {iv, data: await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, utf8(JSON.stringify(content)))};
 }
@@ -38,24 +40,25 @@ const lifeOf = pack => Date.parse(pack.expires) - Date.parse(pack.at);
 const personRow = async (secret, person, expires) => ({id: person.case, isNew: person.isNew, expires, box: await encrypt(secret, person)});
 
 /** Needs no passphrase, and returns whether anybody was deleted. @param {(row: Rows['people']) => boolean} isGone */
-export async function forgetPeople(isGone) {
-  const gone = (await read('people')).filter(isGone);
+export async function forgetPeople(isGone, slot = activeSlot) {
+  const gone = (await read('people', undefined, slot)).filter(isGone);
   if (!gone.length) return false;
   await write(table => {
     for (const row of gone) table('people').delete(row.id);
-  });
+  }, slot);
   return true;
 }
 
-export const expirePeople = () => forgetPeople(row => row.expires <= Date.now());
+/** Returns whether anybody was deleted or has become hidden. */
+export const expirePeople = async () => (await checkClock()).changed;
 
-/** Deletes all that the passphrase protects. Finished entries stay. */
-export function reset() {
+/** Deletes all that the passphrase protects. Finished entries stay. @param {string} slot */
+export function reset(slot) {
   return write(table => {
     table('vault').clear();
     table('people').clear();
     table('drafts').clear();
-  });
+  }, slot);
 }
 
 export class Vault {
@@ -70,11 +73,21 @@ export class Vault {
     this.queued = new Map();
   }
 
+  /** Tries each worker's vault, because a locked phone does not know their names. @param {string} passphrase */
+  static async find(passphrase) {
+    for (const {slot, ...header} of await vaults()) {
+      const secret = await derive(passphrase, {...header, slot});
+      const pack = await decrypt(secret, header.box).catch(() => undefined);
+      if (pack) return new Vault(secret, {...header, id: 'vault'}, pack);
+    }
+    return undefined;
+  }
+
   /** Returns nothing for a wrong passphrase. @param {string} passphrase */
   static async unlock(passphrase) {
-    const [header] = await read('vault');
-    const secret = await derive(passphrase, header);
-    return decrypt(secret, header.box).then(pack => new Vault(secret, header, pack), () => undefined);
+    const vault = await Vault.find(passphrase);
+    if (vault) useSlot(vault.secret.slot);
+    return vault;
   }
 
   /** Replaces the people from the last pack. @param {Secret} secret @param {Pack & {label: string, people: Person[]}} received */
@@ -101,8 +114,8 @@ export class Vault {
 
   /** @returns {Promise<Person[]>} */
   async people() {
-    await expirePeople();
-    const rows = this.isClockSetBack() ? [] : await read('people');
+    const {hiddenUntil} = await checkClock();
+    const rows = this.isClockSetBack() ? [] : (await read('people')).filter(row => row.expires > hiddenUntil);
     const people = await Promise.all(rows.map(row => decrypt(this.secret, row.box)));
     return people.sort((a, b) => a.name.localeCompare(b.name));
   }
