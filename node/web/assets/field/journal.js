@@ -3,17 +3,11 @@
 /** @import {Rows} from './store.js' */
 /** @import {Vault} from './vault.js' */
 import {ask} from './node.js';
-import {read, sentPrefix, write} from './store.js';
+import {read, sentBy, sentPrefix, write} from './store.js';
 import {decrypt} from './vault.js';
 
 const keepFor = 14 * 24 * 3600 * 1000;
 const maxAsked = 50;
-
-/** @param {string} user */
-async function sentRows(user) {
-  const rows = await read('sealed', IDBKeyRange.bound(sentPrefix, `${sentPrefix}~`));
-  return /** @type {import('./store.js').Sent[]} */ (/** @type {unknown} */ (rows)).filter(row => row.writer === user);
-}
 
 /**
  * Asks what became of the sent entries, and returns the function that saves the answer. Call that once the cards are
@@ -21,7 +15,7 @@ async function sentRows(user) {
  * @param {string} user
  */
 export async function askStates(user) {
-  const rows = await sentRows(user);
+  const rows = await sentBy(user);
   const open = rows.filter(row => row.state !== 'filed').map(row => row.id.slice(sentPrefix.length));
   /** @type {Map<string, EntryState>} */
   const states = new Map();
@@ -44,7 +38,7 @@ export async function journalOf(vault) {
   const summaryOf = ({summary}) => summary && decrypt(vault.secret, summary).catch(() => undefined);
   const unsent = (await read('outbox')).filter(row => row.writer === vault.pack.user);
   // An entry that is sent between the two reads is in both.
-  const sent = (await sentRows(vault.pack.user)).filter(row => !unsent.some(entry => sentPrefix + entry.id === row.id));
+  const sent = (await sentBy(vault.pack.user)).filter(row => !unsent.some(entry => sentPrefix + entry.id === row.id));
   const lines = await Promise.all([
     ...unsent.map(async row => ({dangers: row.urgent ? ['other'] : [], ...(await summaryOf(row)), state: 'unsent'})),
     ...sent.map(async row => ({dangers: [], at: row.sent, ...(await summaryOf(row)), state: row.state})),

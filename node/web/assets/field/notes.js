@@ -8,6 +8,7 @@ let isLoaded = false;
 export async function sendNotes() {
   if (isLoaded || !hasNotes()) return;
   const {src, ...data} = await (await fetch('/lapangan/peramban', {redirect: 'error', signal: AbortSignal.timeout(15000)})).json();
+  if (isLoaded) return; // by a later contact
   isLoaded = true;
   const box = document.createElement('div');
   Object.assign(box.dataset, data);

@@ -1,5 +1,5 @@
 // Each contact with the node, also while the page is locked: sends finished entries, takes changes, and says what is left.
-/** @import {Pack} from './types.js' */
+/** @import {Pack, Status} from './types.js' */
 import {button, buttons, el, notice, Refusal, t} from './dom.js';
 import {askStates} from './journal.js';
 import {checkIn, home, inSendingOrder, SignInNeeded, send, Unreachable} from './node.js';
@@ -17,7 +17,9 @@ export class Outbox {
   waiting = 0;
   user = '';
   isSending = false;
-  isAskedAgain = false;
+  afterSync = () => Promise.resolve();
+  /** A request that came during a contact. @type {{forColleagues: boolean} | undefined} */
+  next;
   refreshed = 0;
   /** @type {unknown} */
   error;
@@ -37,8 +39,10 @@ export class Outbox {
 
   /** @param {boolean} [forColleagues] Their entries then wait at the node for a decision. */
   async sync(forColleagues = false, withRefresh = true) {
-    this.isAskedAgain = this.isSending;
-    if (this.isSending) return;
+    if (this.isSending) {
+      this.next = {forColleagues: forColleagues || Boolean(this.next?.forColleagues)};
+      return;
+    }
     this.isSending = true;
     this.error = undefined;
     try {
@@ -46,18 +50,22 @@ export class Outbox {
     } catch (error) {
       this.error = error;
     }
+    const {next} = this;
+    this.next = undefined;
     this.isSending = false;
     await this.draw();
     this.onChanged();
-    if (this.isAskedAgain) await this.sync();
+    await this.afterSync();
+    if (next) await this.sync(next.forColleagues);
   }
 
   /** @param {boolean} forColleagues @param {boolean} withRefresh */
   async contact(forColleagues, withRefresh) {
     const before = this.sent;
     const status = await this.checkIn();
+    sendNotes().catch(() => {}); // the next contact tries again
     // Side by side, so that a short contact carries danger both ways, and neither waits for photos or forms.
-    const results = await Promise.allSettled([this.sendAll(forColleagues), withRefresh && this.refresh(status), sendNotes()]);
+    const results = await Promise.allSettled([this.sendAll(forColleagues), withRefresh && this.refresh(status)]);
     const failed = results.find(result => result.status === 'rejected');
     if (failed) throw failed.reason;
     if (this.sent > before) await this.refresh(await this.checkIn());
@@ -71,10 +79,10 @@ export class Outbox {
     return status;
   }
 
-  /** @param {{user: string, keep: string[], revoked: boolean}} status */
-  async refresh({user, keep, revoked}) {
-    const saveStates = await askStates(user);
-    if (!revoked) await fetchUpdates(user, keep);
+  /** @param {Status} status */
+  async refresh(status) {
+    const saveStates = await askStates(status.user);
+    await fetchUpdates(status);
     await saveStates();
     this.refreshed = Date.now();
     this.onChanged();
@@ -104,7 +112,7 @@ export class Outbox {
     const why = this.error instanceof Refusal ? this.error.message : Boolean(this.error) && t('failed');
     const signIn = this.error instanceof SignInNeeded && el('a', {class: 'button', href: `/masuk?kembali=${home}`}, t('signin'));
     return notice('wait',
-      el('div', {class: 'beside'},
+      el('div', {class: 'brief'},
         el('p', {}, el(this.pack() ? 'a' : 'span', this.pack() && {href: '#isian'}, el('b', {}, t('unsent', count))), ' ', why),
         signIn || button(t('send'), () => this.sync())),
       ofColleagues > 0 && el('p', {}, t('others', ofColleagues)),

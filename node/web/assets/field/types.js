@@ -96,6 +96,7 @@
  */
 
 /**
+ * @typedef {{user: string, keep: string[], revoked: boolean}} Status
  * @typedef {Pick<Pack, 'version' | 'rule' | 'forms' | 'current'>} Library
  * @typedef {'unsent' | 'sent' | 'filed' | 'waiting' | 'unfiled' | 'unknown'} EntryState
  * @typedef {{kind: DraftKind | 'signature', case: string, isNew?: boolean, at: number, form?: Label, dangers: string[]}} Summary
