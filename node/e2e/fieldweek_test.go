@@ -26,9 +26,6 @@ var (
 // TestAWeekInTheVillages enters 20 visits, 5 new people, 10 forms and 30 photos without a network, kills the browser,
 // and cuts the upload 50 times.
 func TestAWeekInTheVillages(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")

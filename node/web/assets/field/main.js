@@ -92,7 +92,7 @@ async function render(message = '', warning = '') {
     if (turn !== renders) return; // such as when the page was locked meanwhile
     alertBox.replaceChildren(message && notice('good', message), warning && notice('bad', warning));
     outbox.element.hidden = isEditing();
-    safekeeping.element.hidden = isEditing();
+    safekeeping.element.hidden = isEditing() || (vault !== undefined && /^#(orang|isian)/.test(location.hash));
     view.replaceChildren(screen);
     screen.querySelector('h2')?.focus();
     scrollTo(0, 0);
