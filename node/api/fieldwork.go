@@ -39,6 +39,10 @@ func fieldRoutes(r chapter, field *fieldwork.Service) {
 		withParams(func(c call, q Paging) (fieldwork.FieldExposure, error) {
 			return field.Exposure(c, c.by, c.id(), q.Cursor, q.Limit)
 		}))
+	r.post("/field/reports", "reportFieldPhone", casework.AddToCase).does("Say how much a phone has not sent, and get the node's time",
+		passBody(field.Report))
+	r.get("/field/unsent", "listPhonesInUse", casework.ManageNode).does("The phones that may hold unsent work",
+		passActor(field.PhonesInUse))
 	r.post("/field/phones/{id}/lost", "reportPhoneLost", casework.KeepPrivacy).does("Report a phone as lost",
 		passIDNoContent(field.ReportLost))
 }

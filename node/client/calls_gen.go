@@ -1615,6 +1615,18 @@ func (c *Client) ReportPhoneLost(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/field/phones/" + segment(id) + "/lost"}, nil)
 }
 
+// ReportFieldPhone calls POST /api/v1/field/reports.
+// Say how much a phone has not sent, and get the node's time.
+func (c *Client) ReportFieldPhone(ctx context.Context, in PhoneReport) (PhoneReportAnswer, error) {
+	return call[PhoneReportAnswer](ctx, c, Request{Method: "POST", Path: "/api/v1/field/reports", Body: in})
+}
+
+// ListPhonesInUse calls GET /api/v1/field/unsent.
+// The phones that may hold unsent work.
+func (c *Client) ListPhonesInUse(ctx context.Context) (Page[PhoneInUse], error) {
+	return call[Page[PhoneInUse]](ctx, c, Request{Method: "GET", Path: "/api/v1/field/unsent"})
+}
+
 // ClaimFirst calls POST /api/v1/first-admin.
 // Make the first account, with the code from the console.
 func (c *Client) ClaimFirst(ctx context.Context, in ClaimFirstInput) (User, error) {

@@ -5633,6 +5633,27 @@ type PersonWarning struct {
 	Inherited bool   `json:"inherited,omitempty"` // It was written in another case of the person
 }
 
+// PhoneInUse is the schema PhoneInUse of the OpenAPI document.
+type PhoneInUse struct {
+	Label    string    `json:"label"`
+	Workers  []string  `json:"workers"`  // Names of all who took a pack on it
+	Contact  time.Time `json:"contact"`  // Its last report or pack
+	Reported bool      `json:"reported"` // Otherwise it has never said what it holds
+	Unsent   int       `json:"unsent"`   // By its last report. More may have been entered since
+}
+
+// PhoneReport is the schema PhoneReport of the OpenAPI document.
+type PhoneReport struct {
+	Device string `json:"device,omitempty"` // Absent: this browser has stored nothing
+	Unsent int    `json:"unsent"`           // Finished entries and drafts, of all who share the phone
+}
+
+// PhoneReportAnswer is the schema PhoneReportAnswer of the OpenAPI document.
+type PhoneReportAnswer struct {
+	Now    time.Time    `json:"now"`
+	Phones []PhoneInUse `json:"phones"` // Without a device: your phones that may hold work
+}
+
 // PlaceAnswer is the schema PlaceAnswer of the OpenAPI document.
 type PlaceAnswer struct {
 	Answer    string    `json:"answer"`         // place, waiting list or no

@@ -37,6 +37,8 @@ var unseen = map[string]string{
 	"/konsensus/waktu/berkas": "a download",
 
 	"/tanggung-jawab/{id}/berkas":        "a download",
+	"/lapangan/bawa/ikon-192.png":        "a picture",
+	"/lapangan/bawa/ikon-512.png":        "a picture",
 	"/formulir/{code}/{version}":         "a download",
 	"/mitra/{mitra}/berkas/{scan}":       "a download",
 	"/lapangan/isian/{entry}/gambar":     "a picture",

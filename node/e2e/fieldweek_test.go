@@ -231,7 +231,9 @@ func TestAPhoneLocksAndForgetsButKeepsUnsentWork(t *testing.T) {
 	pass(6)
 	p.lacks("Paimin")
 	p.unlock("Paimin")
-	pass(14 * 24 * 60)
+	pass(13 * 24 * 60) // in one step, it would look like a wrong clock
+	p.unlock("Paimin")
+	pass(24 * 60)
 	p.unlock(stays.Number)
 	p.lacks("Paimin")
 	if !strings.Contains(p.storage(), `{"people":[]}`) {

@@ -104,7 +104,7 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"Choose 1, 2 or 3", "1"},
 		{"Public key files", ""},
 		{"Outside name or address", b.office.Outside},
-		{"Address that staff open", ""},
+		{"Fixed address that staff open", ""},
 		{"Code of the balai", b.code},
 		{"Time zone", "WIB"},
 		{"Which balai is this?", map[string]string{"SRK": "4", "MGL": "18", "GWA": "28"}[b.code]},

@@ -12,6 +12,7 @@ import (
 var _ = addRows([]pageRow{
 	{name: "rule for field work", as: "head", path: "/lapangan/aturan", says: "Siapa yang ditelepon"},
 	{name: "entries from the field", as: "worker", path: "/lapangan/isian", says: "Tidak ada isian"},
+	{name: "upload of entries", as: "worker", path: "/lapangan/isian/unggah", says: "File isian"},
 	{name: "phones", as: "dpo", path: "/privasi/telepon", says: "Belum ada data PM"},
 })
 

@@ -59,6 +59,10 @@ type packRow struct {
 	At     time.Time         `json:"at"`
 	Cases  []casework.CaseID `json:"cases"`
 	Lost   time.Time         `json:"lost,omitzero"`
+
+	// The phone's last report while this was its newest pack.
+	Reported time.Time `json:"reported,omitzero"`
+	Unsent   int       `json:"unsent,omitempty"`
 }
 
 func (p packRow) expires() time.Time { return p.At.AddDate(0, 0, PackDays) }

@@ -99,12 +99,28 @@ func (s *Service) Exposure(ctx context.Context, by casework.Actor, device, curso
 	return stored.UnlessFailed(out, err)
 }
 
+// lastOfEachWorker needs the packs newest first. On a shared phone, a pack replaces only that of the same worker.
+func lastOfEachWorker(packs []packRow) (last []packRow) {
+	for _, p := range packs {
+		if !slices.ContainsFunc(last, func(later packRow) bool { return later.User == p.User }) {
+			last = append(last, p)
+		}
+	}
+	return last
+}
+
 func peopleIn(packs []packRow) (people []TakenPerson) {
 	seen := map[casework.CaseID]bool{}
-	for i, p := range packs {
+	held := map[casework.CaseID]bool{}
+	for _, p := range lastOfEachWorker(packs) {
+		for _, id := range p.Cases {
+			held[id] = true
+		}
+	}
+	for _, p := range packs {
 		for _, id := range p.Cases {
 			if !seen[id] {
-				people = append(people, TakenPerson{Case: id, Taken: p.At, Replaced: i > 0})
+				people = append(people, TakenPerson{Case: id, Taken: p.At, Replaced: !held[id]})
 			}
 			seen[id] = true
 		}

@@ -89,7 +89,10 @@ func (v *visit) manifest() error {
 	return v.sendJSON(http.StatusOK, map[string]any{
 		"name": words.Dotted("SERASI", v.T("fieldwork.title")), "short_name": "SERASI",
 		"start_url": appPath, "scope": "/", "display": "standalone", // the scope includes signing in and the case list
-		"icons": []map[string]string{{"src": appPath + "/ikon.svg", "sizes": "any", "type": "image/svg+xml"}},
+		"icons": []map[string]string{
+			{"src": appPath + "/ikon-192.png", "sizes": "192x192", "type": "image/png"},
+			{"src": appPath + "/ikon-512.png", "sizes": "512x512", "type": "image/png"},
+		},
 	})
 }
 

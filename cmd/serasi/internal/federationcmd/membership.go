@@ -25,11 +25,14 @@ func (a Commands) ownMembership(ctx context.Context, connect func() (*client.Cli
 }
 
 func (a Commands) AddressCommand() *cobra.Command {
-	var dry bool
+	var dry, phones bool
 	cmd := &cobra.Command{
 		Use: "address [HOST:PORT]", Args: cobra.MaximumNArgs(1),
 		Short: a.T("Alamat yang dihubungi balai lain; dengan HOST:PORT: ganti", "The address that other balai dial; with HOST:PORT: change it"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if phones {
+				return a.AsUser(a.listPhones)(cmd, args)
+			}
 			connect := a.UserClient
 			if len(args) == 0 {
 				connect = a.StatusClient
@@ -42,6 +45,7 @@ func (a Commands) AddressCommand() *cobra.Command {
 				return a.Facts(m, a.T("Menurut federasi", "By the federation"), m.Address, a.T("Menurut setelan", "By the settings"), m.Advertise)
 			}
 			a.Tell("%s: %s -> %s", m.Code, m.Address, args[0])
+			a.WarnOfPhones(cmd.Context(), c)
 			if dry {
 				a.TellUnchanged()
 				return nil
@@ -65,7 +69,21 @@ func (a Commands) AddressCommand() *cobra.Command {
 		},
 	}
 	a.DryRunFlag(cmd, &dry)
+	cmd.Flags().BoolVar(&phones, "phones", false, a.T("hanya tampilkan telepon yang mungkin masih menyimpan isian lapangan",
+		"only list the phones that may still hold field work"))
 	return cmd
+}
+
+func (a Commands) listPhones(ctx context.Context, c *client.Client, _ []string) error {
+	phones, err := c.ListPhonesInUse(ctx)
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, p := range phones.Items {
+		rows = append(rows, a.PhoneRow(p))
+	}
+	return a.Show(phones, a.Columns("TELEPON|PETUGAS|KONTAK TERAKHIR|BELUM TERKIRIM", "PHONE|WORKERS|LAST CONTACT|UNSENT"), rows)
 }
 
 // reopening runs a call that restarts the node, and waits until the node is back.
@@ -217,6 +235,7 @@ func (a Commands) LeaveCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			a.WarnOfPhones(cmd.Context(), c)
 			if len(m.Stays) > 0 {
 				return exit.New(a.T("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays))
 			}

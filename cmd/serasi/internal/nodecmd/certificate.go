@@ -41,6 +41,7 @@ func (a Commands) CertificateCommand() *cobra.Command {
 		a.SignedInCommand("new", a.T("Siapkan otoritas baru untuk nama server sekarang; belum berlaku",
 			"Prepare a new authority for the node's present names; it is not in force yet"),
 			func(ctx context.Context, c *client.Client, _ []string) error {
+				a.WarnOfPhones(ctx, c)
 				return a.showCertificate(c.PrepareAuthority(ctx))
 			}),
 		a.SignedInCommand("switch", a.T("Berlakukan otoritas yang sudah disiapkan", "Put the prepared authority in force"), a.switchAuthority))
@@ -49,6 +50,7 @@ func (a Commands) CertificateCommand() *cobra.Command {
 func (a Commands) switchAuthority(ctx context.Context, c *client.Client, _ []string) error {
 	s, err := c.GetCertificate(ctx)
 	if err == nil && s.Next != nil {
+		a.WarnOfPhones(ctx, c)
 		err = a.Confirm(a.T("ganti", "switch"), a.T("Peramban dan program yang belum memasang otoritas baru tidak lagi memercayai server ini.",
 			"Browsers and programs that have not installed the new authority will no longer trust this node."))
 	}

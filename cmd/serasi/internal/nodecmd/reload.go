@@ -1,6 +1,7 @@
 package nodecmd
 
 import (
+	"slices"
 	"strings"
 
 	"serasi/cmd/serasi/internal/nodeconfig"
@@ -34,6 +35,9 @@ func (r *runner) reload(n *node.Node, cfg *node.Config) {
 	}
 	if len(restart) > 0 {
 		r.Tell(r.T("Baru berlaku setelah server dijalankan ulang: %s", "In force after a restart of the node: %s"), strings.Join(restart, ", "))
+	}
+	if slices.Contains(restart, "people-url") || slices.Contains(restart, "people") {
+		r.TellToCheckPhones()
 	}
 	if len(live)+len(restart) == 0 {
 		r.Tell("%s", r.T("Setelan dibaca ulang; tidak ada yang berubah. Sertifikat dibaca ulang.", "The settings were read again; nothing changed. The certificate was read again."))

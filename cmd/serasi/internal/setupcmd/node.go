@@ -220,6 +220,7 @@ func (s *setup) startService(ctx context.Context, now nodeconfig.Settings) error
 
 // applySettings writes the settings that were typed or answered, and sees that the node runs with them.
 func (s *setup) applySettings(ctx context.Context) error {
+	s.warnOfNewStaffAddress(ctx)
 	changed, err := s.saveSettings()
 	switch {
 	case err != nil || !changed:

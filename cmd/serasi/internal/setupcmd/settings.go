@@ -7,6 +7,8 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/poll"
@@ -96,7 +98,11 @@ func (s *setup) askStaffAddress() error {
 		now.People = nodeconfig.WithPort("0.0.0.0", now.People)
 	}
 	suggestion := nodeconfig.StaffURL(now)
-	question := s.T("Alamat yang dibuka petugas di peramban", "Address that staff open in their browser")
+	s.Tell("%s", s.T("Alamat untuk petugas harus tetap, karena telepon menyimpan isian lapangan di bawah alamat itu. "+
+		"Pakai nama DNS, atau alamat IP yang dipesan untuk server ini di router (reservasi DHCP).",
+		"The address for staff must stay the same, because phones store field work under it. "+
+			"Use a DNS name, or an IP address that the router reserves for this server (a DHCP reservation)."))
+	question := s.T("Alamat tetap yang dibuka petugas di peramban", "Fixed address that staff open in their browser")
 	return s.untilValid(s.given("people-url"), "people-url", question, suggestion, func(address string) error {
 		if !strings.Contains(address, "://") {
 			address = "https://" + nodeconfig.WithPort(strings.TrimSuffix(address, "/"), now.People)
@@ -110,6 +116,23 @@ func (s *setup) askStaffAddress() error {
 		}
 		return s.propose(values)
 	})
+}
+
+// warnOfNewStaffAddress asks the node while it still runs at the former address.
+func (s *setup) warnOfNewStaffAddress(ctx context.Context) {
+	withoutFlags := &cobra.Command{}
+	withoutFlags.Flags().AddFlag(s.Cmd.Flag("config"))
+	former, err1 := nodeconfig.Load(s.App, withoutFlags)
+	next, err2 := nodeconfig.Load(s.App, s.Cmd)
+	if err1 != nil || err2 != nil || nodeconfig.StaffURL(former) == nodeconfig.StaffURL(next) {
+		return // saving the settings reports their faults
+	}
+	c, err := s.UserClient()
+	if err != nil {
+		s.TellToCheckPhones()
+		return
+	}
+	s.WarnOfPhones(ctx, c)
 }
 
 // ensureCertificate comes before any link is printed.

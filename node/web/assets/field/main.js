@@ -24,6 +24,7 @@ const view = el('div');
 const tabs = new BroadcastChannel('serasi-field');
 const outbox = new Outbox(() => vault?.pack, peopleChanged);
 const safekeeping = new Safekeeping(peopleChanged);
+outbox.afterSync = () => safekeeping.contact();
 
 /** @typedef {typeof app} App */
 const app = {
@@ -53,7 +54,7 @@ const app = {
     return render(message, warning);
   },
   sync() {
-    outbox.sync().then(() => safekeeping.contact()).catch(showError);
+    outbox.sync().catch(showError);
   },
 };
 

@@ -11,6 +11,7 @@ export class Outbox {
   waiting = 0;
   user = '';
   isSending = false;
+  afterSync = () => Promise.resolve();
   /** @type {unknown} */
   error;
 
@@ -35,6 +36,7 @@ export class Outbox {
     }
     this.isSending = false;
     await this.draw();
+    await this.afterSync();
   }
 
   async checkIn() {

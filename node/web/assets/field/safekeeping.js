@@ -6,7 +6,7 @@ import {ask, home} from './node.js';
 import {activeSlot, read, vaults} from './store.js';
 import {forgetPeople} from './vault.js';
 
-/** @typedef {{label: string, taken: string, unsent: number}} PhoneWithWork */
+/** @typedef {{label: string, contact: string, unsent: number}} PhoneWithWork */
 
 /** Counts the finished entries and drafts of all workers. */
 async function countUnsent() {
@@ -35,9 +35,9 @@ function fileOffer() {
 
 /** @param {PhoneWithWork[]} phones */
 function emptiedNotice(phones) {
-  const lines = phones.map(phone => el('li', {}, dotted(phone.label, dateText(phone.taken), t('emptied.unsent', phone.unsent))));
+  const lines = phones.map(phone => el('li', {}, dotted(phone.label, dateText(phone.contact), phone.unsent > 0 ? t('unsent', phone.unsent) : '')));
   return notice('wait', el('p', {}, t('emptied')), el('ul', {}, ...lines), el('p', {}, t('emptied.next')),
-    el('p', {}, el('a', {href: '/lapangan/isian'}, t('file.upload'))));
+    el('p', {}, el('a', {href: '/lapangan/isian/unggah'}, t('file.upload'))));
 }
 
 export class Safekeeping {
