@@ -38,6 +38,9 @@ func Pages(field *fieldwork.Service, cases *caseload.Cases, lists *caselist.Serv
 	r.Open("GET /lapangan/bawa", (*visit).appPage, web.OnlyForm)
 	r.Open("GET /lapangan/bawa/manifest", (*visit).manifest, web.OnlyAsset)
 	r.Open("GET /lapangan/bawa/ikon.svg", (*visit).icon, web.OnlyAsset)
+	r.Open("GET /lapangan/bawa/ikon-192.png", (*visit).smallIcon, web.OnlyAsset)
+	r.Open("GET /lapangan/bawa/ikon-512.png", (*visit).largeIcon, web.OnlyAsset)
+	r.Page("POST /lapangan/bawa/lapor", (*visit).reportPhone, "reportFieldPhone", casework.AddToCase)
 	r.Page("POST /lapangan/bawa/ambil", (*visit).takePack, "takeFieldPack", casework.AddToCase)
 	r.Page("GET /lapangan/bawa/keadaan", (*visit).packStatus, "getFieldStatus", casework.AddToCase)
 	r.Page("GET /lapangan/bawa/berubah", (*visit).packChanges, "getFieldChanges", casework.AddToCase)
@@ -45,6 +48,8 @@ func Pages(field *fieldwork.Service, cases *caseload.Cases, lists *caselist.Serv
 
 	r.Page("GET /lapangan/isian", (*visit).entriesPage, "listFieldEntries", casework.AddToCase)
 	r.Page("POST /lapangan/isian", (*visit).fileSeveral, "fileFieldEntry", casework.AddToCase)
+	r.Page("GET /lapangan/isian/unggah", web.Unfilled((*visit).showUpload), web.OnlyForm, casework.AddToCase)
+	r.Upload("POST /lapangan/isian/unggah", (*visit).uploadEntries, "sendFieldEntry", casework.AddToCase)
 	r.Page("GET /lapangan/isian/{entry}", web.Unfilled((*visit).showEntry), "getFieldEntry", casework.AddToCase)
 	r.Page("POST /lapangan/isian/{entry}", (*visit).fileEntry, "fileFieldEntry", casework.AddToCase)
 	r.Page("GET /lapangan/isian/{entry}/gambar", (*visit).entryPicture, "getFieldEntry", casework.AddToCase)

@@ -55,8 +55,7 @@ export class Outbox {
     this.isSending = false;
     await this.draw();
     this.onChanged();
-    await this.afterSync();
-    if (next) await this.sync(next.forColleagues);
+    await Promise.all([this.afterSync(), next && this.sync(next.forColleagues)]);
   }
 
   /** @param {boolean} forColleagues @param {boolean} withRefresh */
