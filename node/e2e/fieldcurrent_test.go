@@ -127,9 +127,9 @@ func TestAPhoneMarksDangerAndListsItsEntries(t *testing.T) {
 	p.home()
 	p.inspect("untold")
 	var top int
-	p.must("Math.ceil(document.querySelector('#search').getBoundingClientRect().bottom + scrollY)", &top)
+	p.must("Math.ceil(document.querySelector('.taps b').getBoundingClientRect().bottom + scrollY)", &top)
 	if top > 740 {
-		t.Errorf("the list of people begins at %d px", top)
+		t.Errorf("banners push the first person down to %d px", top)
 	}
 
 	network.off.Store(false)
@@ -241,7 +241,7 @@ func TestThePageOfAnEarlierReleaseSharesThePhonesDatabase(t *testing.T) {
 	p.unlock("Risiko tinggi")
 	visit("Sumurnya kering")
 	p.await("Semua isian sudah sampai")
-	if notes := b.Notes(id); len(notes) != 2 {
+	if notes := b.Notes(id); len(notes) != 3 { // with the incident
 		t.Errorf("the file holds %+v", notes)
 	}
 }

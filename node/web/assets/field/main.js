@@ -93,7 +93,8 @@ async function render(message = '', warning = '') {
     if (turn !== renders) return; // such as when the page was locked meanwhile
     alertBox.replaceChildren(message && notice('good', message), warning && notice('bad', warning));
     outbox.element.hidden = isEditing();
-    safekeeping.element.hidden = isEditing() || (vault !== undefined && /^#(orang|isian)/.test(location.hash));
+    safekeeping.element.hidden = isEditing();
+    view[vault ? 'after' : 'before'](safekeeping.element); // the locked page has shown it first, and now the people come first
     view.replaceChildren(screen);
     screen.querySelector('h2')?.focus();
     scrollTo(0, 0);
