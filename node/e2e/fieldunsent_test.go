@@ -12,9 +12,11 @@ import (
 	"strings"
 	"testing"
 
+	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/wait"
 )
 
 // moveClock sets the phone's clock so many days from the true time. A page that was idle for that long locks.
@@ -35,13 +37,21 @@ func (p fieldPhone) wantStoredPeople(want bool) {
 	}
 }
 
-// downloadEntries returns the file that the page hands to the browser.
-func (p fieldPhone) downloadEntries() (text string) {
-	p.must(`URL.createObjectURL = file => { window.download = file; return '#'; }; HTMLAnchorElement.prototype.click = () => {}; 0`, nil)
+func (p fieldPhone) downloadEntries() string {
+	dir := p.t.TempDir()
+	ask(p.tab, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
 	p.tap("Tidak bisa mengirim?", "Draf tidak ikut")
 	p.tap("Unduh isian", "File di folder unduhan: 1")
-	p.must(`delete HTMLAnchorElement.prototype.click; download.text()`, &text)
-	return text
+	var files []string
+	wait.For(p.t, "the download", func() bool {
+		files, _ = filepath.Glob(filepath.Join(dir, "isian-lapangan-*.json"))
+		return len(files) == 1
+	})
+	text, err := os.ReadFile(files[0])
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	return string(text)
 }
 
 func (p fieldPhone) uploadEntries(text, answer string) {
@@ -74,8 +84,8 @@ func TestUnsentEntriesSurviveAChangeOfAddress(t *testing.T) {
 		p.finish()
 	}
 	p.visit("/lapangan/bawa")
-	p.await("Belum terkirim: 20")
-	p.see("terkunci")
+	p.await("terkunci")
+	p.see("Belum terkirim: 20")
 	file := p.downloadEntries()
 	p.inspect("file")
 	if found := nodetest.Leaks([]byte(file), "Paimin", "Atapnya", string(id)); found != nil {
@@ -149,6 +159,10 @@ func TestTwoWorkersShareAPhone(t *testing.T) {
 	if stored := p.storage(); !strings.Contains(stored, `"id":"vault"`) || !strings.Contains(stored, `"id":"`+string(id)) {
 		t.Error("the first worker's rows lack the keys of release 0.5")
 	}
+	p.must(`new Promise(resolve => indexedDB.open('serasi-field').onsuccess = e => {
+		const device = e.target.result.transaction('device', 'readwrite').objectStore('device');
+		device.getAllKeys().onsuccess = e => device.put({id: e.target.result[0]}).onsuccess = () => resolve();
+	})`, nil) // as release 0.5 left it
 	addUser := func(passphrase, answer string) {
 		p.fill("label", "Samsung biru")
 		p.fill("passphrase", passphrase)
@@ -182,7 +196,7 @@ func TestTwoWorkersShareAPhone(t *testing.T) {
 	p.waitFor("the recall of the other worker's people", `new Promise(resolve => indexedDB.open('serasi-field').onsuccess = e =>
 		e.target.result.transaction('people').objectStore('people').count().onsuccess = e => resolve(!e.target.result))`)
 	p.tap("Kunci", "terkunci")
-	p.must("window.confirm = () => true; 0", nil)
+	p.must("void (window.confirm = () => true)", nil)
 	p.tap("Hapus dan mulai lagi", "Nama telepon ini") // of the supervisor, who is signed in
 	p.visit("/lapangan/bawa")
 	p.await("terkunci")

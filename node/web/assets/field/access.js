@@ -87,5 +87,6 @@ export function takeScreen(app, vault, chosen, people) {
   const steps = el('div', {},
     el('p', {}, t('take.what')), !chosen.length && el('p', {class: 'more'}, el('a', {href: '/kasus'}, t('pick'))),
     el('form', {}, !vault && first.element, others.length > 0 && keep, buttons(button(t('take'), take, 'main'))));
-  return screen(t('selected', chosen.length), vault && backLink(), vault ? steps : installFirst(steps));
+  const canGoBack = Boolean(vault) || location.hash.startsWith('#tambah');
+  return screen(t('selected', chosen.length), canGoBack && backLink(), vault ? steps : installFirst(steps));
 }
