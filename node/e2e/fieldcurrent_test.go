@@ -68,7 +68,8 @@ func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
 	form, _ := forms.BuiltInByRef("F2/1")
 	form.Version, form.Title.ID = 0, "Asesmen cepat balai"
 	b.Must("head", http.MethodPost, "/forms", form, nil)
-	p.must("(now => Date.now = () => now() + 6 * 60000)(Date.now); document.dispatchEvent(new Event('visibilitychange'))", nil)
+	p.must("(now => Date.now = () => now() + 6 * 60000)(Date.now)", nil)
+	p.must("document.dispatchEvent(new Event('visibilitychange'))", nil)
 	p.await("terkunci")
 	p.awaitSealedUpdate()
 	if unattended.Load() == 0 {
