@@ -78,13 +78,12 @@ func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
 	p.holdsNone(profile, "udangqux", "Tukiyem", "a stored key")
 
 	network.off.Store(true)
-	for range 2 { // the second time, the changes come from their final place
-		p.visit("/lapangan/bawa#orang=" + string(second))
+	for _, query := range []string{"?1", "?2"} { // the second time, the changes come from their final place
+		p.visit("/lapangan/bawa" + query + "#orang=" + string(second))
 		p.unlock("Tukiyem · Risiko tinggi")
 		p.tap("Isi formulir", "Asesmen cepat balai")
 		p.see("udangqux")
 		p.lacks("Salah orang", "Balai belum tahu")
-		p.visit("/lapangan/bawa?lagi")
 	}
 }
 
