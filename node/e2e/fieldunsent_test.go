@@ -94,8 +94,8 @@ func TestUnsentEntriesSurviveAChangeOfAddress(t *testing.T) {
 
 	p.origin = next.url
 	p.visit("/lapangan/bawa")
-	p.await("Samsung biru")
-	p.see("penyimpanannya sudah dikosongkan", "Instal halaman ini dulu")
+	p.await("penyimpanannya sudah dikosongkan")
+	p.see("Samsung biru · ", "Instal halaman ini dulu")
 	p.inspect("emptied")
 	p.uploadEntries(file[:len(file)/2], "yang utuh")
 	p.uploadEntries(strings.Replace(file, `"sealed":"`, `"sealed":"AAAA`, 1), "balai lain: 1. Yang sudah sampai: 19")
