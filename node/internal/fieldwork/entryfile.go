@@ -73,12 +73,18 @@ func ParseEntryFile(from io.Reader) (EntryFile, error) {
 	if len(text) > maxEntryFile {
 		return EntryFile{}, errLargeEntryFile
 	}
-	var file EntryFile
-	err = json.Unmarshal(text, &file)
-	if file.Format == entryFileFormat && file.Version > entryFileVersion {
+	var header struct { // apart, because the rest of a later version may have any shape
+		Format  string `json:"format"`
+		Version int    `json:"version"`
+	}
+	if json.Unmarshal(text, &header) != nil || header.Format != entryFileFormat {
+		return EntryFile{}, errNoEntryFile
+	}
+	if header.Version > entryFileVersion {
 		return EntryFile{}, errLaterEntryFile
 	}
-	if err != nil || file.Format != entryFileFormat || file.Version != entryFileVersion || len(file.Entries) == 0 {
+	var file EntryFile
+	if json.Unmarshal(text, &file) != nil || file.Version != entryFileVersion || len(file.Entries) == 0 {
 		return EntryFile{}, errNoEntryFile
 	}
 	return file, nil

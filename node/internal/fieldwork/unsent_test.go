@@ -49,7 +49,7 @@ func TestTheNodeNamesThePhonesThatMayHoldWork(t *testing.T) {
 		}
 		b.report("worker", fieldwork.PhoneReport{Device: strings.Repeat("f", 32), Unsent: 9})
 		b.wantPhonesInUse("Telepon biru 2 true 3; Merah 1 false 0")
-		b.Must("dpo", http.MethodPost, "/field/phones/"+phone.Device+"/lost", nil, nil)
+		b.Must("head", http.MethodPost, "/field/phones/"+phone.Device+"/lost", nil, nil)
 		b.wantPhonesInUse("Merah 1 false 0")
 
 		b.wantStatus(http.StatusForbidden, "worker", http.MethodGet, "/field/unsent", nil)
