@@ -19,7 +19,7 @@ var PartFiles = map[string]string{
 	"country.css":       "/aset/app-country.6c3c302656b7.css",
 	"doses.css":         "/aset/app-doses.77c71bce2c8d.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
-	"field.js":          "/aset/app-field.9e4cb4e91e67.js",
+	"field.js":          "/aset/app-field.d29a3273ddb3.js",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",

@@ -3,7 +3,14 @@
 import {backLink, dotted, el, labelText, screen, t, timeText} from './dom.js';
 import {sectionOf} from './drafts.js';
 
-const tagOf = {unsent: 'wait', sent: 'good', filed: 'good', waiting: 'bad', unfiled: 'bad', unknown: 'bad'};
+const tags = {
+  unsent: {kind: 'wait', text: t('state.unsent')},
+  sent: {kind: 'good', text: t('state.sent')},
+  filed: {kind: 'good', text: t('state.filed')},
+  waiting: {kind: 'bad', text: t('state.waiting')},
+  unfiled: {kind: 'bad', text: t('state.unfiled')},
+  unknown: {kind: 'bad', text: t('state.unknown')},
+};
 
 /** @param {Line} line */
 function titleOf({kind, form}) {
@@ -20,7 +27,8 @@ function nameIn(line, people) {
 /** @param {Line} line @param {string} name */
 function item(line, name) {
   const title = titleOf(line);
-  const state = el('span', {class: `tag tag-${tagOf[line.state]}`}, t(`state.${line.state}`));
+  const tag = tags[line.state] ?? tags.sent; // a later node may know more states
+  const state = el('span', {class: `tag tag-${tag.kind}`}, tag.text);
   return el('li', {}, el('b', {}, dotted(title, name === title ? '' : name)), ' ',
     line.dangers.length > 0 && el('span', {class: 'tag tag-urgent'}, t('danger')),
     el('span', {class: 'hint'}, state, ' ', line.at !== undefined && timeText(line.at)));
