@@ -23,6 +23,7 @@ var unseen = map[string]string{
 	"/sertifikat/balai.crt":   "a download",
 	"/lapangan/peramban":      "words for a script",
 	"/lapangan/pekerja.js":    "a script",
+	"/lapangan/bawa/berubah":  "data for a script",
 	"/lapangan/bawa/keadaan":  "data for a script",
 	"/lapangan/bawa/manifest": "data for the browser",
 	"/lapangan/bawa/ikon.svg": "a picture",
@@ -37,6 +38,8 @@ var unseen = map[string]string{
 	"/konsensus/waktu/berkas": "a download",
 
 	"/tanggung-jawab/{id}/berkas":        "a download",
+	"/lapangan/bawa/ikon-192.png":        "a picture",
+	"/lapangan/bawa/ikon-512.png":        "a picture",
 	"/formulir/{code}/{version}":         "a download",
 	"/mitra/{mitra}/berkas/{scan}":       "a download",
 	"/lapangan/isian/{entry}/gambar":     "a picture",

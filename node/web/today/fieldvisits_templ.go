@@ -129,7 +129,7 @@ func fieldVisitBody(v *visit, f *ui.Form, state fieldState, people []ui.Option) 
 				return templ_7745c5c3_Err
 			}
 			if v.May(casework.AddToCase) {
-				templ_7745c5c3_Err = ui.More("/lapangan/bawa", v.T("fieldwork.title")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.More(fieldPagePath, v.T("fieldwork.title")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

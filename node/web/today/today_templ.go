@@ -77,7 +77,12 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if field.Key != "" {
+			if v.usesFieldPage() {
+				templ_7745c5c3_Err = ui.Link(fieldPagePath, v.T("fieldwork.title")).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			} else if field.Key != "" {
 				templ_7745c5c3_Err = ui.Link(paths.FieldVisit, v.T("today.work.visit")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
