@@ -28,7 +28,7 @@ func everyFieldCall(w *world, do doer) {
 	do(w, "budi", "GET", at+"/packs/"+pack.ID, "", 200)
 	do(w, "head", "GET", at+"/phones", "", 200)
 	do(w, "budi", "POST", at+"/reports", fmt.Sprintf(`{"device":%q,"unsent":2}`, device), 200)
-	do(w, "admin", "GET", at+"/unsent", "", 200)
+	do(w, "sari", "GET", at+"/unsent", "", 200)
 	do(w, "head", "GET", at+"/phones/"+device, "", 200)
 	do(w, "head", "POST", at+"/phones/"+device+"/lost", "", 204)
 	now := w.clock.now().Format(time.RFC3339)
