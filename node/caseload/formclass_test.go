@@ -179,3 +179,25 @@ func TestAClosedSectionLooksTheSameWhateverItHolds(t *testing.T) {
 		}
 	}
 }
+
+func TestAMilestoneTellsNothingOfAConfidentialDomain(t *testing.T) {
+	w := newWard(t, "SRK")
+	own, _ := forms.BuiltInByRef("F3/1")
+	own.Sections = slices.Clone(own.Sections[:4])
+	own.Sections[0].Class, own.Sections[0].Secrecy, own.Goals, own.Scores = casework.Secret, casework.SecretHIV, nil, nil
+	surely(w.Forms().PutForm(ctx, w.head, own))
+	reached := func() bool {
+		return slices.Contains(surely(w.Forms().Readiness(ctx, w.chief, w.c.ID)).Reached, casework.FourDomains)
+	}
+	var sheet forms.Sheet
+	for _, section := range own.Sections {
+		sheet = w.answer(forms.Assessment, section.Key)
+	}
+	if reached() {
+		t.Error("a reader without the grant learns that the confidential section is complete")
+	}
+	surely(w.Forms().Sign(ctx, w.lead, w.c.ID, sheet.ID, forms.Signature{Profession: forms.SocialWorker}))
+	if !reached() {
+		t.Error("the signed assessment does not count")
+	}
+}

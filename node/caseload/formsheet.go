@@ -82,6 +82,7 @@ type shownSection struct {
 	forms.Section              // without its closed questions, unless all are closed
 	answer        forms.Answer // without the answers to them
 	hidden        bool         // all questions are closed
+	hidesAny      bool
 	hidesRequired bool
 }
 
@@ -98,7 +99,7 @@ func sectionsFor(
 	}
 	for _, section := range askedOf(form.Form, c, p, at, answers) {
 		open, _ := form.Open(section, latest[section.Key], sees)
-		shown := shownSection{answer: answers[section.Key], hidden: len(open.Fields) == 0}
+		shown := shownSection{answer: answers[section.Key], hidden: len(open.Fields) == 0, hidesAny: len(open.Fields) < len(section.Fields)}
 		shown.hidesRequired = slices.ContainsFunc(section.Fields, func(question forms.Field) bool {
 			_, isOpen := open.Field(question.Key)
 			return question.Required && !isOpen

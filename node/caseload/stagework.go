@@ -137,7 +137,7 @@ func (f *caseTx) readFormWork(w work) error {
 }
 
 func (f *caseTx) readAssessmentWork(w work, s forms.Sheet, latest map[string]forms.Answer) error {
-	form, err := forms.OfCase(f.tx, f.c.ID, s.Form)
+	form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
 	if err != nil {
 		return err
 	}
@@ -145,8 +145,15 @@ func (f *caseTx) readAssessmentWork(w work, s forms.Sheet, latest map[string]for
 	if err != nil {
 		return err
 	}
-	form.Sections = askedOf(form, f.c, p, f.now.In(f.cfg.Zone), latest)
-	if form.DomainsOf(latest) >= 4 {
+	domains := map[string]bool{}
+	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), latest, forms.WithoutGrants) {
+		// Readers without a grant see the milestone, so the signature stands in for confidential answers.
+		signedFor := section.hidesAny && !s.Ended().IsZero()
+		if section.Domain != "" && (signedFor || section.Completion(section.answer.Values) == forms.Filled) {
+			domains[section.Domain] = true
+		}
+	}
+	if len(domains) >= 4 {
 		w.add(casework.FourDomains, time.Time{}, time.Time{})
 	}
 	for _, g := range s.Signatures {

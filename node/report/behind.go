@@ -29,6 +29,15 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 		if err != nil {
 			return err
 		}
+		if code == "functioning" { // a signed month has kept each person's points, whatever their class is now
+			protected, err := functioningIsProtected(tx)
+			if err != nil {
+				return err
+			}
+			if protected {
+				l.values = nil
+			}
+		}
 		if len(l.things) == 0 {
 			return svc.cards(tx, l, cursor, &out)
 		}

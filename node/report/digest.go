@@ -63,7 +63,7 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	if came, err := cameHere(tx, c, m.balai); err != nil || !came {
 		return nil, err
 	}
-	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, first: m.horizon}
+	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, assessment: m.assessment, first: m.horizon}
 	if err := k.fill(tx, m.keeps, m.balai); err != nil {
 		return nil, err
 	}

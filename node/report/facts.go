@@ -53,7 +53,7 @@ func (k *marker) fill(tx casework.Tx, keeps map[table.Name]bool, self casework.B
 	if err != nil || !keeps[table.FormSheets] {
 		return err
 	}
-	k.functioning, err = measures(tx, k.c.ID, k.own)
+	k.functioning, err = measures(tx, k.c.ID, k.own, k.assessment)
 	return err
 }
 

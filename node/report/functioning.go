@@ -29,8 +29,9 @@ const (
 const FunctioningScore = functioningScore
 
 // measures reads how the social functioning of a person was assessed, oldest
-// first. One assessment alone says nothing of a change and is not looked at.
-func measures(tx casework.Tx, id casework.CaseID, own ownWork) ([]measure, error) {
+// first. One assessment alone says nothing of a change and is not looked at. A report is the same
+// for every reader, so it leaves out a score that counts a confidential answer.
+func measures(tx casework.Tx, id casework.CaseID, own ownWork, history forms.History) ([]measure, error) {
 	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
@@ -56,7 +57,8 @@ func measures(tx casework.Tx, id casework.CaseID, own ownWork) ([]measure, error
 		if err != nil || !answered {
 			continue
 		}
-		for _, score := range form.ScoresOf(functioningSection, a.Values) {
+		classified := forms.Classified{Form: form, History: history}
+		for _, score := range classified.OpenScores(a, functioningSection, forms.WithoutGrants) {
 			if score.Key == functioningScore && score.Known {
 				out = append(out, measure{s.At, score.Value, form.ScoreBasis(functioningScore)})
 			}
@@ -64,6 +66,19 @@ func measures(tx casework.Tx, id casework.CaseID, own ownWork) ([]measure, error
 	}
 	slices.SortFunc(out, func(a, b measure) int { return cmp.Or(a.at.Compare(b.at), cmp.Compare(a.score, b.score)) })
 	return out, nil
+}
+
+// functioningIsProtected reports whether any version of the assessment scores a question that is not ordinary data.
+func functioningIsProtected(tx casework.Tx) (bool, error) {
+	versions, err := forms.Available(tx)
+	if err != nil {
+		return false, err
+	}
+	history, err := forms.HistoryOf(tx, forms.Assessment)
+	return slices.ContainsFunc(versions, func(f forms.Form) bool {
+		classified := forms.Classified{Form: f, History: history}
+		return f.Code == forms.Assessment && classified.ScoreProtection(functioningScore, forms.Answer{}).Specific
+	}), err
 }
 
 // gains weighs how far the social functioning of somebody has risen since it was first assessed with the same questions.

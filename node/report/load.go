@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 	"serasi/node/derived"
 )
@@ -34,6 +35,9 @@ func (svc *Service) NewLoader(tx casework.Tx) *Loader {
 	calendar, err := svc.cfg.Calendar(tx) // whoever asks for a report is told the error
 	m.moment, m.horizon, m.calendar = follow.MomentOf(tx), svc.usualHorizon(), calendar
 	if err == nil {
+		m.assessment, err = forms.HistoryOf(tx, forms.Assessment)
+	}
+	if err == nil {
 		_, err = m.follow(tx) // the store remembers writes from here on
 	}
 	return &Loader{svc: svc, loaded: m, words: map[string]string{}, err: err}
@@ -42,12 +46,13 @@ func (svc *Service) NewLoader(tx casework.Tx) *Loader {
 // Part returns the report's share of the pass.
 func (l *Loader) Part() *derived.Part {
 	m := l.loaded
-	rules := &memory{zone: m.zone, balai: m.balai, horizon: m.horizon, calendar: m.calendar, keeps: map[table.Name]bool{}}
+	rules := &memory{zone: m.zone, balai: m.balai, horizon: m.horizon, calendar: m.calendar, assessment: m.assessment}
+	rules.keeps = map[table.Name]bool{}
 	for _, t := range careTables {
 		rules.keeps[t] = true // which tables are empty is known only after the pass
 	}
 	return derived.Source[caseSummary]{
-		Inputs: []any{m.balai, m.calendar},
+		Inputs: []any{m.balai, m.calendar, m.assessment},
 		Reader: func(tx casework.Tx) (func(derived.Owner) (*caseSummary, error), error) {
 			return func(o derived.Owner) (*caseSummary, error) { return rules.summaryOf(tx, o) }, l.err
 		},
@@ -123,7 +128,7 @@ func (l *Loader) Finish(tx casework.Tx) {
 	}
 	slices.SortFunc(loaded.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
 	m.forget()
-	m.moment, m.horizon, m.calendar = loaded.moment, loaded.horizon, loaded.calendar
+	m.moment, m.horizon, m.calendar, m.assessment = loaded.moment, loaded.horizon, loaded.calendar, loaded.assessment
 	m.keeps, m.cases = loaded.keeps, loaded.cases
 	if caughtUp, err := m.follow(tx); err != nil || !caughtUp {
 		m.forget()

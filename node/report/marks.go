@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 )
 
 // A monthNumber counts months from January of the year 0.
@@ -54,10 +55,11 @@ func (m mark) countsIn(month monthNumber) bool { return m.first <= month && mont
 // A marker makes the marks of one case.
 type marker struct {
 	*caseFacts
-	zone     *time.Location
-	calendar care.Calendar
-	first    monthNumber // earlier marks are left out
-	marks    []mark
+	zone       *time.Location
+	calendar   care.Calendar
+	assessment forms.History
+	first      monthNumber // earlier marks are left out
+	marks      []mark
 }
 
 func (k *marker) month(t time.Time) monthNumber { return numberOfMonth(t.In(k.zone)) }

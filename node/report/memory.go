@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/follow"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
 )
 
@@ -29,15 +30,16 @@ type memory struct {
 	zone  *time.Location
 	balai casework.BalaiCode
 
-	mu       sync.Mutex    // guards all below
-	moment   follow.Moment // up to which cases is current; zero before the first reading
-	horizon  monthNumber   // the first month that cases can count
-	calendar care.Calendar
-	keeps    map[table.Name]bool // the kinds of record of care that the balai has
-	cases    []*digest           // by id
-	people   [][]*digest         // the cases of each beneficiary; nil after one of them changed
-	reports  map[monthRange]keptReport
-	signed   map[Month]*snapshot
+	mu         sync.Mutex    // guards all below
+	moment     follow.Moment // up to which cases is current; zero before the first reading
+	horizon    monthNumber   // the first month that cases can count
+	calendar   care.Calendar
+	assessment forms.History       // decides which scores are confidential
+	keeps      map[table.Name]bool // the kinds of record of care that the balai has
+	cases      []*digest           // by id
+	people     [][]*digest         // the cases of each beneficiary; nil after one of them changed
+	reports    map[monthRange]keptReport
+	signed     map[Month]*snapshot
 }
 
 type keptReport struct {
@@ -114,14 +116,21 @@ func (svc *Service) Forget() {
 }
 
 func (m *memory) catchUp(ctx context.Context, tx casework.Tx, horizon monthNumber, calendar care.Calendar) error {
-	if m.moment == 0 || m.horizon > horizon || !reflect.DeepEqual(calendar, m.calendar) {
+	assessment, err := forms.HistoryOf(tx, forms.Assessment)
+	if err != nil {
+		return err
+	}
+	if follow.MomentOf(tx) < m.moment { // an older view must not bring back an older class
+		assessment = m.assessment
+	}
+	if m.moment == 0 || m.horizon > horizon || !reflect.DeepEqual(calendar, m.calendar) || !reflect.DeepEqual(assessment, m.assessment) {
 		m.forget()
 	}
 	if caughtUp, err := m.follow(tx); err != nil || caughtUp {
 		return err
 	}
 	m.forget()
-	m.moment, m.horizon, m.calendar = follow.MomentOf(tx), horizon, calendar
+	m.moment, m.horizon, m.calendar, m.assessment = follow.MomentOf(tx), horizon, calendar, assessment
 	for _, t := range careTables {
 		if err := m.noteKept(tx, t, ""); err != nil {
 			return err
