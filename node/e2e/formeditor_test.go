@@ -50,21 +50,28 @@ func TestASupervisorEditsForms(t *testing.T) {
 	p.fill("questions", "Sumber <air>")
 	p.fill("choices", "Sumur gali\nPipa")
 	p.submit()
+	p.see("Belum ada yang disimpan", "Sumber <air>", "Sumur gali · Pipa")
+	p.submit()
 	p.see("Sumber <air>", "Aturan risiko tinggi: tidak berubah")
 	p.click("Terbitkan")
 	p.see("Diterbitkan")
-	p.wantClicks(8)
+	p.wantClicks(9)
 	wantNewQuestionCountedAndTransferred(t, c)
 
 	var pasted strings.Builder
+	pasted.WriteString("No\tPertanyaan\tYa\tTidak\r\n")
 	for i := range 20 {
-		fmt.Fprintf(&pasted, "%d.\tKeluhan ke-%d?\r\n", i+1, i+1)
+		fmt.Fprintf(&pasted, "%d.\tKeluhan ke-%d?\t☐\t☐\r\n", i+1, i+1)
 	}
 	p.openFormEditor()
 	p.click("Buat formulir baru")
 	p.fill("title", "Skrining")
 	p.fill("questions", pasted.String())
-	p.fill("choices", "Ya\t1\nTidak\t0")
+	p.submit()
+	p.see("Bagaimana nilai untuk “Keluhan ke-1?”", "Tanpa skor")
+	p.pick("readings.points2", "first")
+	p.submit()
+	p.see("20 pertanyaan", "Jumlah nilai 0 sampai 20", "Ya = 1 · Tidak = 0")
 	p.submit()
 	p.followLink(`main a[href*="/skor/"]`)
 	p.fill("bands", "Perlu dirujuk = 6\nBaik = 0")
@@ -99,6 +106,30 @@ func TestASupervisorEditsForms(t *testing.T) {
 	head.visit("/susun-formulir/F2")
 	head.click("Terbitkan")
 	head.see("Diterbitkan")
+	wantPasteKeptUntilSeen(head)
+}
+
+// wantPasteKeptUntilSeen leaves a doubt open, goes back to the text, and changes a decision just before saving.
+func wantPasteKeptUntilSeen(p *tab) {
+	p.t.Helper()
+	p.visit("/susun-formulir/F4/bagian")
+	p.fill("title", "Rumah")
+	p.fill("questions", "1. Status rumah\na. Milik\nb. Sewa\nEKONOMI\n2. Penghasilan")
+	p.submit()
+	p.submit()
+	p.see("Baris “EKONOMI” termasuk apa?", "Belum ada yang disimpan")
+	p.accessible()
+	p.click("Ubah teksnya")
+	p.see("Word atau Excel")
+	p.submit()
+	p.pick("readings.line4", "skip")
+	p.submit()
+	p.see("Tidak dimasukkan ke formulir", "Milik · Sewa")
+	p.pick("readings.line4", "section")
+	p.submit()
+	p.see("Belum ada yang disimpan")
+	p.submit()
+	p.see("Tersimpan di draf", "Rumah", "EKONOMI")
 }
 
 func wantNewQuestionCountedAndTransferred(t *testing.T, c *nodetest.Cluster) {

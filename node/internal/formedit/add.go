@@ -23,9 +23,11 @@ type PastedQuestions struct {
 	Choices   string          `json:"choices,omitempty" doc:"One on each line, with points as in 'Sering = 2'; for questions without their own"`
 	Kind      forms.FieldKind `json:"kind,omitempty" doc:"Left out: a choice if there are choices, else text"`
 	Required  bool            `json:"required,omitempty"`
+
+	Readings map[string]string `json:"readings,omitempty" doc:"Decides what is unclear in the text. A refusal lists the keys and their values"`
 }
 
-// A PastedSection is a new section, or a new form with one section.
+// A PastedSection is a new section, or a new form.
 type PastedSection struct {
 	Title string `json:"title"`
 	PastedQuestions
@@ -45,47 +47,73 @@ func newKey(text string) string {
 	return cmp.Or(start[:min(len(start), 16)], "x") + "_" + strings.ToLower(rand.Text()[:6])
 }
 
-// AddSection appends a section.
+// AddSection appends a section, and one more for each heading in the text. A heading in the first line replaces in.Title.
 func AddSection(f *forms.Form, in PastedSection) error {
-	var faults casework.Checker
-	faults.Need("title", in.Title, casework.MaxValue)
-	if len(faults) > 0 {
-		return casework.Faulty(faults...)
+	if err := in.CheckTitle(); err != nil {
+		return err
 	}
 	key := newKey(in.Title)
 	f.Sections = append(f.Sections, forms.Section{Key: key, Title: casework.Label{ID: in.Title}})
-	return AddQuestions(f, key, in.PastedQuestions)
+	err := AddQuestions(f, key, in.PastedQuestions)
+	f.Sections = slices.DeleteFunc(f.Sections, func(s forms.Section) bool { return s.Key == key && len(s.Fields) == 0 })
+	return err
 }
 
-// AddQuestions appends questions to a section. Those with points count in its score.
+// CheckTitle refuses a title that is missing or too long.
+func (in PastedSection) CheckTitle() error {
+	var faults casework.Checker
+	faults.Need("title", in.Title, casework.MaxValue)
+	return casework.Faulty(faults...)
+}
+
+// AddQuestions appends questions to a section. Those with points count in its score. Each heading in the text begins
+// a section behind it, which is as confidential and is asked of the same people. It refuses a text with an open doubt.
 func AddQuestions(f *forms.Form, sectionKey string, in PastedQuestions) error {
-	section, err := sectionOf(f, sectionKey)
-	if err != nil {
+	at := slices.IndexFunc(f.Sections, func(s forms.Section) bool { return s.Key == sectionKey })
+	if at < 0 {
+		return errNoPart
+	}
+	pasted := ReadQuestionnaire(in)
+	if err := pasted.Undecided(); err != nil {
 		return err
 	}
-	questions, shared := ParseQuestions(in.Questions), ParseChoices(in.Choices)
 	var faults casework.Checker
 	faults.OneOfOrEmpty("kind", string(in.Kind), casework.StringsOf(Kinds...)...)
-	if len(questions) == 0 {
+	if len(pasted.Sections) == 0 {
 		faults.Addf("questions", "is missing")
 	}
-	if len(section.Fields)+len(questions) > maxQuestions {
+	for _, part := range pasted.Sections {
+		if part.Title != "" {
+			faults.Need("questions", part.Title, casework.MaxValue)
+			like := f.Sections[at]
+			at++
+			f.Sections = slices.Insert(f.Sections, at, forms.Section{
+				Key: newKey(part.Title), Title: casework.Label{ID: part.Title}, Class: like.Class, Secrecy: like.Secrecy, For: like.For,
+			})
+		}
+		addPart(&faults, f, &f.Sections[at], part, in)
+	}
+	return casework.Faulty(faults...)
+}
+
+func addPart(faults *casework.Checker, f *forms.Form, section *forms.Section, part Part, in PastedQuestions) {
+	if len(section.Fields)+len(part.Questions) > maxQuestions {
 		faults.Addf("questions", "are too many: a section has at most %d; add another section", maxQuestions)
 	}
-	for _, q := range questions {
-		if len(faults) > 0 {
-			break
+	if part.Hint != "" {
+		section.Hint = casework.Label{ID: singleSpaced(section.Hint.ID + " " + part.Hint)}
+		faults.Text("questions", section.Hint.ID, 2*casework.MaxValue)
+	}
+	for _, q := range part.Questions {
+		if len(*faults) > 0 {
+			return
 		}
-		if len(q.Choices) == 0 {
-			q.Choices = shared
-		}
-		field := newField(&faults, q, in)
+		field := newField(faults, q, in)
 		section.Fields = append(section.Fields, field)
 		if field.Kind == forms.FieldScore {
 			countInScore(f, *section, field.Key)
 		}
 	}
-	return casework.Faulty(faults...)
 }
 
 func newField(faults *casework.Checker, q Question, in PastedQuestions) forms.Field {
@@ -111,11 +139,11 @@ func newOptions(choices []Choice) (list []forms.Option) {
 
 // setChoices gives a question its own choices, and the kind that their points call for.
 func setChoices(faults *casework.Checker, field *forms.Field, list []forms.Option) {
-	withPoints := 0
+	scored := 0
 	for _, o := range list {
 		faults.Need("choices", o.ID, casework.MaxValue)
 		if o.Points != nil {
-			withPoints++
+			scored++
 		}
 	}
 	isSingle := field.Kind == forms.FieldChoice || field.Kind == forms.FieldScore
@@ -126,11 +154,11 @@ func setChoices(faults *casework.Checker, field *forms.Field, list []forms.Optio
 		}
 	case len(list) == 0 || len(list) > maxChoices:
 		faults.Addf("choices", "must be 1 to %d", maxChoices)
-	case withPoints > 0 && !isSingle:
+	case scored > 0 && !isSingle:
 		faults.Addf("choices", "can have points only if one answer is chosen")
-	case withPoints > 0 && withPoints < len(list):
+	case scored > 0 && scored < len(list):
 		faults.Addf("choices", "need points for all of them, or for none")
-	case withPoints > 0:
+	case scored > 0:
 		field.Kind = forms.FieldScore
 	case isSingle:
 		field.Kind = forms.FieldChoice

@@ -197,7 +197,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, code string) (d Fo
 	return d, err
 }
 
-// Create drafts a new form with one section. Its code begins with the balai's, so that the next balai
+// Create drafts a new form from pasted text. Its code begins with the balai's, so that the next balai
 // does not take it for a form of its own.
 func (s *Service) Create(ctx context.Context, by casework.Actor, in PastedSection) (FormDraft, error) {
 	return s.write(ctx, by, func(_ *casework.Reader, st *state) (string, error) {

@@ -33,6 +33,8 @@ type visit struct {
 	draft   formedit.FormDraft
 	section forms.Section
 	field   forms.Field
+
+	pasted *formedit.Questionnaire // set while a page shows how a text was read
 }
 
 // Pages returns the pages of this package.
@@ -137,22 +139,16 @@ func (v *visit) draftTag(f listedForm) string {
 
 func (v *visit) showNew(form *ui.Form) error {
 	_, err := v.editor.List(v.Ctx, v.By) // refuses those who could not save the form
-	return v.Present(err, ui.PageProps{Title: v.T("editor.new"), Form: form}, pasteBody(v, form, v.T("editor.form.title")))
+	return v.Present(err, ui.PageProps{Title: v.T("editor.new"), Form: form}, v.pasteStep(form, v.T("editor.form.title")))
 }
 
 func (v *visit) create() error {
 	form := v.Form()
+	if !v.isConfirmed(form, func() error { return formedit.AddSection(&forms.Form{}, pasted(form)) }) {
+		return v.showNew(form)
+	}
 	d, err := v.editor.Create(v.Ctx, v.By, pasted(form))
 	return v.Finish(form, err, v.showNew, root+"/"+d.Form.Code, v.T("editor.saved"))
-}
-
-func pasted(form *ui.Form) formedit.PastedSection {
-	return formedit.PastedSection{Title: form.Trim("title"), PastedQuestions: formedit.PastedQuestions{
-		Questions: form.Value("questions"),
-		Choices:   form.Value("choices"),
-		Kind:      forms.FieldKind(form.Value("kind")),
-		Required:  form.Value("required") != "",
-	}}
 }
 
 func (v *visit) kindOptions() []ui.Option {

@@ -16,13 +16,19 @@ import (
 )
 
 func (v *visit) showNewQuestions(form *ui.Form) error {
-	return v.page(v.T("editor.question.add"), form, pasteBody(v, form, ""))
+	return v.page(v.T("editor.question.add"), form, v.pasteStep(form, ""))
 }
 
 func (v *visit) addQuestions(form *ui.Form) error {
-	return v.save(form, v.showNewQuestions, v.formPath(), func(f *forms.Form) error {
+	add := func(f *forms.Form) error {
 		return formedit.AddQuestions(f, v.section.Key, pasted(form).PastedQuestions)
-	})
+	}
+	section := v.section
+	section.Fields = slices.Clone(section.Fields)
+	if !v.isConfirmed(form, func() error { return add(&forms.Form{Sections: []forms.Section{section}}) }) {
+		return v.showNewQuestions(form)
+	}
+	return v.save(form, v.showNewQuestions, v.formPath(), add)
 }
 
 func (v *visit) showQuestion(form *ui.Form) error {

@@ -15,10 +15,13 @@ import (
 )
 
 func (v *visit) showNewSection(form *ui.Form) error {
-	return v.page(v.T("editor.section.add"), form, pasteBody(v, form, v.T("editor.section.title")))
+	return v.page(v.T("editor.section.add"), form, v.pasteStep(form, v.T("editor.section.title")))
 }
 
 func (v *visit) addSection(form *ui.Form) error {
+	if !v.isConfirmed(form, func() error { return formedit.AddSection(&forms.Form{}, pasted(form)) }) {
+		return v.showNewSection(form)
+	}
 	return v.save(form, v.showNewSection, v.formPath(), func(f *forms.Form) error { return formedit.AddSection(f, pasted(form)) })
 }
 
