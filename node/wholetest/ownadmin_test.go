@@ -71,7 +71,7 @@ func TestTheAdminOfASilentServerIsMailedFirst(t *testing.T) {
 	}, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	mgl.Backup()
-	awaitItem(c, mgl, health.ItemBackupPeers, health.ItemOK)
+	mgl.WaitKept()
 	for _, b := range []*nodetest.Balai{srk, mgl} {
 		admin, address := adminWithStepUp(t, b), "ti@"+strings.ToLower(b.Code)+".test"
 		if _, err := admin.SetAlerts(t.Context(), client.AlertAddress{Mail: address}); err != nil {

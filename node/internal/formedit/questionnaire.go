@@ -2,6 +2,7 @@ package formedit
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -112,6 +113,18 @@ func (q Questionnaire) Undecided() error {
 		}
 	}
 	return casework.Faulty(faults...)
+}
+
+// withoutPointsByDefault keeps what released programs send valid: choices in words that name no points have none.
+func (in PastedQuestions) withoutPointsByDefault() map[string]string {
+	readings := map[string]string{}
+	for _, d := range ReadQuestionnaire(in).Doubts {
+		if d.Kind == doubtPoints && !slices.Contains(d.Readings, ownNumbers) {
+			readings[d.ID] = string(noPoints)
+		}
+	}
+	maps.Copy(readings, in.Readings)
+	return readings
 }
 
 // Range returns the lowest and highest sum of the points, and whether there are any.

@@ -202,6 +202,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, code string) (d Fo
 func (s *Service) Create(ctx context.Context, by casework.Actor, in PastedSection) (FormDraft, error) {
 	return s.write(ctx, by, func(_ *casework.Reader, st *state) (string, error) {
 		f := forms.Form{Code: st.freeCode(), Title: casework.Label{ID: in.Title}, Signed: true}
+		in.Readings = in.withoutPointsByDefault()
 		if err := AddSection(&f, in); err != nil {
 			return "", err
 		}
