@@ -1597,6 +1597,12 @@ func (c *Client) GetFieldStatus(ctx context.Context, id string) (FieldStatus, er
 	return call[FieldStatus](ctx, c, Request{Method: "GET", Path: "/api/v1/field/packs/" + segment(id)})
 }
 
+// GetFieldChanges calls GET /api/v1/field/packs/{id}/changes.
+// Changed cards and forms, and the states of sent entries.
+func (c *Client) GetFieldChanges(ctx context.Context, id string, q GetFieldChangesQuery) (FieldChanges, error) {
+	return call[FieldChanges](ctx, c, Request{Method: "GET", Path: "/api/v1/field/packs/" + segment(id) + "/changes", Query: values(q)})
+}
+
 // ListFieldPhones calls GET /api/v1/field/phones.
 // The phones to which people were taken.
 func (c *Client) ListFieldPhones(ctx context.Context, q ListFieldPhonesQuery) (Page[FieldPhone], error) {

@@ -68,6 +68,12 @@ type Addressee struct {
 	Private bool   `json:"private,omitempty"`
 }
 
+// AdminMail is the schema AdminMail of the OpenAPI document.
+type AdminMail struct {
+	Address  string `json:"address"`
+	Language string `json:"language,omitempty"`
+}
+
 // AdminRequest is the schema AdminRequest of the OpenAPI document.
 type AdminRequest struct {
 	Link  AccountLink `json:"link"`
@@ -1756,8 +1762,9 @@ type CustodyWitness struct {
 
 // DailyNote is the schema DailyNote of the OpenAPI document.
 type DailyNote struct {
-	Case string `json:"case"`
-	Text string `json:"text"`
+	Case   string `json:"case"`
+	Danger string `json:"danger,omitempty"` // This is urgent: the kind of danger, such as other. It marks the person
+	Text   string `json:"text"`
 }
 
 // DailyNotes is the schema DailyNotes of the OpenAPI document.
@@ -1879,6 +1886,13 @@ type DayColumns struct {
 	Mixed    []int `json:"mixed,omitempty"`    // Written both ways
 	Unsure   []int `json:"unsure,omitempty"`   // Nothing tells the order
 	Swapped  []int `json:"swapped,omitempty"`  // The spreadsheet may have swapped day and month as they were typed
+}
+
+// DayHours is the schema DayHours of the OpenAPI document.
+type DayHours struct {
+	Day   int    `json:"day"`
+	From  string `json:"from"`
+	Until string `json:"until"`
 }
 
 // DayRow is the schema DayRow of the OpenAPI document.
@@ -2356,6 +2370,7 @@ type Errand struct {
 	At          time.Time `json:"at,omitzero"`           // When a task is to happen, if it has a time of day
 	Where       string    `json:"where,omitempty"`       // Where a task is to happen
 	Stage       uint8     `json:"stage,omitempty"`       // The stage that is to be finished
+	Doubt       bool      `json:"doubt,omitempty"`       // Its words may tell of a danger, so somebody checks it on the day on which they came
 	Version     uint64    `json:"version,omitempty"`     // Of a case without a worker, unless it is secret
 	Unit        string    `json:"unit,omitempty"`        // Of such a case
 	Since       time.Time `json:"since,omitzero"`        // Since when it waits
@@ -2485,6 +2500,13 @@ type Field struct {
 	Danger   []DangerRule `json:"danger,omitempty"` // The answers that mark the person as in danger
 }
 
+// FieldChanges is the schema FieldChanges of the OpenAPI document.
+type FieldChanges struct {
+	People  []FieldPerson     `json:"people"`            // Each replaces the card of its case
+	Library *FieldLibrary     `json:"library,omitempty"` // Replaces these parts of the pack. Absent: they are unchanged
+	Entries []FieldEntryState `json:"entries"`           // In the order of the question
+}
+
 // FieldContact is the schema FieldContact of the OpenAPI document.
 type FieldContact struct {
 	Name     string `json:"name"`
@@ -2502,7 +2524,7 @@ type FieldDecision struct {
 // FieldEntry is the schema FieldEntry of the OpenAPI document.
 type FieldEntry struct {
 	ID      string                         `json:"id"`   // 32 random hex digits
-	Kind    string                         `json:"kind"` // visit, service, form, photo, consent, signature or person
+	Kind    string                         `json:"kind"` // visit, service, form, photo, consent, signature, person or incident
 	Pack    string                         `json:"pack"`
 	Case    string                         `json:"case,omitempty"`
 	Parent  string                         `json:"parent,omitempty"` // In place of case: the entry that registers the person
@@ -2512,6 +2534,12 @@ type FieldEntry struct {
 	Form    string                         `json:"form,omitempty"`
 	Answers map[string]map[string][]string `json:"answers,omitempty"` // Of a form, by section
 	Picture []byte                         `json:"picture,omitempty"` // Of a photo or a signature
+}
+
+// FieldEntryState is the schema FieldEntryState of the OpenAPI document.
+type FieldEntryState struct {
+	Entry string `json:"entry"`
+	State string `json:"state"` // filed; waiting, for you; unfiled, if discarded or for others to decide; unknown
 }
 
 // FieldExposure is the schema FieldExposure of the OpenAPI document.
@@ -2534,6 +2562,14 @@ type FieldGoal struct {
 	Activity string `json:"activity"`
 }
 
+// FieldLibrary is the schema FieldLibrary of the OpenAPI document.
+type FieldLibrary struct {
+	Version string      `json:"version"`
+	Rule    FieldRule   `json:"rule"`
+	Forms   []FieldForm `json:"forms"`
+	Current []string    `json:"current"` // The forms for a new person
+}
+
 // FieldPack is the schema FieldPack of the OpenAPI document.
 type FieldPack struct {
 	ID      string        `json:"id"`
@@ -2546,6 +2582,7 @@ type FieldPack struct {
 	LeftOut int           `json:"leftOut"` // How many of the cases are confidential, restricted, ended or not yours
 	Forms   []FieldForm   `json:"forms"`
 	Current []string      `json:"current"` // The forms for a new person
+	Version string        `json:"version"` // Of rule, forms and current
 }
 
 // FieldPerson is the schema FieldPerson of the OpenAPI document.
@@ -2564,6 +2601,7 @@ type FieldPerson struct {
 	LastVisit FieldVisit     `json:"lastVisit,omitzero"`
 	Traits    FieldTraits    `json:"traits"` // What the conditions of forms ask
 	Forms     []string       `json:"forms"`
+	Version   string         `json:"version"` // Changes whenever the card does
 }
 
 // FieldPhone is the schema FieldPhone of the OpenAPI document.
@@ -2672,6 +2710,7 @@ type FindDoublesInput struct {
 
 // FinishTaskInput is the schema TaskDoneInBody of the OpenAPI document.
 type FinishTaskInput struct {
+	Danger string `json:"danger,omitempty"` // This is urgent: the kind of danger, such as other. It marks the person
 	Result string `json:"result,omitempty"`
 	Visit  bool   `json:"visit,omitempty"` // The task was a visit: save the result as its note
 }
@@ -2873,6 +2912,12 @@ type GetBriefQuery struct {
 type GetDoseChartsQuery struct {
 	Month string `url:"month"` // 2026-11; without it: this month
 	Case  string `url:"case"`  // Only this resident
+}
+
+// GetFieldChangesQuery is the query of [Client.GetFieldChanges].
+type GetFieldChangesQuery struct {
+	Have    string `url:"have"`    // With commas: the phone's versions, and the first 12 digits of each case it deleted
+	Entries string `url:"entries"` // With commas: up to 50 entries that you have sent
 }
 
 // GetFieldPhoneQuery is the query of [Client.GetFieldPhone].
@@ -3573,6 +3618,7 @@ type Item struct {
 	At           time.Time `json:"at,omitzero"`           // When a task is to happen, if it has a time of day
 	Where        string    `json:"where,omitempty"`       // Where a task is to happen
 	Stage        uint8     `json:"stage,omitempty"`       // The stage that is to be finished
+	Doubt        bool      `json:"doubt,omitempty"`       // Its words may tell of a danger, so somebody checks it on the day on which they came
 	Version      uint64    `json:"version,omitempty"`     // Of a case without a worker, unless it is secret
 	Unit         string    `json:"unit,omitempty"`        // Of such a case
 	Since        time.Time `json:"since,omitzero"`        // Since when it waits
@@ -5106,6 +5152,7 @@ type NoteInput struct {
 	At           time.Time `json:"at,omitzero"`        // When it happened; without it: now
 	Confidential bool      `json:"confidential,omitempty"`
 	Corrects     string    `json:"corrects,omitempty"` // A note of your own that this one takes the place of; it stays readable at this balai
+	Danger       string    `json:"danger,omitempty"`   // This is urgent: the kind of danger, such as other. It marks the person
 	Event        string    `json:"event,omitempty"`    // For kind incident: sakit, kecelakaan, berkelahi, kekerasan, meninggalkan balai, meninggal or lainnya
 	FollowUp     string    `json:"followUp,omitempty"`
 	For          string    `json:"for,omitempty"`  // Id of a colleague who may read the note; they get a task to do so
@@ -5425,6 +5472,7 @@ type OwnMonth struct {
 type OwnNote struct {
 	At         time.Time `json:"at,omitzero"`          // When it happened; without it: now
 	Corrects   string    `json:"corrects,omitempty"`   // A note of one's own that this one replaces
+	Danger     string    `json:"danger,omitempty"`     // This is urgent: the kind of danger, such as other. It marks the person
 	Kind       string    `json:"kind,omitempty"`       // progress, visit or incident; without it: progress
 	TellWorker bool      `json:"tellWorker,omitempty"` // The social worker gets a task to read it. An incident waits for them anyway
 	Text       string    `json:"text"`
@@ -5565,11 +5613,12 @@ type PartnerMessage struct {
 
 // PastedSection is the schema PastedSection of the OpenAPI document.
 type PastedSection struct {
-	Choices   string `json:"choices,omitempty"` // One on each line, with points as in 'Sering = 2'; for questions without their own
-	Kind      string `json:"kind,omitempty"`    // Left out: a choice if there are choices, else text
-	Questions string `json:"questions"`         // One on each line, as copied from Word or Excel
-	Required  bool   `json:"required,omitempty"`
-	Title     string `json:"title"`
+	Choices   string            `json:"choices,omitempty"`  // One on each line, with points as in 'Sering = 2'; for questions without their own
+	Kind      string            `json:"kind,omitempty"`     // Left out: a choice if there are choices, else text
+	Questions string            `json:"questions"`          // One on each line, as copied from Word or Excel
+	Readings  map[string]string `json:"readings,omitempty"` // Decides what is unclear in the text. A refusal lists the keys and their values
+	Required  bool              `json:"required,omitempty"`
+	Title     string            `json:"title"`
 }
 
 // Patch is the schema Patch of the OpenAPI document.
@@ -6031,6 +6080,7 @@ type PublicRequest struct {
 	Gone         bool          `json:"gone,omitempty"`    // The balai in bounced is no member any more
 	Unheard      bool          `json:"unheard,omitempty"` // The balai that passed it here has lost it, or is no member any more: the code shows nothing from here
 	Network      string        `json:"network,omitempty"` // Equal for unanswered requests from one network
+	Doubted      time.Time     `json:"doubted,omitzero"`  // When unanswered words came that may tell of a danger
 	Version      uint64        `json:"version"`
 	Number       string        `json:"number"`
 	State        string        `json:"state"` // waiting, appointments, passed or answered
@@ -7009,10 +7059,11 @@ type Separation struct {
 
 // ServerHours is the schema ServerHours of the OpenAPI document.
 type ServerHours struct {
-	Days          []int  `json:"days,omitempty"`          // 1 is Monday and 7 is Sunday. Empty: the server is always on
-	From          string `json:"from,omitempty"`          // Such as 07:30
-	Until         string `json:"until,omitempty"`         // Later on the same day; 24:00 is midnight
-	OffOnHolidays bool   `json:"offOnHolidays,omitempty"` // It also stays off on the holidays of the balai's calendar
+	Days          []int      `json:"days,omitempty"`          // 1 is Monday and 7 is Sunday. Empty: the server is always on
+	From          string     `json:"from,omitempty"`          // Such as 07:30
+	Until         string     `json:"until,omitempty"`         // Later on the same day; 24:00 is midnight
+	OffOnHolidays bool       `json:"offOnHolidays,omitempty"` // It also stays off on the holidays of the balai's calendar
+	Other         []DayHours `json:"other,omitempty"`         // The days among days that have other hours
 }
 
 // ServerPlan is the schema ServerPlan of the OpenAPI document.
@@ -7316,6 +7367,7 @@ type Statement struct {
 	Plan     ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off
 	Shutdown *Shutdown       `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
 	Events   []HealthEvent   `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
+	Admins   []AdminMail     `json:"admins,omitempty"`
 }
 
 // Status is the schema Status of the OpenAPI document.
@@ -8090,7 +8142,7 @@ type WaitingContent struct {
 	Parent     string     `json:"parent,omitempty"` // The waiting entry that registers its person
 	At         time.Time  `json:"at"`               // When it happened. With the reason clock, this is an estimate
 	Danger     bool       `json:"danger,omitempty"`
-	Reason     string     `json:"reason"`           // Such as duplicate, form changed, clock, writer left or refused
+	Reason     string     `json:"reason"`           // Such as duplicate, newer answers, clock, writer left or refused
 	Faults     []Fault    `json:"faults,omitempty"` // Why its use case refused it
 	Entry      FieldEntry `json:"entry"`
 	Form       Form       `json:"form,omitzero"` // In the version that was answered
@@ -8109,7 +8161,7 @@ type WaitingEntry struct {
 	Parent string    `json:"parent,omitempty"` // The waiting entry that registers its person
 	At     time.Time `json:"at"`               // When it happened. With the reason clock, this is an estimate
 	Danger bool      `json:"danger,omitempty"`
-	Reason string    `json:"reason"`           // Such as duplicate, form changed, clock, writer left or refused
+	Reason string    `json:"reason"`           // Such as duplicate, newer answers, clock, writer left or refused
 	Faults []Fault   `json:"faults,omitempty"` // Why its use case refused it
 }
 
@@ -8139,6 +8191,7 @@ type Watch struct {
 	Today      string          `json:"today"`                // In western Indonesian time: the last of each balai's days
 	Readiness  []ReadinessItem `json:"readiness,omitempty"`  // Of the balai whose node says this
 	Pauses     []TimeSpan      `json:"pauses,omitempty"`     // When all handoffs will wait in the next week, because most voters plan to be off
+	KeepOn     string          `json:"keepOn,omitempty"`     // If this one voter stayed on, handoffs would wait in no hour of the week
 }
 
 // Watched is the schema Watched of the OpenAPI document.
