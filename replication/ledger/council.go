@@ -60,11 +60,11 @@ func (x *turn) seatByRule(old, next []NodeID) Reason {
 	return NotRefused
 }
 
-// From ShrinkVersion on, a voter may also take two votes away, down to FewestByRule.
-const (
-	ShrinkVersion uint16 = 5
-	FewestByRule         = 3
-)
+// ShrinkVersion is the first version in which a voter may take two votes away.
+const ShrinkVersion uint16 = 5
+
+// FewestByRule is how many voters remain at least, unless the officers decide.
+const FewestByRule = 3
 
 func (x *turn) shrinks(old, next []NodeID, gone int) bool {
 	isAllowed := x.realm.Version >= ShrinkVersion && !x.realm.VotersAreChosen()
