@@ -56,7 +56,7 @@ LONG_DOORS := $(LONG_DOORS)|TestAGroupOf15FromAnswerToArrivalInFewClicks|TestThe
 LONG_DOORS := $(LONG_DOORS)|TestTenOrdinaryQuestionsTakeFewClicks|TestBothHeadsApproveAMerger|TestASupervisorEditsForms
 LONG_DOORS := $(LONG_DOORS)|TestAWeekInTheVillages
 LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
-LONG       := $(LONG_DOORS)|$(LONG_LEAKS)
+LONG       := $(LONG_DOORS)|$(LONG_LEAKS)|TestWeeksOfOffices
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
@@ -86,7 +86,7 @@ gate: prove-deaths prove-histories prove-guide
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
-SWEEPS := ^(TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
+SWEEPS := ^(TestWeeksOfOffices|TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
 prove-year prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 ## TestPromisedNamesStay only reads source, which takes minutes with the race detector.
 prove-races: export PROOF = 1

@@ -33,7 +33,11 @@ func (s *Sender) tellAbsentAdmins(ctx context.Context, addresses map[casework.Us
 		addresses[user] = admin.Mail
 		r := s.told[user]
 		r.To = admin.Mail
-		s.tellOfWards(ctx, access.AlertRecipient{Actor: casework.Actor{User: user}, Language: admin.Language}, &r, []Ward{admin.Ward})
+		to := access.AlertRecipient{Actor: casework.Actor{User: user}, Language: casework.Indonesian}
+		if admin.Language == casework.English { // another node has said so, and may say anything
+			to.Language = casework.English
+		}
+		s.tellOfWards(ctx, to, &r, []Ward{admin.Ward})
 	}
 	for user, r := range s.told { // just after a start this node knows no admins, and must not forget whom it has told
 		if isAbsentAdmin(user) && len(r.Ill) > 0 && casework.Since(s.cfg.Clock(), r.IllAt) < absentRemembered {

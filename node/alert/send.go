@@ -1,6 +1,7 @@
 package alert
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -72,7 +73,7 @@ func causeOf(err error) string {
 // sendMail hands m to the relay.
 func (c Config) sendMail(ctx context.Context, m message) error {
 	relay, _ := parseRelay(c.Relay)
-	line, err := new(net.Dialer).DialContext(ctx, "tcp", relay.Host)
+	line, err := cmp.Or[Dialer](c.MailDialer, new(net.Dialer)).DialContext(ctx, "tcp", relay.Host)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package alert
 
 import (
+	"context"
 	"errors"
 	"io"
 	"net"
@@ -25,6 +26,13 @@ type Settings struct {
 
 	Ready  string // a ready Format of the gateway: serasi or fonnte; empty: serasi
 	Format        // each part that is set replaces that of the ready one
+
+	MailDialer Dialer // for tests in virtual time; nil: the machine's network
+}
+
+// A Dialer opens connections.
+type Dialer interface {
+	DialContext(ctx context.Context, network, addr string) (net.Conn, error)
 }
 
 // Faults returns all that is wrong with s, by the names of the settings. No fault repeats a

@@ -12,7 +12,9 @@ type Alarm struct {
 	Known, Ill bool // nothing is known for some minutes after a start
 	Cause      EventCause
 	Since      time.Time
-	Repeated   EventCause // if set, it has repeated short outages, which do not make it Ill
+	First      EventCause    // its cause at that time
+	Lasted     time.Duration // as far as this node saw it, without its breaks
+	Repeated   EventCause    // if set, it has repeated short outages, which do not make it Ill
 }
 
 // Alarm returns the state of a balai, OwnLine or Federation.
@@ -20,7 +22,7 @@ func (w *Watcher) Alarm(of casework.BalaiCode) Alarm {
 	a := Alarm{Repeated: w.repeatedOutages(of)}
 	if s := w.ill[of]; s != nil {
 		a.Known, a.Ill, a.Cause = s.known && !w.waitsForOthers(s), s.on, s.cause
-		a.Since = s.since
+		a.Since, a.First, a.Lasted = s.since, s.first, s.bad
 	}
 	return a
 }

@@ -23,7 +23,7 @@ var criticalWords = map[EventCause]string{
 	"group":      "the voters decide nothing",
 	"ledger":     "its ledger is not that of the others",
 	"peer.odd":   "its ledger is not that of the others",
-	"peer.torn":  "its ledger is not that of the others",
+	"peer.torn":  "its node does not follow the ledger",
 	"peer":       "a fault that its own node can name",
 	"revocation": "an erasure or a withdrawal was not applied",
 	"version":    "its program is too old",
@@ -39,7 +39,7 @@ var silenceSteps = map[EventCause]string{
 }
 
 // IsSilence reports whether the cause is that a server does not answer.
-func (a Alarm) IsSilence() bool { return silenceSteps[a.Cause] != "" }
+func (c EventCause) IsSilence() bool { return silenceSteps[c] != "" }
 
 // FirstStep says in English what to do first. Like Words, it is this program's own text.
 func (c EventCause) FirstStep() string {

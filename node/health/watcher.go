@@ -50,6 +50,7 @@ type spell struct {
 	bad, good time.Duration
 	relapses  int
 	cause     EventCause // when it was last bad
+	first     EventCause // a server that comes back has other faults for a moment
 	since     time.Time  // when it began
 }
 
@@ -130,7 +131,7 @@ func (w *Watcher) pass(of casework.BalaiCode, cause EventCause, step time.Durati
 		s.cause = cause
 		if s.bad == 0 {
 			b, _ := w.last.Of(of)
-			s.since = cmp.Or(b.silentSince, w.last.At)
+			s.since, s.first = cmp.Or(b.silentSince, w.last.At), cause
 		}
 	}
 	patience := cmp.Or(w.Patience, wellAfter)

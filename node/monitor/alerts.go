@@ -28,7 +28,7 @@ func (m *Monitor) AbsentAdmins() (list []alert.AbsentAdmin) {
 			name := m.Folder.Names.Of(p.Code).ForAlert()
 			alarm := m.alarmOf(p.Code)
 			ward := alert.WardsOf(string(p.Code), casework.Label{ID: name, EN: name}, alarm)[0]
-			ward.Known = alarm.Known && (!alarm.Ill || alarm.IsSilence()) // a node that runs tells its own admin
+			ward.Known = alarm.Known && (!alarm.Ill || alarm.Cause.IsSilence()) // a node that runs tells its own admin
 			ward.Phone = m.Folder.Names.Of(p.Code).Phone
 			list = append(list, alert.AbsentAdmin{Mail: admin.Address, Language: admin.Language, Ward: ward})
 		}
@@ -53,7 +53,7 @@ func (m *Monitor) wardsOf(f health.Facts, code casework.BalaiCode, name casework
 		return wards
 	}
 	wards[0].Phone = m.Folder.Names.Of(code).Phone
-	if alarm.Ill && alarm.IsSilence() && len(m.adminsOf(f, p)) > 0 && casework.Since(f.Now, alarm.Since) < ownAdminFirst {
+	if alarm.Ill && alarm.First.IsSilence() && alarm.Lasted < ownAdminFirst && len(m.adminsOf(f, p)) > 0 {
 		wards[0].Known = false
 	}
 	return wards

@@ -1,7 +1,6 @@
 package wholetest_test
 
 import (
-	"net"
 	"net/textproto"
 	"slices"
 	"strings"
@@ -13,16 +12,22 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 // A mailbox is a mail relay that keeps all mails.
 type mailbox struct {
 	mu    sync.Mutex
-	mails []string
+	mails []mail
 }
 
-func (m *mailbox) listen(t *testing.T) string {
-	ln, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
+type mail struct {
+	at   time.Time
+	text string
+}
+
+func (m *mailbox) listen(t *testing.T) node.Alerts {
+	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +39,7 @@ func (m *mailbox) listen(t *testing.T) string {
 			_ = conn.Close()
 		}
 	})
-	return "smtp://" + ln.Addr().String()
+	return node.Alerts{Relay: "smtp://" + ln.Addr().String(), From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 func (m *mailbox) take(conn *textproto.Conn) {
@@ -42,48 +47,66 @@ func (m *mailbox) take(conn *textproto.Conn) {
 	for line, err := conn.ReadLine(); err == nil && line != "QUIT"; line, err = conn.ReadLine() {
 		if line == "DATA" {
 			_ = conn.PrintfLine("354 go on")
-			mail, _ := conn.ReadDotBytes()
+			text, _ := conn.ReadDotBytes()
 			m.mu.Lock()
-			m.mails = append(m.mails, string(mail))
+			m.mails = append(m.mails, mail{time.Now(), string(text)})
 			m.mu.Unlock()
 		}
 		_ = conn.PrintfLine("250 ok")
 	}
 }
 
-func (m *mailbox) has(words ...string) bool {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return slices.ContainsFunc(m.mails, func(mail string) bool {
-		return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(mail, w) })
-	})
+func (m mail) has(words ...string) bool {
+	return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(m.text, w) })
 }
 
-// It runs in real time, because mail goes over a real socket.
-func TestTheAdminOfASilentServerIsMailedFirst(t *testing.T) {
-	t.Parallel()
+func (m *mailbox) with(words ...string) []mail {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(m.mails), func(one mail) bool { return !one.has(words...) })
+}
+
+func (m *mailbox) has(words ...string) bool { return len(m.with(words...)) > 0 }
+
+func adminMail(code string) string { return "ti@" + strings.ToLower(code) + ".test" }
+
+// startWithMail runs balai that back each other up, and whose admins have confirmed a mail address.
+func startWithMail(t *testing.T, codes ...string) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
-	relay := box.listen(t)
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+	alerts := box.listen(t)
+	t.Cleanup(func() {
+		for _, m := range box.with("Subject: SERASI:") {
+			t.Log(m.at, strings.Split(m.text, "\n")[1:3])
+		}
+	})
+	c := nodetest.Start(t, func(cfg *node.Config) {
 		nodetest.WithBackupPeers(cfg)
-		cfg.Alerts = node.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test"}
-		cfg.Tuning.AlertEvery, cfg.Tuning.Patience = 200*time.Millisecond, time.Second
-	}, "SRK", "MGL")
-	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	mgl.Backup()
-	mgl.WaitKept()
-	for _, b := range []*nodetest.Balai{srk, mgl} {
-		admin, address := adminWithStepUp(t, b), "ti@"+strings.ToLower(b.Code)+".test"
-		if _, err := admin.SetAlerts(t.Context(), client.AlertAddress{Mail: address}); err != nil {
+		cfg.Alerts = alerts
+	}, codes...)
+	for _, b := range c.Balai {
+		b.Backup()
+		admin := adminWithStepUp(t, b)
+		if _, err := admin.SetAlerts(t.Context(), client.AlertAddress{Mail: adminMail(b.Code)}); err != nil {
 			t.Fatal(err)
 		}
 		c.WaitFor("a test mail to confirm", func() bool {
 			_, err := admin.ConfirmAlerts(t.Context(), client.AlertWays{Mail: true})
 			return err == nil
 		})
+		giveDutyPhone(t, b)
 	}
-	giveDutyPhone(t, mgl)
-	awaitItem(c, mgl, health.ItemWatched, health.ItemOK)
+	for _, b := range c.Balai {
+		b.WaitKept()
+		awaitItem(c, b, health.ItemWatched, health.ItemOK)
+	}
+	return c, box
+}
+
+func TestTheAdminOfASilentServerIsMailedFirst(t *testing.T) { virtual.Test(t, testOwnAdminFirst) }
+
+func testOwnAdminFirst(t *testing.T) {
+	c, box := startWithMail(t, "SRK", "MGL", "GWA")
+	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	mgl.Stop()
 	c.WaitFor("the mail to its own admin", func() bool {
 		return box.has("To: <ti@mgl.test>", "kritis pada "+mgl.Name(), "Sejak: ", "Langkah pertama: Nyalakan servernya.", "0800")

@@ -74,7 +74,7 @@ func AddQuestions(f *forms.Form, sectionKey string, in PastedQuestions) error {
 		return errNoPart
 	}
 	pasted := ReadQuestionnaire(in)
-	if err := pasted.Undecided(); err != nil {
+	if err := pasted.OpenDoubts(); err != nil {
 		return err
 	}
 	var faults casework.Checker

@@ -55,7 +55,7 @@ func wantRead(t *testing.T, want string, layouts ...layout) {
 	for _, l := range layouts {
 		in := decided(l.text, l.readings)
 		read := formedit.ReadQuestionnaire(in)
-		if got := outline(read); got != want || read.Undecided() != nil || len(read.Doubts) != len(in.Readings) {
+		if got := outline(read); got != want || read.OpenDoubts() != nil || len(read.Doubts) != len(in.Readings) {
 			t.Errorf("%q\ngives %s\nwant  %s\ndoubts %+v", l.text, got, want, read.Doubts)
 		}
 		err := formedit.AddSection(&forms.Form{}, formedit.PastedSection{Title: "Uji", PastedQuestions: decided(l.text, "")})
@@ -228,7 +228,7 @@ func TestRandomLayouts(t *testing.T) {
 func wantSavedAsShown(t *testing.T, text string, pick uint8) {
 	in := decided(text, "")
 	read := formedit.ReadQuestionnaire(in)
-	for round := 0; read.Undecided() != nil; round++ {
+	for round := 0; read.OpenDoubts() != nil; round++ {
 		if round > 10*(len(text)+1) {
 			t.Fatalf("%q: the doubts do not end: %+v", text, read.Doubts)
 		}

@@ -104,8 +104,8 @@ func ReadQuestionnaire(in PastedQuestions) Questionnaire {
 	return r.Questionnaire
 }
 
-// Undecided returns a fault for each open doubt.
-func (q Questionnaire) Undecided() error {
+// OpenDoubts returns a fault for each open doubt.
+func (q Questionnaire) OpenDoubts() error {
 	var faults casework.Checker
 	for _, d := range q.Doubts {
 		if d.Open {

@@ -53,28 +53,28 @@ func (v *visit) isConfirmed(form *ui.Form, try func() error) bool {
 	}
 	in := pasted(form)
 	read := formedit.ReadQuestionnaire(in.PastedQuestions)
-	isDecided := read.Undecided() == nil
+	isDecided := read.OpenDoubts() == nil
 	if v.section.Key == "" && v.MarkFaults(form, in.CheckTitle()) || isDecided && v.MarkFaults(form, try()) {
 		return false
 	}
 	v.pasted = &read
 	isSeen := form.Value(fieldShown) == digestOf(read)
 	if isSeen && !isDecided {
-		v.MarkFaults(form, read.Undecided())
+		v.MarkFaults(form, read.OpenDoubts())
 	}
 	return isSeen && isDecided
 }
 
 // pasteStep shows the text again if saving has found a fault in it.
 func (v *visit) pasteStep(form *ui.Form, title string) templ.Component {
-	if v.pasted == nil || len(form.Faults) > 0 && v.pasted.Undecided() == nil {
+	if v.pasted == nil || len(form.Faults) > 0 && v.pasted.OpenDoubts() == nil {
 		return pasteBody(v, form, title)
 	}
 	return pasteReview(v, form, *v.pasted)
 }
 
 func (v *visit) reviewButton(read formedit.Questionnaire) string {
-	if read.Undecided() != nil {
+	if read.OpenDoubts() != nil {
 		return v.T("editor.paste.again")
 	}
 	return v.T("editor.save")
