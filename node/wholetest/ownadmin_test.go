@@ -39,7 +39,8 @@ func (m *mailbox) listen(t *testing.T) node.Alerts {
 			_ = conn.Close()
 		}
 	})
-	return node.Alerts{Relay: "smtp://" + ln.Addr().String(), From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+	relay := "smtp://" + ln.Addr().String()
+	return node.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 func (m *mailbox) take(conn *textproto.Conn) {
