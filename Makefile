@@ -111,7 +111,6 @@ prove-histories:
 YEAR_SEEDS ?= $(shell seq 1 19)
 FULL_SEEDS ?= 20
 prove-year:
-	PROOF=1 $(SUMMED) $(YEAR) -- $(TESTFLAGS) -run AYearOfMachines
 	$(if $(YEAR_SEEDS),YEAR_SEEDS='$(YEAR_SEEDS)' $(IN_MEMORY) $(SUMMED) $(YEAR) -- $(TESTFLAGS))
 	$(if $(FULL_SEEDS),YEAR_SEEDS='$(FULL_SEEDS)' YEAR_SIZE=full $(IN_MEMORY) $(SUMMED) $(YEAR) -- $(TESTFLAGS))
 

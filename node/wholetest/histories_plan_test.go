@@ -100,7 +100,7 @@ func findAction(name string, among ...[]action) (action, bool) {
 }
 
 func (s step) find() (action, bool) {
-	return findAction(s.action, overlapping, solitary, opening, gaps, []action{endFaults, makeCopies, sendSlowly, checkAll})
+	return findAction(s.action, overlapping, solitary, opening, gaps, byHours, []action{endFaults, makeCopies, sendSlowly, checkAll})
 }
 
 // newPlan has every action in a random order, or if it is not whole a few of the overlapping ones.
@@ -138,8 +138,25 @@ func newPlan(seed uint64, whole bool) plan {
 		add(30, gaps...)
 		add(0, checkAll)
 	}
+	if whole && votersOf(seed) == 5 {
+		add(0, allowFewerVoters)
+		for _, i := range dice.Perm(len(faultsWhileVotersChange))[:2] {
+			first, _ := findAction(faultsWhileVotersChange[i], faults)
+			second, _ := findAction(faultsWhileVotersChange[(i+1)%len(faultsWhileVotersChange)], faults)
+			add(0, declareHours)
+			add(20, first)
+			add(0, endFaults, awaitNewVoters)
+			add(20, closeForTheNight)
+			add(0, endFaults, withdrawHours)
+			add(20, second)
+			add(0, endFaults, awaitNewVoters)
+		}
+		add(0, checkAll)
+	}
 	return p
 }
+
+func votersOf(seed uint64) int { return []int{5, 3, 1}[seed%3] }
 
 func (p plan) faults() (n int) {
 	for _, s := range p.steps {

@@ -32,6 +32,7 @@ type history struct {
 	seed      uint64
 	dice      *rand.Rand // of the current step
 	voters    int
+	partTime  []*nodetest.Balai // have declared hours
 	computers map[string]*computer
 	begun     time.Time
 	skipped   time.Duration // while all nodes were off
@@ -103,7 +104,7 @@ func chosenPlans(t *testing.T) iter.Seq[plan] {
 func newHistory(t *testing.T, seed uint64) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
-	h.voters = []int{5, 3, 1}[seed%3]
+	h.voters = votersOf(seed)
 	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *node.Config) {
 		smallLog(c)
 		behindRouters("BKS")(c)
