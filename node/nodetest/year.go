@@ -8,6 +8,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/handoff"
 	"serasi/node/internal/simyear"
 )
@@ -38,6 +39,9 @@ func StartYear(t testing.TB, adjust func(*node.Config), year *simyear.Year) (*Cl
 	env := simyear.Environment{Offices: map[string]simyear.Office{}, Wait: c.waitOrFail}
 	for _, b := range year.Balai {
 		env.Offices[b.Code] = c.Of(b.Code).hireOffice(b.Workers)
+		if b.Careless {
+			c.Of(b.Code).removeUnits()
+		}
 	}
 	env.SetClock = func(_ context.Context, now time.Time) error {
 		offset.Store(int64(time.Until(now)))
@@ -86,6 +90,22 @@ func (b *Balai) hireOffice(workers int) simyear.Office {
 		o.Workers = append(o.Workers, simyear.Account{ID: me.User, Login: login, Name: me.Name})
 	}
 	return o
+}
+
+// removeUnits leaves the accounts as those of an IT admin who skips the optional field.
+func (b *Balai) removeUnits() {
+	b.c.T.Helper()
+	users, err := b.As("admin").ListUsers(background)
+	b.require("list the accounts", err)
+	for _, u := range users.Items {
+		if u.Unit == "" {
+			continue
+		}
+		b.byTwo(func(admin string) error {
+			_, err := b.As(admin).ChangeUser(background, u.ID, u.Version, client.UserPatch{Unit: new("")})
+			return err
+		})
+	}
 }
 
 func (b *Balai) renewOffice(o simyear.Office) {

@@ -8,6 +8,8 @@ import (
 
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
 )
 
 func TestTheTruthSharesNoCodeWithTheReport(t *testing.T) {
@@ -39,4 +41,18 @@ func TestTheFullSizeIsThatOfTheLargestBalai(t *testing.T) {
 	if people := f["open"] + f["in"]; people < 4500 || f["occupied"] < 250 || len(year.Balai[0].Staff) != 136 {
 		t.Errorf("%v people, %v residents, %v staff", people, f["occupied"], f["staff"])
 	}
+}
+
+// The demo's balai works so.
+func TestDiligentStaffLeaveFewCasesOverdue(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		size := simyear.Size{Code: "TMG", Clients: 60, Residents: 8, Admissions: 13, Workers: 10, Staff: 4, ServiceGap: 120, Diligent: true}
+		r := &run{T: t, year: simyear.Generate(1, wholeYear, size)}
+		r.cluster, r.clerk = nodetest.StartYear(t, nil, r.year)
+		r.must(r.clerk.WorkUntil(t.Context(), wholeYear.Last))
+		late, open := r.count(r.year.Balai[0], "list=late")[""], r.count(r.year.Balai[0], "list=all")[""]
+		if late == 0 || late >= open/5 { // the scenarios of mistakes are a third of so small a balai
+			t.Errorf("%v of %v cases are overdue", late, open)
+		}
+	})
 }

@@ -1,6 +1,7 @@
 package yeartest
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -30,7 +31,7 @@ func (r *run) staysAt(b *truth.Balai) (stays []stay) {
 		s := stay{Episode: e, open: e.Left > r.today}
 		for _, same := range e.Person.Episodes {
 			if same.Balai == b && same.Came <= r.today && r.clerk.CaseID(same) == r.clerk.CaseID(e) {
-				s.handedOver = same.Exit == truth.Transferred && same.Left <= r.today
+				s.handedOver = same.Exit == truth.Transferred && !same.OnPaper && same.Left <= r.today
 			}
 		}
 		stays = append(stays, s)
@@ -98,7 +99,7 @@ func (r *run) checkQuestions(b *truth.Balai) {
 		}),
 		"served=last-quarter&sex=P&age=..17&disability=*&by=regency": peopleBy(stays, func(s stay) (string, bool) {
 			p, quarter := s.Person, truth.Period{First: december.First.Month(-2).First, Last: december.Last}
-			return p.Regency.Code, s.servedIn(quarter) && p.Sex == "P" && p.AgeOn(r.today) < 18 && len(p.Disabilities) > 0
+			return cmp.Or(p.Regency.Code, "-"), s.servedIn(quarter) && p.Sex == "P" && p.AgeOn(r.today) < 18 && len(p.Disabilities) > 0
 		}),
 		"served=last-year":             peopleBy(stays, func(s stay) (string, bool) { return "", s.servedIn(wholeYear) }),
 		"left=last-year&measure=stay":  {"": averageStay(stays)},
@@ -109,7 +110,7 @@ func (r *run) checkQuestions(b *truth.Balai) {
 			return strconv.Itoa(answer) + "/" + s.Person.Sex, answer > 0 && !s.handedOver
 		}),
 		"served=last-year&village=*&by=village": peopleBy(stays, func(s stay) (string, bool) {
-			return s.Person.Village, s.servedIn(wholeYear) && !s.handedOver
+			return s.Person.Village, s.servedIn(wholeYear) && !s.handedOver && s.Person.Village != ""
 		}),
 	}
 	for filter, want := range questions {

@@ -35,7 +35,7 @@ type run struct {
 // YEAR_SEEDS lists other seeds, YEAR_SIZE=full gives the largest balai its real size, and YEAR_SIZE=demo that of the demo.
 func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 	demo := simyear.Small()
-	demo[0].Clients, demo[0].Residents, demo[0].Admissions, demo[0].ServiceGap, demo[0].FewForms = 560, 80, 120, 120, true
+	demo[0].Clients, demo[0].Residents, demo[0].Admissions, demo[0].ServiceGap, demo[0].Diligent = 560, 80, 120, 120, true
 	sizes, known := map[string][]simyear.Size{"": simyear.Small(), "demo": demo, "full": simyear.Full()}[os.Getenv("YEAR_SIZE")]
 	if !known {
 		t.Fatal("YEAR_SIZE must be empty, demo or full")
@@ -64,6 +64,10 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 		r.must(r.clerk.CatchUp(r.Context()))
 		for _, b := range r.year.Balai {
 			r.checkQuestions(b)
+			r.checkTimeBefore(b)
+			if b.Careless {
+				r.checkCareless(b)
+			}
 		}
 		r.cluster.Check()
 		if os.Getenv("YEAR_SEEDS") != "" {
@@ -114,13 +118,15 @@ func (r *run) signMonth(month truth.Period) {
 	for _, b := range r.year.Balai {
 		signed, err := r.clerk.Sign(r.Context(), b, month)
 		r.must(err)
-		r.compare(signed, r.year.Report(b, month, r.today))
+		want := r.year.Report(b, month, r.today)
+		r.compare(signed, want)
+		r.checkExcel(b, month.MonthName(), want)
 		r.count(b, "") // so that the last questions meet an index that was updated all year
 	}
 	r.checkNational(month)
 }
 
-// recountMonth looks at a signed month after the year. Only a forgotten service may have changed its count.
+// recountMonth looks at a signed month after the year. Only a forgotten service or corrected aid may have changed its count.
 func (r *run) recountMonth(month truth.Period) {
 	for _, b := range r.year.Balai {
 		report := r.report(b, month.MonthName())

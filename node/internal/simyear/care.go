@@ -46,12 +46,14 @@ func addEvent(e *truth.Episode, kind truth.EventKind, day truth.Day) {
 // addCare decides what is done for a person before the day end, apart from services.
 func (g *generator) addCare(e *truth.Episode, end truth.Day) {
 	first, last := g.start(e)+1, end-1
-	switch {
+	switch diligent := g.sizes[e.Balai].Diligent; {
 	case e.Person.Category == truth.ConfidentialCategory: // the supervisor would need a grant to approve the plan
-	case g.sizes[e.Balai].FewForms && !g.oneIn(4):
-		if e.Arrival == truth.InRegister {
-			addEvent(e, truth.LateConsent, g.between(first, min(last, first+90)))
+	case diligent && e.Arrival == truth.InRegister:
+		if last > g.First+backlogDays { // the others leave before their turn
+			g.completeFile(e, last)
 		}
+	case diligent:
+		g.addAssessments(e, e.Admitted+g.between(3, 12), last)
 	case e.ResponseHours > 0 && !g.oneIn(3):
 		g.addAssessments(e, e.Admitted+g.between(3, 26), last)
 	case e.Arrival == truth.InRegister && g.oneIn(8):
@@ -82,9 +84,12 @@ func (g *generator) threeDays(e *truth.Episode, last truth.Day) (first, second, 
 	return first, second, g.between(second+1, min(second+longestStep, last))
 }
 
+// backlogDays is how long a balai takes to complete the files from its register.
+const backlogDays = 180
+
 // completeFile gives a client from the register the consent, assessment and plan that the register lacks.
 func (g *generator) completeFile(e *truth.Episode, last truth.Day) {
-	day := g.between(g.First+1, min(last, g.First+180))
+	day := g.between(g.First+1, min(last, g.First+backlogDays))
 	addEvent(e, truth.LateConsent, day)
 	g.addAssessments(e, day+1, last)
 }
@@ -96,6 +101,9 @@ func (g *generator) addAssessments(e *truth.Episode, day, last truth.Day) {
 	e.Events = append(e.Events, truth.Event{Kind: truth.Assessment, Day: day, Score: 2})
 	addEvent(e, truth.Conference, day)
 	addEvent(e, truth.PlanApproval, day+g.between(1, 4))
+	if g.sizes[e.Balai].Diligent && !g.oneIn(10) { // no reassessment falls due, and each takes long to enter
+		return
+	}
 	for range 2 {
 		day += g.between(60, 120)
 		if day <= last {
@@ -130,7 +138,7 @@ func (g *generator) addTraining(e *truth.Episode, last truth.Day) {
 func (g *generator) addAftercare(e *truth.Episode) {
 	for _, months := range []int{3, 6} {
 		day := e.Left + truth.Day(30*months) + g.between(0, 10)
-		if e.Exit.HasAftercare() && day > g.First && !g.oneIn(10) {
+		if e.Exit.HasAftercare() && day > g.First && (g.sizes[e.Balai].Diligent || !g.oneIn(10)) {
 			e.Events = append(e.Events, truth.Event{Kind: truth.AftercareVisit, Day: day, AfterMonths: months})
 		}
 	}

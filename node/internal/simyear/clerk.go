@@ -155,7 +155,15 @@ func (c *Clerk) work(ctx context.Context, day truth.Day) error {
 		})
 	}
 	wg.Wait()
-	return errors.Join(errs...)
+	if err := errors.Join(errs...); err != nil {
+		return err
+	}
+	for _, b := range c.year.Balai {
+		if err := c.enterForMany(ctx, c.offices[b], day); err != nil {
+			return fmt.Errorf("%s: %w", b.Code, err)
+		}
+	}
+	return nil
 }
 
 func enter(ctx context.Context, list []entry) error {

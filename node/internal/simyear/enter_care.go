@@ -26,7 +26,7 @@ func (c *Clerk) eventEntries(f *caseFile, event truth.Event) []entry {
 func serviceOf(event truth.Event) client.Service {
 	return client.Service{
 		Day: event.Day.String(), Component: event.Component, Activity: event.Activity, Base: event.Base,
-		Item: event.Item, Value: event.Rupiah,
+		Item: event.Item, Amount: event.Amount, Value: event.Rupiah,
 	}
 }
 
@@ -81,7 +81,7 @@ func (f *caseFile) plan(ctx context.Context, day truth.Day) error {
 	}
 	plan, err = f.worker().AddGoal(ctx, f.id, plan.Version, client.PlanGoal{
 		Problem: "Perlu bantuan sehari-hari", Aim: "Merawat diri tanpa dibantu", Component: "K2", Activity: "perawatan diri (ADL)",
-		Base: "harian", From: day.String(), Until: (day + 365).String(),
+		Base: "harian", From: day.String(), Until: (day + 420).String(),
 	})
 	if err != nil {
 		return err

@@ -87,6 +87,10 @@ func (f *caseFile) register(ctx context.Context, earlierCase string) error {
 			stated("address", "Desa "+p.Village),
 		},
 	}
+	in.Claims = slices.DeleteFunc(in.Claims, func(c client.ClaimInput) bool { return c.Value == "" || c.Value == "Desa " })
+	if f.Balai.Careless {
+		in.Mode, in.Cluster, in.Need = "", "", ""
+	}
 	if p.NIKSince <= f.Came {
 		in.Claims = append(in.Claims, stated("nik", p.NIK))
 	}
@@ -129,7 +133,7 @@ func (f *caseFile) addMembers(ctx context.Context) error {
 
 func (c *Clerk) exitEntries(f *caseFile) []entry {
 	switch {
-	case f.Left < c.year.First || f.Left == truth.Never || f.Exit == truth.Transferred:
+	case f.Left < c.year.First || f.Left == truth.Never || f.Exit == truth.Transferred && !f.OnPaper:
 		return nil
 	case f.Exit == truth.Settled:
 		in := settlement

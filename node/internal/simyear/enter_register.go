@@ -24,11 +24,15 @@ func (c *Clerk) moveIn(ctx context.Context, o *office) error {
 	listed := slices.DeleteFunc(slices.Clone(o.balai.Episodes), func(e *truth.Episode) bool { return e.Arrival != truth.InRegister })
 	// The import fills each house in the order of the rows, and assignBeds in the order of admission.
 	slices.SortStableFunc(listed, func(a, b *truth.Episode) int { return int(a.Admitted - b.Admitted) })
-	table, err := o.register(listed, c.year.First)
-	if err != nil {
+	register := o.register(listed, c.year.First)
+	if o.balai.Careless {
+		register = o.carelessRegister(listed, c.year)
+	}
+	var table bytes.Buffer
+	if err := csv.NewWriter(&table).WriteAll(register); err != nil {
 		return err
 	}
-	u, err := c.runImport(ctx, o.head(), table)
+	u, err := c.runImport(ctx, o.head(), table.Bytes())
 	if err != nil {
 		return fmt.Errorf("import the register: %w", err)
 	}
@@ -77,8 +81,7 @@ func (c *Clerk) runImport(ctx context.Context, head *client.Client, table []byte
 }
 
 // register writes the table as a balai keeps it: with names for workers and regions, and without stages.
-func (o *office) register(listed []*truth.Episode, today truth.Day) ([]byte, error) {
-	date := func(d truth.Day) string { return d.At(0).Format("02-01-2006") }
+func (o *office) register(listed []*truth.Episode, today truth.Day) [][]string {
 	rows := [][]string{{
 		"Nama", "NIK", "L/P", "Tgl Lahir", "Desa", "Kabupaten", "Klaster", "Kategori PPKS", "Ragam disabilitas",
 		"Cara masuk", "Tgl Masuk", "Pekerja sosial", "Wisma", "Tanggal keluar", "Alasan keluar",
@@ -97,9 +100,40 @@ func (o *office) register(listed []*truth.Episode, today truth.Day) ([]byte, err
 			e.Source, date(e.Admitted), o.Workers[e.Worker].Name, house, left, why,
 		})
 	}
-	var table bytes.Buffer
-	err := csv.NewWriter(&table).WriteAll(rows)
-	return table.Bytes(), err
+	return rows
+}
+
+func date(d truth.Day) string { return d.At(0).Format("02-01-2006") }
+
+var categoryNames = map[string]string{
+	"02": "Anak Terlantar", "05": "Anak dengan Kedisabilitasan", "08": "Lansia Terlantar", "09": "Penyandang Disabilitas",
+	"11": "Gelandangan", "21": "Korban Bencana Alam",
+}
+
+// carelessRegister has its own numbers and no clusters, and says in three ways that somebody is still here.
+func (o *office) carelessRegister(listed []*truth.Episode, year *Year) [][]string {
+	rows := [][]string{{
+		"No Induk", "Nama", "L/P", "Tgl Lahir", "Kategori", "Ragam disabilitas", "Tgl Masuk", "Pekerja sosial", "Wisma",
+		"Tanggal keluar", "Alasan keluar", "Risiko",
+	}}
+	for i, e := range listed {
+		var house, why, risk string
+		p, left := e.Person, []string{"", "masih", date(year.First + 200)}[i%3]
+		if e.Resident {
+			house = houseName(p.Sex, e.Bed)
+		}
+		if e.Left < year.First {
+			left, why = date(e.Left), string(e.Exit)
+		}
+		if e == year.lifelong[o.balai] {
+			risk = "pernah percobaan bunuh diri"
+		}
+		rows = append(rows, []string{
+			fmt.Sprintf("%03d/PM", i+1), p.Name, p.Sex, date(p.Born), categoryNames[p.Category], strings.Join(p.Disabilities, ", "),
+			date(e.Admitted), o.Workers[e.Worker].Name, house, left, why, risk,
+		})
+	}
+	return rows
 }
 
 func houseName(sex string, bed int) string {

@@ -23,8 +23,10 @@ type Size struct {
 	Visitors   int // at the counter in the year
 	ServiceGap int // mean days between two services to one person
 
-	// FewForms makes assessments rare, and leaves their form as it is shipped. They take most of the time to enter.
-	FewForms bool
+	// Diligent staff assess and plan for everybody in time, and leave the forms as they are shipped.
+	Diligent bool
+	// Careless staff set up as the pilot page says, fill in no optional field, and refer only on paper.
+	Careless bool
 }
 
 // Small returns three balai whose year is short enough for every test run.
@@ -32,7 +34,7 @@ func Small() []Size {
 	return []Size{
 		{Code: "TMG", Clients: 24, Residents: 10, Admissions: 36, Workers: 3, Staff: 8, Visitors: 60, ServiceGap: 40},
 		{Code: "KPG", Clients: 14, Residents: 6, Admissions: 12, Workers: 2, Staff: 4, Visitors: 10, ServiceGap: 40},
-		{Code: "PLU", Clients: 10, Residents: 5, Admissions: 8, Workers: 1, Staff: 4, Visitors: 5, ServiceGap: 40},
+		{Code: "PLU", Clients: 10, Residents: 5, Admissions: 8, Workers: 1, Staff: 4, Visitors: 5, ServiceGap: 40, Careless: true},
 	}
 }
 
@@ -41,7 +43,7 @@ func Full() []Size {
 	return []Size{
 		{Code: "TMG", Clients: 600, Residents: 250, Admissions: 3900, Workers: 30, Staff: 136, Visitors: 1500, ServiceGap: 14},
 		{Code: "KPG", Clients: 200, Residents: 80, Admissions: 600, Workers: 10, Staff: 60, Visitors: 400, ServiceGap: 20},
-		{Code: "PLU", Clients: 100, Residents: 40, Admissions: 200, Workers: 5, Staff: 30, Visitors: 150, ServiceGap: 20},
+		{Code: "PLU", Clients: 100, Residents: 40, Admissions: 200, Workers: 5, Staff: 30, Visitors: 150, ServiceGap: 20, Careless: true},
 	}
 }
 
@@ -58,6 +60,8 @@ type generator struct {
 	random
 	sizes map[*truth.Balai]Size
 	names map[string][]string // unused ones, by sex
+
+	nameRounds map[string]int
 }
 
 // Generate returns the same year for the same arguments. The period begins with a month and has at least twelve.
@@ -68,11 +72,14 @@ func Generate(seed uint64, period truth.Period, sizes ...Size) *Year {
 		random: newRandom(seed, 1),
 		sizes:  map[*truth.Balai]Size{},
 		names:  map[string][]string{},
+
+		nameRounds: map[string]int{},
 	}
 	g.lifelong = map[*truth.Balai]*truth.Episode{}
 	for _, size := range sizes {
 		b := &truth.Balai{Code: size.Code, Workers: size.Workers, OwnQuestion: truth.Never}
-		if !size.FewForms {
+		b.Careless, b.ReviewsPlans = size.Careless, size.Careless || size.Diligent
+		if !size.Diligent && !size.Careless {
 			b.OwnQuestion = period.First.Month(4).First
 		}
 		g.Balai = append(g.Balai, b)
@@ -89,6 +96,9 @@ func Generate(seed uint64, period truth.Period, sizes ...Size) *Year {
 	}
 	g.addScenarios()
 	for _, b := range g.Balai {
+		if b.Careless {
+			g.addCarelessScenarios(b)
+		}
 		assignBeds(b)
 	}
 	return g.Year

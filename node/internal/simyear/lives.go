@@ -24,6 +24,12 @@ func (g *generator) newEpisode(p *truth.Person, b *truth.Balai, how truth.Arriva
 		e.ResponseHours = 1 + g.IntN(6)
 		e.Admitted += g.between(0, 2)
 	}
+	if b.Careless {
+		e.Source = ""
+	}
+	if b.Careless && len(p.Episodes) == 0 {
+		forgetOptionalFields(p)
+	}
 	p.Episodes = append(p.Episodes, e)
 	b.Episodes = append(b.Episodes, e)
 	return e
@@ -73,7 +79,7 @@ func (g *generator) live(e *truth.Episode) {
 	size := g.sizes[e.Balai]
 	meanStay := 365 * size.Clients / max(size.Admissions, 1)
 	end := g.start(e) + shortestStay + truth.Day(g.ExpFloat64()*float64(max(meanStay-shortestStay, 1)))
-	if len(g.Balai) > 1 && end < g.Last && e.Person.Category != truth.ConfidentialCategory && g.oneIn(25) {
+	if len(g.Balai) > 1 && !size.Careless && end < g.Last && e.Person.Category != truth.ConfidentialCategory && g.oneIn(25) {
 		g.liveUntilOffer(e, end)
 		return
 	}

@@ -67,6 +67,10 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 	}
 	isFirst := event == f.Events[slices.IndexFunc(f.Events, func(e truth.Event) bool { return e.Kind == truth.Service })]
 	switch {
+	case event.InBatch:
+		return nil
+	case event.CorrectedOn != 0:
+		return f.mistypedEntries(event)
 	case event.ForgottenUntil != 0:
 		return []entry{onTime("forgotten service", event.ForgottenUntil, add)}
 	case f.mistake == ServiceAfterClosure && event.Day.Month(0).Has(f.Left):
@@ -84,6 +88,22 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 	return []entry{c.oftenLate("service", event.Day, add)}
 }
 
+func (f *caseFile) mistypedEntries(event truth.Event) []entry {
+	var saved client.RecordService
+	mistype := func(ctx context.Context) (err error) {
+		in := serviceOf(event)
+		in.Value = event.MistypedRupiah
+		saved, err = f.worker().AddService(ctx, f.id, in)
+		return err
+	}
+	correct := func(ctx context.Context) error {
+		in := serviceOf(event)
+		return errOf(f.worker().EditService(ctx, f.id, saved.ID, saved.Version, in))
+	}
+	return []entry{onTime("mistyped aid", event.Day, mistype), onTime("corrected aid", event.CorrectedOn, correct)}
+}
+
+// retract takes an entry back, and has the supervisor check that.
 func (f *caseFile) retract(ctx context.Context, id, reason string) error {
 	saved, err := f.worker().RetractEntry(ctx, f.id, client.NewRetraction{Entry: id, Reason: reason})
 	if err != nil || f.Person.Category == truth.ConfidentialCategory {

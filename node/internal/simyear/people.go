@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"serasi/node/internal/simyear/truth"
-	"serasi/node/search"
 )
 
 var (
@@ -34,19 +33,6 @@ var (
 		{"anak", "02", 7, 16}, {"anak", "05", 4, 16}, {"lansia", "08", 61, 88}, {"rentan", "11", 19, 62}, {"kbk", "21", 19, 70},
 	}
 )
-
-func (g *generator) name(sex string) string {
-	for len(g.names[sex]) == 0 {
-		for e := range search.Invented(g.Uint64(), 500) {
-			if !strings.Contains(e.Names[0], ".") { // the import takes the title "Alm." for a death
-				g.names[e.Sex] = append(g.names[e.Sex], e.Names[0])
-			}
-		}
-	}
-	name := g.names[sex][0]
-	g.names[sex] = g.names[sex][1:]
-	return name
-}
 
 func (g *generator) newPerson(group clientGroup, came truth.Day) *truth.Person {
 	p := &truth.Person{

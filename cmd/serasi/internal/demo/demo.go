@@ -41,6 +41,7 @@ type Cluster struct {
 	program    func(balai string) string // the program that a node runs, if not this one
 	day        time.Time                 // the date on the nodes' clocks; today if zero
 	withYear   bool                      // the first balai is founded with a simulated year
+	gateway    string                    // URL to which the nodes send alerts; none if empty
 	State      *State
 
 	mu        sync.Mutex // guards children
@@ -102,6 +103,13 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		withYear:  w.Year,
 		Env:       relaxedGC(),
 		Processes: map[string]*Process{},
+	}
+	if w.Program == nil {
+		stop, err := d.openGateway()
+		if err != nil {
+			return err
+		}
+		defer stop()
 	}
 	err = d.Open(w.portGiven)
 	if d.FolderLock != nil {

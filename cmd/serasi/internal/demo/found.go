@@ -70,7 +70,10 @@ func (d *Cluster) found(ctx context.Context) (err error) {
 	if err := errors.Join(d.keepEachOther(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
 		return err
 	}
-	return d.playTogether(ctx)
+	if err := d.playTogether(ctx); err != nil {
+		return err
+	}
+	return d.confirmTestMessages(ctx)
 }
 
 // rotateAndBackUp does for a node what its IT officer did in the weeks that the node
@@ -86,7 +89,13 @@ func (d *Cluster) rotateAndBackUp(ctx context.Context, n *Node) error {
 // backUp leaves a backup and its recovery key beside the folder of a node. From then on other balai keep it.
 func (d *Cluster) backUp(ctx context.Context, n *Node) error {
 	recovery, backup, err := d.FirstBackup(ctx, n)
-	return errors.Join(err,
+	if err != nil {
+		return err
+	}
+	if err := d.typeKeyBack(ctx, n, recovery); err != nil {
+		return fmt.Errorf("type the recovery key back: %w", err)
+	}
+	return errors.Join(
 		files.Write(d.Folder(n.Code)+".backup", backup, 0o600), files.Write(d.Folder(n.Code)+".recovery", []byte(recovery+"\n"), 0o600))
 }
 
@@ -200,6 +209,7 @@ func (d *Cluster) Prepare(n *Node) (node.Config, error) {
 	c.Settings = settings.Defaults()
 	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.Folder(n.Code)+".key", cmp.Or(d.Profile, "lan")
 	c.Public = d.publicAddress(n)
+	d.useGateway(n, &c.Settings)
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.Production, n.Peers
 	c.RefuseDials, c.Carry = n.Closed, !n.NoRelay
 	if err := errors.Join(os.MkdirAll(d.Folder(n.Code), 0o700), node.NewRootKey(d.Folder(n.Code)+".key")); err != nil {

@@ -237,6 +237,7 @@ func (d *Cluster) readdress() error {
 		}
 		c.Listen, c.People, c.Key, c.Peers = n.Listen, n.People, "file:"+d.Folder(n.Code)+".key", peers
 		c.Public = d.publicAddress(n)
+		d.useGateway(n, &c.Settings)
 		if err := c.Save(here.Dir); err != nil {
 			return err
 		}

@@ -97,6 +97,9 @@ func (p *invented) intake(motherCase, lead string) client.IntakeInput {
 
 // furnish says what a balai can do, and gives it houses and partners.
 func (d *Cluster) furnish(ctx context.Context, n *Node) error {
+	if err := d.askForTestMessage(ctx, n); err != nil {
+		return fmt.Errorf("%s: ask for a test message: %w", n.Code, err)
+	}
 	s, _, err := d.newDiaryPlayer(ctx)
 	if err != nil {
 		return err

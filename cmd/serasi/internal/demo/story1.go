@@ -32,6 +32,7 @@ var story1 = []func(*stage){
 		id := s.r.Cases[child1]
 		s.assess("MGL", child1, id)
 		s.reachStage("MGL", id, 4)
+		s.listMedicine()
 		s.say("MGL", Worker, "asesmen komprehensif bersama psikolog dan perawat; kasus maju sendiri ke tahap 4", "comprehensive assessment with psychologist and nurse; the case reaches stage 4 by itself")
 	},
 	func(s *stage) { // consent to share, given later than the agreement
@@ -79,6 +80,7 @@ var story1 = []func(*stage){
 			Addendum: true,
 		})
 		s.say("MGL", Worker, "menulis catatan susulan: hasil rontgen", "writes an addendum: the X-ray")
+		s.changeMedicine()
 		s.act("MGL", Head, "child", "depart", client.Said{Text: "Berangkat dengan sopir, peksos dan nenek; obat dibawa."})
 		s.reaches("SRK", "child", "departed")
 		s.say("MGL", Head, "mencatat keberangkatan; tanggung jawab masih di MGL", "records the departure; MGL is still responsible")
@@ -107,6 +109,7 @@ func afterChild(s *stage) {
 	h := s.handoff("SRK", "child")
 	s.noteArrives("SRK", h.Case, "rontgen")
 	s.say("SRK", Worker, "membaca catatan susulan dari MGL", "reads the addendum from MGL")
+	s.seeChangedMedicine(h.Case)
 	claim := client.ClaimInput{
 		Kind:     "birthplace",
 		Value:    "Wonosobo",

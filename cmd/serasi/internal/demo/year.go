@@ -49,7 +49,7 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 	}
 	n, period := d.State.Nodes[0], simulatedPeriod()
 	size := bench.YearSize{
-		Code: n.Code, Clients: 560, Residents: 80, Admissions: 120, Workers: 1 + len(yearWorkers), Staff: 60, ServiceGap: 120, FewForms: true,
+		Code: n.Code, Clients: 560, Residents: 80, Admissions: 120, Workers: 1 + len(yearWorkers), Staff: 60, ServiceGap: 120, Diligent: true,
 	}
 	d.scene(n.Code, Head,
 		d.T("mengimpor daftar %d orang; lalu satu tahun kerja …", "imports a register of %d people; a year of work follows …"), size.Clients)

@@ -91,6 +91,7 @@ type Episode struct {
 	Admitted      Day // a beneficiary from this day, or Never
 	Left          Day // or Never
 	Exit          Exit
+	OnPaper       bool // referred by a letter, to a place that has no node
 	Resident      bool
 	Bed           int // of a resident: its number among the beds for that sex
 	Events        []Event
@@ -128,10 +129,14 @@ type Event struct {
 
 	Component, Activity, Base string // of a service
 	Item                      string // of a service that hands something over
-	Rupiah                    int64  // the value of the item
-	ForgottenUntil            Day    // of a service: nobody tells the office of it before this day
-	Score                     int    // of an assessment: social functioning
-	AfterMonths               int    // of an aftercare visit
+	Amount                    int    // of the item; 0 if nobody counted
+	Rupiah                    int64  // the value of all of it
+	MistypedRupiah            int64  // what the office believes until CorrectedOn
+	CorrectedOn               Day
+	InBatch                   bool // of a service: it is entered for many people at once
+	ForgottenUntil            Day  // of a service: nobody tells the office of it before this day
+	Score                     int  // of an assessment: social functioning
+	AfterMonths               int  // of an aftercare visit
 }
 
 // A Device is an assistive device for one person.
@@ -183,6 +188,9 @@ type Balai struct {
 	Breaches   []Day
 
 	OwnQuestion Day // when it adds a question to the comprehensive assessment, or Never
+
+	Careless     bool // it has no units, and fills in no optional field
+	ReviewsPlans bool
 }
 
 // An Employee works at a balai from one day to another, both included.
