@@ -99,14 +99,8 @@ func (f *caseTx) followWork() error {
 	if f.was.State != casework.Open || f.c.Stage >= casework.Monitoring || f.editable(f.c) != nil {
 		return nil
 	}
-	if f.c.Stage > casework.Access { // spares reading all the work of a case that cannot move
-		consents := work{}
-		if err := f.readConsentWork(consents); err != nil || !consents.has(casework.Agreed) {
-			return err
-		}
-	}
-	w, err := f.work()
-	if err != nil {
+	w, err := workAhead(f)
+	if err != nil || w == nil {
 		return err
 	}
 	ends, _, err := f.stagesAhead(w)
@@ -133,6 +127,32 @@ func (f *caseTx) followWork() error {
 		}
 	}
 	return nil
+}
+
+// workAhead reads the work that stageWork asks for from the stage of the case on, or returns nil if the case
+// cannot move. Judging the forms costs more than the rest of a write, and only the first three stages need them.
+func workAhead(f *caseTx) (work, error) {
+	if f.c.Stage <= casework.Access {
+		return f.work()
+	}
+	w := work{}
+	if err := f.readConsentWork(w); err != nil || !w.has(casework.Agreed) {
+		return nil, err
+	}
+	if f.c.Stage == casework.Assessment {
+		sheets, err := stored.Rows[forms.Sheet](f.tx, table.FormSheets, f.c.ID)
+		isSigned := func(s forms.Sheet) bool { return len(s.Signatures) > 0 }
+		if err != nil || !slices.ContainsFunc(sheets, isSigned) {
+			return nil, err
+		}
+	}
+	if f.c.Stage <= casework.Assessment {
+		return f.work()
+	}
+	if err := f.readNoteWork(w); err != nil {
+		return nil, err
+	}
+	return w, f.readCareWork(w)
 }
 
 // onShortPath reports whether the balai only informs and refers, and has not begun to serve the

@@ -99,7 +99,9 @@ func (g *generator) addAssessments(e *truth.Episode, day, last truth.Day) {
 		return
 	}
 	e.Events = append(e.Events, truth.Event{Kind: truth.Assessment, Day: day, Score: 2})
-	addEvent(e, truth.Conference, day)
+	if e.Arrival != truth.InRegister { // for the others it was held before SERASI
+		addEvent(e, truth.Conference, day)
+	}
 	addEvent(e, truth.PlanApproval, day+g.between(1, 4))
 	if g.sizes[e.Balai].Diligent && !g.oneIn(10) { // no reassessment falls due, and each takes long to enter
 		return
@@ -138,6 +140,9 @@ func (g *generator) addTraining(e *truth.Episode, last truth.Day) {
 func (g *generator) addAftercare(e *truth.Episode) {
 	for _, months := range []int{3, 6} {
 		day := e.Left + truth.Day(30*months) + g.between(0, 10)
+		if g.sizes[e.Balai].Diligent {
+			day -= 17 // before it is due, also if it is entered late
+		}
 		if e.Exit.HasAftercare() && day > g.First && (g.sizes[e.Balai].Diligent || !g.oneIn(10)) {
 			e.Events = append(e.Events, truth.Event{Kind: truth.AftercareVisit, Day: day, AfterMonths: months})
 		}

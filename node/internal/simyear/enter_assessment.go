@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
+	"golang.org/x/sync/errgroup"
+
 	"serasi/node/client"
 )
 
@@ -41,6 +43,7 @@ func (f *caseFile) assess(ctx context.Context, score int) error {
 	if err != nil {
 		return err
 	}
+	var sections errgroup.Group // at once, so that they share one write to the disk
 	for _, section := range view.Sections {
 		in := client.SaveSectionInput{Values: answers[section.Key]}
 		if in.Values == nil || len(section.Missing) == 0 && section.Key != "keberfungsian" {
@@ -50,9 +53,10 @@ func (f *caseFile) assess(ctx context.Context, score int) error {
 		if section.Answer != nil {
 			version = section.Answer.Version
 		}
-		if _, err := worker.SaveSection(ctx, f.id, sheet.ID, section.Key, version, in); err != nil {
-			return fmt.Errorf("section %s: %w", section.Key, err)
-		}
+		sections.Go(func() error { return errOf(worker.SaveSection(ctx, f.id, sheet.ID, section.Key, version, in)) })
+	}
+	if err := sections.Wait(); err != nil {
+		return fmt.Errorf("save a section: %w", err)
 	}
 	return errOf(worker.SignSheet(ctx, f.id, sheet.ID, client.SignSheetInput{Profession: "pekerja sosial"}))
 }

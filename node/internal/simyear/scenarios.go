@@ -44,19 +44,32 @@ func (g *generator) addMistakeScenarios() {
 		}
 	}
 	month := g.anyMonth()
-	g.residentIn(month).Events[0].ForgottenUntil = month.Last + 25 // after the report was signed
+	e := g.residentIn(month)
+	e.Events[0].ForgottenUntil = month.Last + 25 // after the report was signed
+	g.assessIfDiligent(e)
+}
+
+// assessIfDiligent is for somebody who stays beyond the year.
+func (g *generator) assessIfDiligent(e *truth.Episode) {
+	if g.sizes[e.Balai].Diligent && e.Person.Category != truth.ConfidentialCategory {
+		g.addAssessments(e, e.Admitted+5, g.Last)
+	}
 }
 
 func (g *generator) addRareClients() {
 	b := g.Balai[0]
 	for _, group := range []clientGroup{families, communities, drugUsers} {
 		day := g.anyMonth().First
-		g.addServices(g.newEpisode(g.newPerson(group, day), b, truth.FirstTime, day))
+		e := g.newEpisode(g.newPerson(group, day), b, truth.FirstTime, day)
+		g.addServices(e)
+		g.assessIfDiligent(e)
 	}
 	for _, age := range []int{18, 60} {
 		month := g.anyMonth()
 		birthday := pick(g.random, month.First, month.Last)
-		g.setBirth(g.residentIn(month).Person, truth.DayOf(birthday.At(0).AddDate(-age, 0, 0)))
+		e := g.residentIn(month)
+		g.setBirth(e.Person, truth.DayOf(birthday.At(0).AddDate(-age, 0, 0)))
+		g.assessIfDiligent(e)
 	}
 	passerBy := g.admit(b, g.anyDay())
 	passerBy.Resident = false
