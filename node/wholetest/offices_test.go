@@ -155,7 +155,6 @@ func liveUntil(t *testing.T, c *nodetest.Cluster, plan officePlan, until time.Ti
 			continue
 		}
 		for _, code := range stayOn {
-			c.Of(code).RenewTokens()
 			if s, err := c.Of(code).Status(); err != nil || !s.Raft.Quorum {
 				t.Errorf("at %v %s has no majority: %+v, %v", time.Now(), code, s.Raft, err)
 			}
@@ -193,7 +192,6 @@ func checkOfficeHistory(t *testing.T, c *nodetest.Cluster, f officeFault) {
 	if watcher.Code == f.balai {
 		watcher = c.Of(stayOn[1])
 	}
-	watcher.RenewTokens()
 	var page client.Page[client.HealthEvent]
 	at := func(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 	watcher.Must("admin", http.MethodGet, fmt.Sprintf("/watch/events?balai=%s&from=%s&until=%s", f.balai, at(f.from), at(f.until)), nil, &page)
