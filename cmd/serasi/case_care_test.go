@@ -28,6 +28,7 @@ func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 	worker("case attributes", "this-quarter")
 	worker("case reopen Dewi", "open")
 	head("case unregister Dewi --why ganda", "closed")
+	b.CountFrom("2025-01")
 	var year struct{ Hash string }
 	b.Must("head", http.MethodGet, "/reports/2025", nil, &year)
 	head("report check 2025", year.Hash)

@@ -44,7 +44,7 @@ func everyReportCall(w *world, do doer) {
 	if a.Header().Get("ETag") != `"0"` {
 		t.Errorf("nothing entered yet is version %s", a.Header().Get("ETag"))
 	}
-	do(w, "head", "PATCH", last+"/entries", `{"values":{"budget":"83,5"}}`, 200, ifMatch(`"0"`))
+	do(w, "head", "PATCH", last+"/entries", `{"values":{"budget":"83,5","complete":"ya"}}`, 200, ifMatch(`"0"`))
 	w.do("head", "PATCH", last+"/entries", `{"values":{"budget":"12"}}`, ifMatch(`"0"`)).want(409)
 	w.do("head", "PATCH", last+"/entries", `{"values":{"in":"12"}}`, ifMatch(`"1"`)).want(422).fault("body.values.in")
 	var r report.Report

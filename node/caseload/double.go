@@ -102,7 +102,7 @@ func (cs *Cases) cardFor(tx casework.Tx, by casework.Actor, c casework.Case) (ca
 		return casework.Card{}, err
 	}
 	at := cs.cfg.Now()
-	card := casework.CardOf(c, p, full, at).Known(p, at)
+	card := casework.CardOf(c, p, full, at).Known(p, c.AgedUntil(at))
 	card.Checking = cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
 	if !full {
 		if _, err = c.Unopened().Sees(tx, cs.gate, by); errors.Is(err, casework.Forbidden) {

@@ -103,6 +103,14 @@ func CheckBirths(field string, claims []Claim, today Day) []Fault {
 	return f
 }
 
+// AgedUntil returns the moment that gives the age of the person of c: now, or the day of their death.
+func (c Case) AgedUntil(now time.Time) time.Time {
+	if c.Died.Valid() {
+		return c.Died.In(now.Location())
+	}
+	return now
+}
+
 // AgeBand returns the band of age that may be told before a name may: 0-5,
 // 6-17, 18-59, 60+, or "" if the birth date is not known or spans two bands.
 func (p Person) AgeBand(at time.Time) string {

@@ -160,7 +160,7 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 		Name:     p.Name(),
 		Initials: !full,
 		Sex:      p.Value(ClaimSex),
-		AgeBand:  p.AgeBand(at),
+		AgeBand:  p.AgeBand(c.AgedUntil(at)),
 		Stage:    c.Stage,
 		State:    c.State,
 		Urgency:  c.Urgency,

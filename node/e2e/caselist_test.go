@@ -15,10 +15,10 @@ import (
 var ordinaryQuestions = []struct{ name, steps, shows string }{
 	{"occupied beds", "Rekap|baris:house|Tampilkan", "Asrama"},
 	{"cases per worker", "Rekap|baris:worker|Tampilkan", "Petugas"},
-	{"by disability", "Saring|served=this-month|Tampilkan|Rekap|baris:disability|Tampilkan", "Dilayani pada: bulan ini"},
+	{"by disability", "Saring|service-day=this-month|Tampilkan|Rekap|baris:disability|Tampilkan", "Dilayani pada: bulan ini"},
 	{"scores", "Rekap|measure:change.F3.fungsi|Tampilkan", "rata-rata"},
 	{"girls", "Saring|served=this-quarter|sex=P|age-group=anak|disability=*|regency:33.01|Tampilkan", "Kabupaten/kota: Kabupaten Cilacap"},
-	{"this year", "Saring|served=this-year|Tampilkan|Rekap", "Dilayani pada: tahun ini"},
+	{"this year", "Saring|served=this-year|Tampilkan|Rekap", "Menjadi PM pada: tahun ini"},
 	{"length of stay", "Semua, juga yang selesai|Rekap|measure:stay|Tampilkan", "rata-rata"},
 	{"wheelchairs", "Semua, juga yang selesai|Rekap|measure:rupiah|baris:item|Tampilkan|1.850.000", "Sri Lestari"},
 	{"answer by sex", "Saring|Asesmen komprehensif|Keadaan gizi|Rekap menurut ini|kolom:sex|Tampilkan", "perempuan"},

@@ -50,6 +50,7 @@ func TestAHeadReportsToTheCountry(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.RunImport(srk.Upload(peopleFile))
+	srk.CountFrom("2026-01")
 	p := open(t, srk).withoutScript()
 	p.signIn("head")
 	p.visit("/laporan/2026-01/tandatangan")

@@ -28,6 +28,7 @@ const doubtfulFile = "Nama;Alamat Kos;Tgl Lahir;TTL;Permasalahan\n" +
 func (w *world) lists() {
 	checked := w.srk.Upload(peopleFile)
 	done := w.srk.RunImport(w.srk.Upload("Nama;L/P;Tgl lahir;Tanggal masuk;Tahap\nJoko Rekaan;L;1960;02-01-2026;5\nKiki Rekaan;P;2012;02-01-2026;6\n"))
+	w.srk.CountFrom("2025-01")
 	w.ids["import"], w.ids["imported"] = string(checked.ID), string(done.ID)
 	w.ids["asking"] = string(w.srk.Upload(doubtfulFile).ID)
 	w.ids["complaint"] = time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006") + "-00001"
@@ -41,6 +42,7 @@ var reportPages = []pageRow{
 	{name: "reports, forbidden", as: "worker", path: "/laporan", says: "Tidak diizinkan"},
 	{name: "report, running", as: "head", path: "/laporan/{month}", says: "Bulan berjalan"},
 	{name: "report", as: "head", path: "/laporan/2026-01", says: "PM akhir bulan"},
+	{name: "report before SERASI", as: "head", path: "/laporan/2024-12", says: "Sebelum balai memakai SERASI"},
 	{name: "report for outsiders", as: "head", path: "/laporan/2026-01?untuk=luar", says: "kurang dari 5"},
 	{name: "report, no month", as: "head", path: "/laporan/2026-13", says: "Ada yang perlu diperbaiki"},
 	{name: "report by age", as: "head", path: "/laporan/2026-01/rincian?menurut=age", says: "dewasa"},
@@ -104,6 +106,7 @@ func theMonthIsSigned(t *testing.T, script bool) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.RunImport(srk.Upload(peopleFile))
+	srk.CountFrom("2026-01")
 	head := open(t, srk)
 	if !script {
 		head = head.withoutScript()

@@ -37,6 +37,8 @@ type CountryBalai struct {
 	Flaw     string             `json:"flaw,omitempty" doc:"flow, clusters, places or routes"`
 	Jumps    bool               `json:"jumps,omitempty" doc:"It does not begin where its month before ended; it counts all the same"`
 	Figures  Figures            `json:"figures,omitempty"`
+
+	Before bool `json:"-"` // the month ended before it began with SERASI. Only its own node knows
 }
 
 // Counted reports whether b is in the sums.
@@ -95,9 +97,21 @@ func (s *Service) Country(ctx context.Context, by casework.Actor, m Month) (Coun
 }
 
 func (s *Service) country(ctx context.Context, by casework.Actor, m Month, what string) (Country, error) {
-	return s.gather(m, func(f func(casework.Tx) error) error {
+	c, err := s.gather(m, func(f func(casework.Tx) error) error {
 		return s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *casework.Reader) error { return f(tx) })
 	})
+	if err != nil {
+		return Country{}, err
+	}
+	own := slices.IndexFunc(c.Balai, func(b CountryBalai) bool { return b.ID == string(s.cfg.Balai) && b.State == Missing })
+	if own < 0 {
+		return c, nil
+	}
+	err = s.cfg.Plain(func(tx casework.Tx) (err error) {
+		c.Balai[own].Before, err = s.cfg.Reports.IsBefore(ctx, tx, c.Month)
+		return err
+	})
+	return c, err
 }
 
 // Published is Country for a partner's program that the head has allowed it. The caller writes the audit line.

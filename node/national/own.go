@@ -239,6 +239,7 @@ type OwnMonth struct {
 	Correction Figures   `json:"correction,omitempty" doc:"What would leave now; absent while the cases say what was sent"`
 	Flaw       string    `json:"flaw,omitempty" doc:"How the figures of today do not add up"`
 	Hash       string    `json:"hash,omitempty" doc:"What sending the correction is given; empty if there is none"`
+	Before     bool      `json:"before,omitempty" doc:"It ended before this balai began with SERASI, and cannot be signed"`
 }
 
 // Own returns the month of this balai. The error is Invalid or Forbidden.
@@ -261,8 +262,15 @@ func (s *Service) own(ctx context.Context, by casework.Actor, m Month) (own OwnM
 			return err
 		}
 		own = OwnMonth{Month: m, Revision: h.last.Revision, At: h.last.At, Sent: h.last.Figures}
-		if _, own.Signed, err = s.cfg.Reports.SignedTotals(tx, m); err != nil || !own.Signed || own.Revision == 0 {
+		if _, own.Signed, err = s.cfg.Reports.SignedTotals(tx, m); err != nil {
 			return err
+		}
+		if !own.Signed {
+			own.Before, err = s.cfg.Reports.IsBefore(ctx, tx, m)
+			return err
+		}
+		if own.Revision == 0 {
+			return nil
 		}
 		totals, err := s.cfg.Reports.LiveTotals(ctx, tx, m)
 		if now = countsOf(m, totals); err == nil && !h.says(now) {

@@ -38,6 +38,9 @@ func (svc *Service) Behind(ctx context.Context, by casework.Actor, month Month, 
 				l.values = nil
 			}
 		}
+		if code == householdMembers {
+			l = l.onceForEachMember()
+		}
 		if len(l.things) == 0 {
 			return svc.cards(tx, l, cursor, &out)
 		}
@@ -70,7 +73,10 @@ func (svc *Service) cards(r *casework.Reader, l list, cursor string, out *Behind
 		r.Shows(card.ID)
 		one := Counted{Card: *card}
 		if i < len(l.values) {
-			one.Value = new(l.values[i])
+			one.Late = out.Code == assessedOnTime && l.values[i] == missedDeadline
+			if !one.Late {
+				one.Value = new(l.values[i])
+			}
 		}
 		out.Items = append(out.Items, one)
 	}

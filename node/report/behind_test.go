@@ -103,33 +103,65 @@ func TestEveryFigureOpensItsList(t *testing.T) {
 	}
 }
 
-// everyFigureOpensItsList opens the list of every figure of January that is not
-// entered by hand. A figure that counts has as many entries as it says.
+// everyFigureOpensItsList opens the list of every figure and every cell of January, its quarter and its year, except
+// for those entered by hand. A figure that counts has as many entries as it says, with those that the reader may not see.
 func everyFigureOpensItsList(w *world, least int) {
 	w.Helper()
-	opened := 0
-	for _, f := range w.get("2026-01").Figures {
-		if f.ByHand || !f.Known {
-			continue
+	for _, period := range []report.Period{"2026-01", "2026-Q1", "2026"} {
+		r, opened := w.get(period), 0
+		for _, f := range r.Figures {
+			if f.Known && !f.ByHand && w.opensItsList(period, f) {
+				opened++
+			}
 		}
-		i, _ := report.IndicatorOf(f.Code)
-		b, err := w.desk.Behind(w.Context(), head, "2026-01", f.Code, "")
-		switch {
-		case i.Source == "event" && !f.List: // what it counts is deleted, so it must offer no list
-		case err != nil || !f.List:
-			w.Errorf("%s opens no list: %v", f.Code, err)
-		case i.Unit != "%" && i.Unit != "jam" && b.Total != int(f.Value):
-			w.Errorf("%s is %v, behind it stand %d", f.Code, f.Value, b.Total)
-		case (i.Unit == "%" || i.Unit == "jam") && b.Total == 0:
-			w.Errorf("%s is %v of nothing", f.Code, f.Value)
+		if opened < least {
+			w.Errorf("only %d figures of %s have something behind them", opened, period)
 		}
-		if b.Total > 0 {
-			opened++
+		for _, b := range r.Breakdowns {
+			for _, row := range b.Rows {
+				for column, n := range map[string]int{"opening": row.Opening, "in": row.In, "out": row.Out, "closing": row.Closing} {
+					w.opensItsList(period, report.Figure{Code: b.By + "/" + row.Group + "/" + column, Value: float64(n), List: true})
+				}
+			}
 		}
 	}
-	if opened < least {
-		w.Errorf("only %d figures have something behind them", opened)
+}
+
+// opensItsList reports whether the list has any entries.
+func (w *world) opensItsList(period report.Period, f report.Figure) bool {
+	w.Helper()
+	i, _ := report.IndicatorOf(f.Code)
+	if i.Source == "event" && !f.List { // what it counts is deleted, so it must offer no list
+		return false
 	}
+	entries := 0
+	for cursor, more := "", true; more; more = cursor != "" {
+		b, err := w.desk.Behind(w.Context(), head, period, f.Code, cursor)
+		if err != nil || !f.List {
+			w.Errorf("%s of %s opens no list: %v", f.Code, period, err)
+		}
+		entries, cursor = entries+len(b.Items)+len(b.Things)+b.Hidden, b.Next
+	}
+	if isRate := i.Unit == "%" || i.Unit == "jam"; isRate && entries == 0 || !isRate && entries != int(f.Value) {
+		w.Errorf("%s of %s is %v, behind it stand %d", f.Code, period, f.Value, entries)
+	}
+	return entries > 0
+}
+
+// A case that counts several times must not be lost or repeated where a page ends.
+func TestALongListHasEveryEntryOnce(t *testing.T) {
+	w := newWorld(t)
+	for _, categories := range [][]string{nil, {"16"}, nil} {
+		c := w.serve(w.open("P", "1980", casework.Intake{PPKS: categories}))
+		for _, name := range []string{"Adi", "Ida"} {
+			putRecord(w, c, table.Members, "SRK", care.HouseholdMember{Name: name, Role: "child", Since: "2026-01-15"})
+		}
+		for range 20 {
+			putRecord(w, c, table.Services, "SRK", care.Service{Day: "2026-01-15", Component: "K7", Activity: "tongkat", Base: "harian"})
+		}
+	}
+	w.expect("2026-01", figures{"k7": 60, "devices.given": 60, "close.members": 6})
+	everyFigureOpensItsList(w, 5)
 }
 
 func TestRegistersOfTheHouse(t *testing.T) {

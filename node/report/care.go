@@ -114,7 +114,7 @@ func (p period) countCases(t tallies, m *memory, beds []Thing) {
 	}
 	countBeds(t, beds, p.countMarks(t, m.cases))
 	t.conclude("response.hours", median)
-	t.conclude("assessed.on time", share(func(days float64) bool { return int(days) <= p.calendar.Deadlines.Assessment }))
+	t.conclude(assessedOnTime, share(func(days float64) bool { return days != missedDeadline }))
 	t.conclude("functioning", share(func(gained float64) bool { return gained > 0 }))
 }
 
@@ -202,15 +202,14 @@ func (k *marker) plans() {
 
 func (k *marker) provisions() {
 	for _, r := range k.care.provisions {
-		// The steps in the record that r continues are an earlier balai's.
-		inherited, _ := casework.First(k.care.allProvisions, func(other care.Record[care.Provision]) bool {
-			return r.Data.Continues != "" && other.ID == r.Data.Continues
-		})
 		if r.Data.Kind == care.ProvisionAid {
-			k.device(r.Data, inherited.Data)
+			k.device(r.Data, k.care.inherited(r))
 		} else {
-			k.training(r, inherited.Data)
+			k.training(r, k.care.inherited(r))
 		}
+	}
+	for _, d := range k.care.deliveries() {
+		k.add("devices.given", monthOfDay(d.Day))
 	}
 	for _, r := range care.CurrentProvisions(k.care.allProvisions) {
 		if r.Data.Kind == care.ProvisionAid {
@@ -220,7 +219,7 @@ func (k *marker) provisions() {
 }
 
 var deviceSteps = []struct{ step, code string }{
-	{care.Asked, "devices.asked"}, {care.Made, "devices.made"}, {care.HandedOver, "devices.given"},
+	{care.Asked, "devices.asked"}, {care.Made, "devices.made"},
 }
 
 func (k *marker) device(v, inherited care.Provision) {

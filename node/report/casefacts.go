@@ -20,6 +20,9 @@ type CaseFacts struct {
 	Stays    []BeneficiaryStay
 	Services []care.Record[care.Service] // this balai's own
 	House    care.ID                     // in which the person has a bed now
+	Devices  []Delivery                  // by this balai
+	HasNIK   bool
+	InError  bool // it was registered by mistake
 
 	groups []string
 	own    ownWork
@@ -31,7 +34,7 @@ type BeneficiaryStay struct {
 	Reason  string    // the code of its figure, such as "out.goal"
 }
 
-var caseFactTables = map[table.Name]bool{table.Decisions: true, table.Services: true, table.Stays: true}
+var caseFactTables = map[table.Name]bool{table.Decisions: true, table.Services: true, table.Stays: true, table.Provisions: true}
 
 // FactsOf reads one case. It checks no permission.
 func FactsOf(tx casework.Tx, c casework.Case, balai casework.BalaiCode, zone *time.Location) (*CaseFacts, error) {
@@ -40,11 +43,12 @@ func FactsOf(tx casework.Tx, c casework.Case, balai casework.BalaiCode, zone *ti
 		return nil, err
 	}
 	f := &CaseFacts{Case: c, Person: k.p, CountsAs: k.one, Related: k.others, groups: k.groups(""), own: k.own}
+	f.HasNIK, f.InError = firstNIK(k.p).Value != "", isInError(c)
 	came, err := cameHere(tx, c, balai)
 	if err = cmp.Or(err, k.readCare(tx, caseFactTables)); err != nil || !came {
 		return f, err
 	}
-	f.Services = k.care.services
+	f.Services, f.Devices = k.care.services, k.care.deliveries()
 	for _, s := range k.spans {
 		f.Stays = append(f.Stays, BeneficiaryStay{s.in, s.out, s.why})
 	}
@@ -76,5 +80,5 @@ func (f *CaseFacts) Group(breakdown string) string {
 	return group
 }
 
-// Counts reports whether a filled-in form is this balai's work.
-func (f *CaseFacts) Counts(s forms.Sheet) bool { return f.own.counts(s.Balai, s.Handoff) }
+// Counts reports whether a form is this balai's finished work.
+func (f *CaseFacts) Counts(s forms.Sheet) bool { return f.own.finished(s) }

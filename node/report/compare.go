@@ -32,7 +32,7 @@ func (svc *Service) Compare(ctx context.Context, by casework.Actor, month Month)
 		}
 		for _, r := range slices.Backward(list) {
 			c.Before, c.Report = c.Report, r.forReader(by)
-			if line := c.Report.Line(); len(c.Trend) > 0 || !line.Empty() {
+			if line := c.Report.Line(); !line.Before && (len(c.Trend) > 0 || !line.Empty()) {
 				c.Trend = append(c.Trend, line)
 			}
 		}

@@ -86,7 +86,7 @@ type period struct {
 	first, last monthNumber
 	from, until time.Time
 	zone        *time.Location
-	calendar    care.Calendar
+	today       casework.Day
 }
 
 func (p period) has(t time.Time) bool { return !t.Before(p.from) && t.Before(p.until) }

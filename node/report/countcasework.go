@@ -64,16 +64,22 @@ func (f *caseFacts) hasNIKPaper(code string) bool {
 
 func (f *caseFacts) gotNIKLater() bool { return f.nik.At.After(f.p.Created.Add(settling)) }
 
-// readFirstNIK finds when the person's NIK was first written down. A mistyped one shows that they had it by then.
-func (f *caseFacts) readFirstNIK(tx casework.Tx) error {
-	for _, c := range f.p.Claims {
+// firstNIK returns the first claim of a whole NIK, or none.
+func firstNIK(p casework.Person) (first casework.Claim) {
+	for _, c := range p.Claims {
 		if c.Kind != casework.ClaimNIK {
 			continue
 		}
-		if n, err := casework.ParseNIK(c.Value); err == nil && n != "" && (f.nik.Value == "" || c.At.Before(f.nik.At)) {
-			f.nik = c
+		if n, err := casework.ParseNIK(c.Value); err == nil && n != "" && (first.Value == "" || c.At.Before(first.At)) {
+			first = c
 		}
 	}
+	return first
+}
+
+// readFirstNIK finds when the person's NIK was first written down. A mistyped one shows that they had it by then.
+func (f *caseFacts) readFirstNIK(tx casework.Tx) error {
+	f.nik = firstNIK(f.p)
 	if !f.gotNIKLater() {
 		return nil
 	}
@@ -121,16 +127,43 @@ func (k *marker) stages() {
 	if !planned.IsZero() && !k.care.hasPlan {
 		k.add("planned", k.month(planned))
 	}
-	if assessed.IsZero() || k.month(assessed) < k.first {
-		return
+	if !assessed.IsZero() {
+		k.add("assessed", k.month(assessed))
 	}
-	k.add("assessed", k.month(assessed))
-	began, known := casework.First(k.steps, func(s casework.Step) bool { return s.Stage == casework.Assessment && k.own.counts(s.Balai, "") })
-	if !known || began.At.After(assessed) { // the file does not say since when: nobody can call it late
-		return
+	if assessed.IsZero() || k.month(assessed) >= k.first {
+		for _, s := range k.inCare {
+			k.assessmentDeadline(s, assessed)
+		}
 	}
-	days := k.calendar.Between(k.day(began.At), k.day(assessed))
-	k.weigh("assessed.on time", k.month(assessed), float64(days))
+}
+
+const assessedOnTime = "assessed.on time"
+
+// missedDeadline is what a late assessment adds in place of its days, so that completing it changes no signed month.
+const missedDeadline = -1
+
+// assessmentDeadline counts an assessment when it is completed on time, or else when its deadline passes.
+// The deadline is that of the worker's task. assessed is zero if it was never completed.
+func (k *marker) assessmentDeadline(inCare span, assessed time.Time) {
+	hasLeft := !inCare.out.IsZero()
+	began, known := casework.First(k.steps, func(s casework.Step) bool {
+		return s.Stage == casework.Assessment && k.own.counts(s.Balai, "") && !s.At.Before(inCare.in)
+	})
+	if !known || hasLeft && began.At.After(inCare.out) || !assessed.IsZero() && began.At.After(assessed) {
+		return // the file does not say since when: nobody can call it late
+	}
+	start := k.day(began.At)
+	if began.What == casework.WasOpened && k.entered.After(began.At) { // no deadline runs before an import
+		start = k.day(k.entered)
+	}
+	deadline := k.calendar.After(start, k.calendar.Deadlines.Assessment)
+	wasAssessed := !assessed.IsZero() && (!hasLeft || !assessed.After(inCare.out))
+	switch month := monthOfDay(deadline); {
+	case wasAssessed && k.day(assessed) <= deadline:
+		k.weigh(assessedOnTime, k.month(assessed), float64(k.calendar.Between(start, k.day(assessed))))
+	case !hasLeft || k.day(inCare.out) > deadline:
+		k.put(mark{kind: overdue, code: assessedOnTime, about: string(deadline), first: month, last: month, value: missedDeadline})
+	}
 }
 
 // advancedTo returns when this balai first took the case forward to a stage. A stage that was imported, or that came

@@ -18,6 +18,8 @@ type digest struct {
 	person casework.PersonID
 	marks  []mark
 	served *servedPerson // nil: the person never was a beneficiary in this case
+
+	entered dayNumber // when the case was first stored here
 }
 
 // A servedPerson is what the four columns and their breakdowns need.
@@ -55,11 +57,17 @@ func (s *slabs) copy(d digest) *digest {
 	return &s.digests.Copy(d)[0]
 }
 
-// digestOf reads a case. It returns nil if no month from the horizon on counts anything of it.
-func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
+// read returns the digest of a case, or nil if no month from the horizon on counts anything of it.
+func (m *memory) read(tx casework.Tx, c casework.Case) (*digest, error) {
 	if over, err := m.wasOverAtHorizon(tx, c); err != nil || over {
+		m.hasOlderCases = m.hasOlderCases || over
 		return nil, err
 	}
+	return m.digestOf(tx, c)
+}
+
+// digestOf returns nil if the person of the case never came.
+func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	if came, err := cameHere(tx, c, m.balai); err != nil || !came {
 		return nil, err
 	}
@@ -73,6 +81,9 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	k.markWork()
 	k.markDoubts()
 	d := &digest{id: c.ID, others: k.others, person: k.one, marks: slices.Clone(k.marks)}
+	if !k.entered.IsZero() {
+		d.entered = numberOfDay(k.entered.In(m.zone))
+	}
 	if len(k.spans) > 0 {
 		d.served = k.servedPerson()
 	}

@@ -27,6 +27,8 @@ type caseFacts struct {
 	inCare []span           // see timesInCare
 
 	firstAssessed time.Time
+	created       time.Time // of the person's record in this case
+	entered       time.Time // see enteredAt
 
 	closedElsewhere bool      // by a balai that has since merged into this one
 	fileArrived     time.Time // zero: the case never came from another balai
@@ -75,6 +77,7 @@ func (k *marker) readHistory(tx casework.Tx, keeps map[table.Name]bool, self cas
 	if err != nil {
 		return err
 	}
+	k.entered = k.enteredAt(rows)
 	k.spans = k.untilDeath(spansOf(again, k.steps, self))
 	return nil
 }
@@ -101,6 +104,8 @@ func (f *caseFacts) readPerson(tx casework.Tx, keeps map[table.Name]bool) (again
 	for _, e := range all {
 		if e.Case.ID != f.c.ID {
 			f.others = append(f.others, e.Case.ID)
+		} else {
+			f.created = e.Own.Created
 		}
 		if first == "" && known(e.Case) {
 			first = e.Case.ID

@@ -226,6 +226,9 @@ type Report struct {
 	Earlier     []Signature   `json:"earlier,omitempty" doc:"Of the revisions that signed corrections replaced, from revision 1 on"`
 	CurrentHash string        `json:"currentHash,omitempty" doc:"Of today's count, if it differs from what was signed"`
 	Warnings    []FigureCheck `json:"warnings,omitempty" doc:"What looks wrong in figures that are yet to be signed"`
+
+	Began  casework.Day `json:"began,omitempty" doc:"When the balai began with SERASI, if after the first day. Cases count from that month on"`
+	Before bool         `json:"before,omitempty" doc:"The period ended before that day. Its figures are not known, and it cannot be signed"`
 }
 
 // Figure returns the figure with a code.
@@ -254,6 +257,7 @@ type MonthLine struct {
 	Signed      *Signature `json:"signed,omitempty"`
 	Corrections int        `json:"corrections,omitempty"` // figures that changed since
 	Over        bool       `json:"over"`
+	Before      bool       `json:"before,omitempty" doc:"It ended before the balai began with SERASI, so the four numbers are not known"`
 }
 
 // Empty reports whether nobody was served in the month and no one signed it.
@@ -279,6 +283,8 @@ func (e Entries) Check() []casework.Fault {
 	for code, v := range e.Values {
 		ind, known := IndicatorOf(code)
 		switch {
+		case code == CompleteEntry && e.Month.Length() == OneMonth:
+			f.OneOfOrEmpty("values."+code, v, Complete)
 		case !known:
 			f.Addf("values", "names a figure that the form does not have")
 		case v == "":

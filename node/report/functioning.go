@@ -28,7 +28,7 @@ const (
 // FunctioningScore is the key of the score of form F3 that the reports read.
 const FunctioningScore = functioningScore
 
-// measures reads how the social functioning of a person was assessed, oldest
+// measures reads the social functioning of a person in signed assessments, oldest
 // first. One assessment alone says nothing of a change and is not looked at. A report is the same
 // for every reader, so it leaves out a score that counts a confidential answer.
 func measures(tx casework.Tx, id casework.CaseID, own ownWork, history forms.History) ([]measure, error) {
@@ -38,7 +38,7 @@ func measures(tx casework.Tx, id casework.CaseID, own ownWork, history forms.His
 	}
 	sheets = slices.DeleteFunc(sheets, func(s forms.Sheet) bool {
 		code, _, _, _ := s.Form.Split()
-		return code != forms.Assessment || !own.counts(s.Balai, s.Handoff)
+		return code != forms.Assessment || !own.finished(s)
 	})
 	if len(sheets) < 2 {
 		return nil, nil

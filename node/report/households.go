@@ -51,7 +51,17 @@ func (t tallies) household(id casework.CaseID, h household) {
 		t.add("close.communities", id)
 	}
 	if h.members > 0 {
-		t.weigh("close.members", id, float64(h.members))
-		t.of("close.members").value += float64(h.members)
+		t.weigh(householdMembers, id, float64(h.members))
+		t.of(householdMembers).value += float64(h.members)
 	}
+}
+
+const householdMembers = "close.members"
+
+// onceForEachMember makes the list behind householdMembers as long as its figure. It is stored with a value for each case.
+func (l list) onceForEachMember() (members list) {
+	for i, n := range l.values {
+		members.cases = append(members.cases, slices.Repeat(l.cases[i:i+1], int(n))...)
+	}
+	return members
 }

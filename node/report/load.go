@@ -26,6 +26,7 @@ type Loader struct {
 type caseSummary struct {
 	digest *digest // it may reach further back than today's horizon
 	tables uint64  // a bit for each of careTables in which the owner has rows
+	isOld  bool    // the case was over at the horizon, and has no digest
 }
 
 // NewLoader must be called before the pass begins.
@@ -72,9 +73,14 @@ func (m *memory) summaryOf(tx casework.Tx, o derived.Owner) (s *caseSummary, err
 			s.tables |= 1 << i
 		}
 	}
-	if o.Case != nil {
-		s.digest, err = m.digestOf(tx, *o.Case)
+	if o.Case == nil {
+		return s, nil
 	}
+	s.isOld, err = m.wasOverAtHorizon(tx, *o.Case)
+	if err != nil || s.isOld {
+		return s, err
+	}
+	s.digest, err = m.digestOf(tx, *o.Case)
 	return s, err
 }
 
@@ -85,6 +91,7 @@ func (l *Loader) add(_ string, s *caseSummary) {
 			m.keeps[t] = true
 		}
 	}
+	m.hasOlderCases = m.hasOlderCases || s.isOld
 	if d == nil || l.failed {
 		return
 	}
@@ -129,7 +136,7 @@ func (l *Loader) Finish(tx casework.Tx) {
 	slices.SortFunc(loaded.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
 	m.forget()
 	m.moment, m.horizon, m.calendar, m.assessment = loaded.moment, loaded.horizon, loaded.calendar, loaded.assessment
-	m.keeps, m.cases = loaded.keeps, loaded.cases
+	m.keeps, m.cases, m.hasOlderCases = loaded.keeps, loaded.cases, loaded.hasOlderCases
 	if caughtUp, err := m.follow(tx); err != nil || !caughtUp {
 		m.forget()
 	}

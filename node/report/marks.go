@@ -32,7 +32,7 @@ func monthOfDay(d casework.Day) monthNumber {
 // A mark says that a case counts in a figure, in each month from first to last.
 type mark struct {
 	code        string
-	about       string  // the account of a worked mark, the bed of a housed mark
+	about       string  // the account of a worked mark, the bed of a housed mark, the deadline of an overdue one
 	value       float64 // what a weighed mark adds; of the others, how often they count
 	first, last monthNumber
 	kind        markKind
@@ -48,6 +48,7 @@ const (
 	worked             // in the report of one companion only
 	atEnd              // as perCase, but only in the last month of a period
 	latest             // as weighed, but only the last of each person in a period
+	overdue            // as weighed, once its deadline has passed
 )
 
 func (m mark) countsIn(month monthNumber) bool { return m.first <= month && month <= m.last }
@@ -108,6 +109,9 @@ func (p period) counts(m mark) bool {
 	if m.kind == atEnd || m.kind == housed {
 		return m.countsIn(p.last)
 	}
+	if m.kind == overdue && casework.Day(m.about) >= p.today {
+		return false
+	}
 	return m.kind != worked && p.overlaps(m.first, m.last)
 }
 
@@ -132,7 +136,7 @@ func (t tallies) mark(m mark, d *digest) {
 	switch m.kind {
 	case perPerson:
 		t.person(m.code, d)
-	case weighed:
+	case weighed, overdue:
 		t.weigh(m.code, d.id, m.value)
 	case latest:
 		t.weighLatest(m, d)

@@ -40,11 +40,17 @@ type memory struct {
 	people     [][]*digest         // the cases of each beneficiary; nil after one of them changed
 	reports    map[monthRange]keptReport
 	signed     map[Month]*snapshot
+
+	hasOlderCases bool      // some were over at the horizon
+	firstEntered  dayNumber // the earliest of cases; zero after one of them changed
 }
 
 type keptReport struct {
 	report Report
 	basis  follow.Basis // the tables beside caseTables
+
+	firstEntry dayNumber
+	counted    casework.Day // deadlines pass in a period that is running
 }
 
 // keptMonths bounds the counted months in memory, and the signed ones.
@@ -82,6 +88,7 @@ func (svc *Service) counting(ctx context.Context, tx casework.Tx, earliest Month
 
 func (m *memory) forget() {
 	m.moment, m.cases, m.people = 0, nil, nil
+	m.hasOlderCases, m.firstEntered = false, 0
 	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthRange]keptReport{}, map[Month]*snapshot{}
 }
 
@@ -181,7 +188,7 @@ func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
 		if err := cmp.Or(ctx.Err(), decode(&c)); err != nil {
 			return false, err
 		}
-		d, err := m.digestOf(tx, c)
+		d, err := m.read(tx, c)
 		if d != nil {
 			m.cases = append(m.cases, room.copy(*d))
 		}
@@ -205,7 +212,7 @@ func (m *memory) readChanged(tx casework.Tx, changed map[casework.CaseID]bool) e
 		var d *digest
 		c, err := casework.CaseOf(tx, id)
 		if err == nil {
-			d, err = m.digestOf(tx, c)
+			d, err = m.read(tx, c)
 		}
 		if err != nil && !errors.Is(err, casework.NotFound) {
 			return err
@@ -227,6 +234,9 @@ func (m *memory) replace(id casework.CaseID, d *digest) {
 		m.cases = slices.Delete(m.cases, at, at+1)
 	case d != nil:
 		m.cases = slices.Insert(m.cases, at, d)
+	}
+	if old == nil || d == nil || old.entered != d.entered {
+		m.firstEntered = 0
 	}
 	if old != nil && old.served != nil || d != nil && d.served != nil {
 		m.people = nil

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
@@ -35,15 +36,23 @@ func (o ownWork) counts(writer casework.BalaiCode, during casework.HandoffID) bo
 	return isOwn && (during == "" || !slices.Contains(o.cancelled, during))
 }
 
+// finished is false for a draft, which may still hold the answers of the form before it.
+func (o ownWork) finished(s forms.Sheet) bool {
+	return !s.Ended().IsZero() && o.counts(s.Balai, s.Handoff)
+}
+
 func ownRecords[T any](o ownWork, all []care.Record[T]) []care.Record[T] {
 	return slices.DeleteFunc(slices.Clone(all), func(r care.Record[T]) bool { return !o.counts(r.Balai, r.Handoff) })
 }
 
+func isInError(c casework.Case) bool {
+	c.State = casework.Closed // a merger moves closed cases away, with their reason
+	return c.RegisteredInError()
+}
+
 // cameHere reports whether the person of a case was ever with this balai under it. Otherwise nothing of the case counts.
 func cameHere(tx casework.Tx, c casework.Case, balai casework.BalaiCode) (bool, error) {
-	asClosed := c
-	asClosed.State = casework.Closed // a merger moves closed cases away, with their reason
-	if asClosed.RegisteredInError() {
+	if isInError(c) {
 		return false, nil
 	}
 	if c.State != casework.Arriving && c.State != casework.HandedOver {

@@ -164,6 +164,7 @@ type Thing struct {
 type Counted struct {
 	casework.Card
 	Value *float64 `json:"value,omitempty" doc:"Hours to respond, working days of an assessment, or points of social functioning gained"`
+	Late  bool     `json:"late,omitempty" doc:"The assessment was not completed by its deadline"`
 }
 
 // checkAnswer returns what is wrong with the answer to a complaint.

@@ -84,7 +84,12 @@ func (s *session) sum(month Month) (sum, error) {
 		}
 		s.registers = &registers
 	}
-	p := s.period(month)
+	whole := s.period(month)
+	began, err := s.beganAfter(whole)
+	if err != nil {
+		return sum{}, err
+	}
+	p := whole.since(began)
 	e, err := entriesOf(s.tx, month)
 	if err != nil {
 		return sum{}, err
@@ -96,9 +101,9 @@ func (s *session) sum(month Month) (sum, error) {
 	t, movers := p.countPeople(s.beneficiaries())
 	p.countCases(t, s.memory, s.registers.beds)
 	p.handoffs(t, handoffs)
-	p.countRegisters(t, *s.registers)
+	whole.countRegisters(t, *s.registers)
 	for _, count := range roomCounts {
-		if err := count(p, s.tx, t); err != nil {
+		if err := count(whole, s.tx, t); err != nil {
 			return sum{}, err
 		}
 	}
@@ -110,6 +115,7 @@ func (s *session) sum(month Month) (sum, error) {
 		Entries:  e.Version,
 		Over:     !now.Before(p.until),
 		Computed: now,
+		Began:    began,
 		Clusters: clustersOf(p.from, p.until),
 	}
 	for _, i := range Indicators() {
@@ -121,6 +127,9 @@ func (s *session) sum(month Month) (sum, error) {
 	out.report.Breakdowns = tables(movers, out.report.Clusters)
 	if err := s.check(&out, t); err != nil {
 		return sum{}, err
+	}
+	if whole.endsBefore(began) {
+		out.markAsBefore()
 	}
 	out.report.Hash, err = hashOf(out.report)
 	return out, err
@@ -264,6 +273,6 @@ func (r Report) Line() MonthLine {
 	n := func(code string) int { return int(r.Figure(code).Value) }
 	return MonthLine{
 		Month: r.Month, Opening: n("open"), In: n("in"), Out: n("out"), Closing: n("close"), Signed: r.Signed,
-		Corrections: len(r.Corrections), Over: r.Over,
+		Corrections: len(r.Corrections), Over: r.Over, Before: r.Before,
 	}
 }

@@ -44,14 +44,16 @@ func (p period) months() monthRange { return monthRange{p.first, p.last} }
 func (s *session) period(month Month) period {
 	from, until := month.Bounds(s.zone)
 	first, last := numberOfMonth(from), numberOfMonth(until)-1
-	return period{month: month, first: first, last: last, from: from, until: until, zone: s.zone, calendar: s.calendar}
+	today := casework.DayOf(s.svc.now().In(s.zone))
+	return period{month: month, first: first, last: last, from: from, until: until, zone: s.zone, today: today}
 }
 
 // report counts a month only if something that it rests on was written since it was counted last.
 func (s *session) report(month Month) (Report, error) {
 	p := s.period(month)
 	kept, found := s.reports[p.months()]
-	if !found || !kept.basis.Holds(s.tx.Tx) {
+	isOfToday := kept.report.Over || kept.counted == p.today
+	if !found || !isOfToday || kept.firstEntry != s.firstEntry() || !kept.basis.Holds(s.tx.Tx) {
 		now, err := s.sum(month)
 		if err != nil {
 			return Report{}, err
@@ -63,7 +65,8 @@ func (s *session) report(month Month) (Report, error) {
 		if len(s.reports) > keptMonths {
 			clear(s.reports)
 		}
-		kept = keptReport{signedOrLive(now, was), s.tx.Basis(table.Handoffs, table.Reports, table.ReportRevisions)}
+		basis := s.tx.Basis(table.Handoffs, table.Reports, table.ReportRevisions)
+		kept = keptReport{report: signedOrLive(now, was), basis: basis, firstEntry: s.firstEntry(), counted: p.today}
 		s.reports[p.months()] = kept
 	}
 	r := kept.report.clone()

@@ -83,6 +83,7 @@ func sheets(r Report, l casework.Language) []Worksheet {
 		case f.ByHand:
 			remark = w[3]
 		}
+		remark = cmp.Or(r.remarkOn(f, l), remark)
 		figures.Rows = append(figures.Rows, []Cell{
 			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.NameIn(r.Month, l)), value, TextCell(i.Unit), TextCell(remark),
 		})

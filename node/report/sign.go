@@ -79,6 +79,9 @@ func (svc *Service) countForSigning(ctx context.Context, by casework.Actor, peri
 		now, err = svc.countToday(ctx, tx, period)
 		return err
 	})
+	if err == nil && now.report.Before {
+		return now, errBefore
+	}
 	if err == nil && !now.report.Over {
 		err = casework.Conflict.Because("the period %s has not ended yet; it can be signed from its last midnight on", period)
 	}

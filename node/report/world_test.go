@@ -232,6 +232,7 @@ func assess(w *world, c casework.Case, at string, points string) {
 	a := forms.Answer{Sheet: sheet, Case: c.ID, Section: "keberfungsian", Version: 1, Values: values, At: w.now, Balai: "SRK"}
 	w.put(func(tx casework.Tx) error {
 		s := forms.Sheet{ID: sheet, Case: c.ID, Form: "F3/1", At: w.now, Balai: "SRK"}
+		s.Signatures = []forms.Signature{{Profession: forms.SocialWorker, At: w.now}}
 		return errors.Join(tx.Put(table.FormSheets, string(c.ID), string(sheet), s), tx.Put(table.FormAnswers, string(c.ID), a.RowID(), a))
 	})
 }

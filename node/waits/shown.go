@@ -156,7 +156,7 @@ func (x *Index) withPerson(tx *casework.Reader, by casework.Actor, f candidate) 
 			return f.Errand, err
 		}
 		if f.Name = p.Initials(); reads {
-			f.Name, f.Age = p.Name(), casework.Card{}.Known(p, x.cfg.Clock().In(x.cfg.Zone)).Age
+			f.Name, f.Age = p.Name(), casework.Card{}.Known(p, c.AgedUntil(x.cfg.Clock().In(x.cfg.Zone))).Age
 		}
 		if lacksWorker(f.Kind) && !f.veiled && !c.NeedsGrant() {
 			f.Version, f.Unit = c.Version, c.Unit

@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.3140bd68b2ea.css"
+	styleFile  = "/aset/app.0adac98fdae3.css"
 	scriptFile = "/aset/app.e02621331c97.js"
 )
 

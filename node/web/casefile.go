@@ -87,6 +87,8 @@ func (v *Visit) CaseFile() (CaseFile, error) {
 // NameCase makes the page say whose file it is. A caseworker with forty tabs open must
 // not write into the wrong file. Of somebody who was handed over only initials are known.
 func (v *Visit) NameCase(c casework.Case, p casework.Person, initials string) {
+	v.subjectBorn, _ = p.Born()
+	v.subjectAgedUntil = c.AgedUntil(v.Now().In(v.Zone))
 	parts := []string{cmp.Or(initials, p.Name()), c.Number}
 	if b, known := p.Born(); known && initials == "" {
 		parts = append(parts, v.AgeWords(b))

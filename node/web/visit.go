@@ -60,6 +60,10 @@ type Visit struct {
 	framed   *CaseFile // the case of this page, once it is read
 	casePart string    // see ShowInCase
 	drawnAt  time.Time // all lines of a page count from this one moment
+
+	// NameCase sets these for AgeWords.
+	subjectBorn      casework.Born
+	subjectAgedUntil time.Time
 }
 
 func (s *Site) newVisit() *Visit {

@@ -47,9 +47,13 @@ func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
 	return t, nil
 }
 
-// AgeWords is an age as far as it is known.
+// AgeWords is an age as far as it is known. That of the person of the page's case stops at their death.
 func (v *Visit) AgeWords(b casework.Born) string {
-	young, old := b.Age(v.Now().In(v.Zone))
+	at := v.Now().In(v.Zone)
+	if !v.subjectAgedUntil.IsZero() && b.First.Equal(v.subjectBorn.First) && b.Last.Equal(v.subjectBorn.Last) {
+		at = v.subjectAgedUntil
+	}
+	young, old := b.Age(at)
 	if old != young {
 		return v.T("claim.between", "young", young, "old", old)
 	}

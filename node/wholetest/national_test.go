@@ -18,6 +18,7 @@ import (
 
 func signJanuary(b *nodetest.Balai, people int) {
 	admitInJanuary(b, people)
+	b.CountFrom("2026-01")
 	var r struct{ Hash string }
 	b.Must("head", http.MethodGet, "/reports/2026-01", nil, &r)
 	b.Must("head", http.MethodPost, "/reports/2026-01/sign", map[string]string{"hash": r.Hash}, nil)

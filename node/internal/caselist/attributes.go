@@ -1,9 +1,11 @@
 package caselist
 
 import (
+	"slices"
 	"strconv"
 
 	"serasi/node/casework"
+	"serasi/node/casework/forms"
 	"serasi/node/report"
 )
 
@@ -25,9 +27,12 @@ const (
 	Stage    = "stage"
 	Worker   = "worker"
 	Village  = "village"
-	Served   = "served"
+	Served   = "served" // a beneficiary then, with or without a service. The name is released
 
-	serviceDay = "service-day"
+	ServiceDay = "service-day" // the report's "served"
+
+	serviceKind = "service"
+	hasNIK      = "has-nik"
 )
 
 // Me is the value of Worker that stands for the user, so that a shared list shows everybody their own cases.
@@ -62,7 +67,7 @@ var attributes = []*attribute{
 	{name: Worklist, label: label("Daftar", "List"), kind: Choice, level: onCard, choices: worklistChoices,
 		fromTasks: (*request).worklists},
 	{name: Status, label: label("Status", "Status"), kind: Choice, level: onCard, choices: statusChoices,
-		indexed: func(f *report.CaseFacts) []value { return codeValues(f.Case.State.String()) }},
+		indexed: statusOf},
 	{name: Stage, label: label("Tahap", "Stage"), kind: Choice, level: onCard, choices: wordChoices("stage"),
 		indexed: func(f *report.CaseFacts) []value { return codeValues(strconv.Itoa(int(f.Case.Stage))) }},
 	{name: "risk", label: label("Risiko", "Risk"), kind: Choice, level: inFile, choices: riskChoices,
@@ -78,6 +83,8 @@ var attributes = []*attribute{
 		computed: (*selection).age},
 	{name: "age-group", label: label("Kelompok umur", "Age group"), kind: Choice, level: onCard, choices: ageChoices,
 		computed: (*selection).ageGroup},
+	{name: hasNIK, label: label("Punya NIK", "Has a NIK"), kind: Choice, level: inFile, choices: yesOrNo,
+		indexed: func(f *report.CaseFacts) []value { return codeValues(yesIf(f.HasNIK)) }},
 	{name: "province", label: label("Provinsi", "Province"), kind: Choice, level: onCard, choices: regionChoices,
 		indexed: regionLike("33")},
 	{name: "regency", label: label("Kabupaten/kota", "Regency or city"), kind: Choice, level: onCard, choices: regionChoices,
@@ -98,7 +105,7 @@ var attributes = []*attribute{
 
 	{name: "opened", label: label("Tanggal daftar", "Registered"), kind: Date, level: onCard,
 		computed: func(_ *selection, r *row) value { return r.opened.value() }},
-	{name: Served, label: label("Dilayani pada", "Served in"), kind: Date, level: inReport,
+	{name: Served, label: label("Menjadi PM pada", "A beneficiary in"), kind: Date, level: inReport,
 		events: stays, ofEvent: daysServed},
 	{name: "admitted", label: label("Tanggal masuk", "Admitted"), kind: Date, level: inReport,
 		events: stays, ofEvent: firstDay},
@@ -109,23 +116,52 @@ var attributes = []*attribute{
 	{name: Stay, label: label("Lama layanan yang selesai (hari)", "Length of a finished stay (days)"), kind: Number, level: inReport,
 		events: stays, ofEvent: lengthOfStay},
 
-	{name: "service", label: label("Layanan", "Service"), kind: Choice, level: inFile, choices: wordChoices("component"),
+	{name: serviceKind, label: label("Layanan", "Service"), kind: Choice, level: inFile, choices: wordChoices("component"),
 		events: services, ofEvent: eventCode},
 	{name: "activity", label: label("Kegiatan", "Activity"), kind: Text, level: inFile, ofText: textValue,
 		events: services, ofEvent: func(_ *request, e event) value { return e.details.Value().activity }},
 	{name: "item", label: label("Barang", "Item"), kind: Text, level: inFile, ofText: textValue,
 		events: services, ofEvent: func(_ *request, e event) value { return e.details.Value().item }},
-	{name: serviceDay, label: label("Tanggal layanan", "Day of service"), kind: Date, level: inFile,
+	{name: ServiceDay, label: label("Dilayani pada", "Served in"), kind: Date, level: inFile,
 		events: services, ofEvent: firstDay},
 	{name: Services, label: label("Jumlah layanan", "Number of services"), kind: Number, level: inFile,
-		computed: sumOfServices(func(event) int64 { return 1 })},
+		computed: sumOf(services, func(event) int64 { return 1 })},
 	{name: Rupiah, label: label("Nilai bantuan (Rp)", "Value of aid (Rp)"), kind: Number, level: inFile,
-		computed: sumOfServices(func(e event) int64 { return e.rupiah })},
+		computed: sumOf(services, func(e event) int64 { return e.rupiah })},
+
+	{name: "device", label: label("Alat bantu", "Assistive device"), kind: Text, level: inFile, ofText: textValue,
+		events: deliveries, ofEvent: func(_ *request, e event) value { return e.details.Value().item }},
+	{name: "device-day", label: label("Alat bantu diserahkan pada", "Device delivered in"), kind: Date, level: inFile,
+		events: deliveries, ofEvent: firstDay},
+	{name: Devices, label: label("Jumlah alat bantu diserahkan", "Number of devices delivered"), kind: Number, level: inFile,
+		computed: sumOf(deliveries, func(event) int64 { return 1 })},
+}
+
+// isExported reports whether the sheet of people always has a column for a. The NIK has its own.
+func (a *attribute) isExported() bool {
+	return (a.events == noEvents || a.events == stays) && a.fromTasks == nil && !slices.Contains([]string{Served, hasNIK, Devices}, a.name)
 }
 
 func fixedAttribute(name string) *attribute {
 	a, _ := casework.First(attributes, func(a *attribute) bool { return a.name == name })
 	return a
+}
+
+// inError is the status of a case that was registered by mistake.
+const inError = "mistaken"
+
+func statusOf(f *report.CaseFacts) []value {
+	if f.InError {
+		return codeValues(inError)
+	}
+	return codeValues(f.Case.State.String())
+}
+
+func yesIf(is bool) string {
+	if is {
+		return forms.Yes
+	}
+	return forms.No
 }
 
 func reportGroup(breakdown string) func(*report.CaseFacts) []value {
@@ -161,11 +197,11 @@ func lengthOfStay(_ *request, e event) value {
 	return numberValue(e.last - e.first)
 }
 
-func sumOfServices(amount func(event) int64) func(*selection, *row) value {
+func sumOf(kind eventKind, amount func(event) int64) func(*selection, *row) value {
 	return func(s *selection, r *row) value {
 		var sum int64
-		for _, e := range r.events(services) {
-			if s.wants(services, e) {
+		for _, e := range r.events(kind) {
+			if s.wants(kind, e) {
 				sum += amount(e)
 			}
 		}
@@ -173,12 +209,12 @@ func sumOfServices(amount func(event) int64) func(*selection, *row) value {
 	}
 }
 
-// age is today's. Of an estimated date of birth it is the youngest possible.
+// age is today's, or that at death. Of an estimated date of birth it is the youngest possible.
 func (s *selection) age(r *row) value {
 	if r.bornLast == 0 {
 		return unknown
 	}
-	return numberValue(r.bornLast.yearsUntil(s.date))
+	return numberValue(r.bornLast.yearsUntil(r.agedUntil(s.date)))
 }
 
 // ageGroup is today's, or with a condition on Served the one that the report of those months has.
@@ -204,6 +240,14 @@ func (s *selection) ageGroup(r *row) value {
 	return r.ageGroupOn(on.date())
 }
 
+func (d dates) agedUntil(on calendarDate) calendarDate {
+	if d.died != 0 {
+		return min(on, d.died)
+	}
+	return on
+}
+
 func (d dates) ageGroupOn(on calendarDate) value {
+	on = d.agedUntil(on)
 	return codeValue(report.AgeGroup(d.bornLast.yearsUntil(on), d.bornFirst.yearsUntil(on)))
 }

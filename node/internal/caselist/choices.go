@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/forms"
 	"serasi/node/casework/lists"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -44,7 +45,10 @@ var statusChoices = choices{fixed: []choice{
 	{casework.Arriving.String(), label("Dalam perjalanan ke sini", "On the way here")},
 	{casework.HandedOver.String(), label("Sudah diserahkan", "Handed over")},
 	{casework.Closed.String(), label("Ditutup", "Closed")},
+	{inError, label("Salah daftar", "Registered by mistake")},
 }}
+
+var yesOrNo = choices{fixed: []choice{{forms.Yes, label("ya", "yes")}, {forms.No, label("tidak", "no")}}}
 
 var ageChoices = choices{fixed: []choice{
 	{report.AgeChild, label("di bawah 18", "under 18")},

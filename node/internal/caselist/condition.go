@@ -33,6 +33,10 @@ func (req *request) parseCondition(a *attribute, values ...string) (*condition, 
 	for _, text := range values {
 		ok := true
 		switch text = strings.TrimSpace(text); {
+		case text == Any && IsSum(a.name): // a sum is never missing, and nothing adds up to 0
+			ok = c.addInterval("1..", parseNumber)
+		case text == Unknown && IsSum(a.name):
+			ok = c.addInterval("0", parseNumber)
 		case text == Any:
 			c.anyValue = true
 		case text == Unknown || text == Hidden:

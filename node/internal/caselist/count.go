@@ -10,11 +10,12 @@ import (
 	"serasi/node/casework/stored"
 )
 
-// What a count can measure. Services and Rupiah are added up. Stay, and any other Number attribute, is averaged.
+// What a count can measure. Services, Rupiah and Devices are added up. Any other Number attribute is averaged.
 const (
 	People   = "people"
 	Services = "services"
 	Rupiah   = "rupiah"
+	Devices  = "devices"
 	Stay     = "stay"
 )
 
@@ -93,6 +94,7 @@ func (s *selection) count(q Query, axes []*attribute, measure *attribute) (CaseC
 	} else {
 		count.Scope = s.scope(measure)
 	}
+	count.Scope.Drafts = s.drafts(append([]*attribute{measure}, axes...)...)
 	var splits [2][]subset
 	for i, a := range axes {
 		splits[i] = s.split(a, measure)
@@ -128,7 +130,7 @@ type subset struct {
 // narrowed gives what the list with one more condition would give. candidates meet c if it stands alone.
 func (s *selection) narrowed(c *condition, candidates *roaring.Bitmap) selection {
 	narrow := s.assuming(c)
-	if c.computed == nil || len(s.onEvents[stays])+len(s.onEvents[services]) == 0 { // else it depends on the events that count
+	if c.computed == nil || !s.limitsEvents() { // else it depends on the events that count
 		narrow.cases = roaring.And(s.cases, candidates)
 	}
 	for _, other := range narrow.conditions {
@@ -206,7 +208,9 @@ func byRange(groups bitmaps) bitmaps {
 }
 
 // IsSum reports whether a measure is added up rather than averaged.
-func IsSum(measure string) bool { return measure == Services || measure == Rupiah }
+func IsSum(measure string) bool {
+	return measure == Services || measure == Rupiah || measure == Devices
+}
 
 // Measured narrows q to the people on whom its measure rests.
 func (q Query) Measured() Query {

@@ -111,9 +111,12 @@ func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err 
 	for _, filter := range matches.scope().Filters {
 		w.note("", filter.Label)
 	}
+	if q.LeavesOutAid() {
+		w.note("", noteOnlyBeneficiaries.In(w.lang))
+	}
 	var names []string
 	for _, a := range attributes {
-		if a.events != services && a.fromTasks == nil && a.name != Served {
+		if a.isExported() {
 			names = append(names, a.name)
 		}
 	}
@@ -219,7 +222,7 @@ func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSect
 	if !w.matches.inPeriod(begun.value()) {
 		return
 	}
-	start := textCells(c.Number, p.Name(), begun.String(), s.form.Title.In(w.lang), s.section.Title.In(w.lang))
+	start := textCells(c.Number, p.Name(), begun.String(), s.title(w.lang), s.section.Title.In(w.lang))
 	add := func(question casework.Label, answer report.Cell) {
 		w.answers.Rows = append(w.answers.Rows, slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
 	}

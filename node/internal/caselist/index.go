@@ -3,6 +3,7 @@ package caselist
 import (
 	"encoding/hex"
 	"maps"
+	"slices"
 	"unique"
 
 	"github.com/RoaringBitmap/roaring/v2"
@@ -38,12 +39,14 @@ func (k caseKey) caseID() casework.CaseID { return casework.CaseID(hex.EncodeToS
 type row struct {
 	id caseKey
 	dates
-	history   []event // the stays, then the services
-	stayCount int
+	history []event // the stays, then the services, then the deliveries
+
+	stayCount, serviceCount int32
 }
 
 type dates struct {
 	bornFirst, bornLast calendarDate // equal, unless the date of birth is an estimate
+	died                calendarDate
 	opened              day
 	changed             uint32 // Unix seconds
 }
@@ -57,9 +60,10 @@ type link struct {
 type eventKind int
 
 const (
-	noEvents eventKind = iota
-	stays              // times as a beneficiary of this balai
-	services           // given by this balai
+	noEvents   eventKind = iota
+	stays                // times as a beneficiary of this balai
+	services             // given by this balai
+	deliveries           // of assistive devices, by this balai
 	eventKinds
 )
 
@@ -80,7 +84,10 @@ func (r *row) events(kind eventKind) []event {
 	if kind == stays {
 		return r.history[:r.stayCount]
 	}
-	return r.history[r.stayCount:]
+	if kind == services {
+		return r.history[r.stayCount:][:r.serviceCount]
+	}
+	return r.history[r.stayCount+r.serviceCount:]
 }
 
 func newIndex() *index {
@@ -102,11 +109,11 @@ func (x *index) add(s *summary) {
 		x.positions[s.id] = n
 		x.rows = append(x.rows, row{})
 	}
-	history := make([]event, 0, len(s.stays)+len(s.services))
-	for _, e := range append(s.stays, s.services...) {
+	history := make([]event, 0, len(s.stays)+len(s.services)+len(s.deliveries))
+	for _, e := range slices.Concat(s.stays, s.services, s.deliveries) {
 		history = append(history, e.event())
 	}
-	x.rows[n] = row{s.id, s.dates, history, len(s.stays)}
+	x.rows[n] = row{s.id, s.dates, history, int32(len(s.stays)), int32(len(s.services))}
 	bitmapIn(x.byAccess, s.access).Add(n)
 	if len(s.link.others) > 0 {
 		x.links[n] = s.link

@@ -79,6 +79,7 @@ func (s *Service) page(ctx context.Context, by casework.Actor, q Query, cursor s
 			return err
 		}
 		list = CaseList{Scope: matches.scope(), Next: page.Next}
+		list.Scope.Drafts = matches.drafts(columns...)
 		if len(page.Items) > 0 {
 			list.Before = slices.Index(all, page.Items[0])
 		}

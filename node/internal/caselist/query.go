@@ -79,7 +79,39 @@ func Parse(text string) (Query, error) {
 		}
 	}
 	q.Conditions = append(q.Conditions, further...)
+	q.findUnserved()
 	return q, nil
+}
+
+// findUnserved reads "served in a period, and no service" as "a beneficiary then, and no service". Nobody meets the former.
+func (q Query) findUnserved() {
+	isOnly := func(attribute, value string) bool { return slices.Equal(q.ValuesOf(attribute), []string{value}) }
+	wantsNone := isOnly(Services, Unknown) || isOnly(Services, "0") || isOnly(Services, "0..0") || isOnly(Services, "..0") ||
+		isOnly(serviceKind, Unknown)
+	if !wantsNone || q.ValuesOf(Served) != nil || isOnly(ServiceDay, Unknown) {
+		return
+	}
+	for i, c := range q.Conditions {
+		if c.Attribute == ServiceDay {
+			q.Conditions[i].Attribute = Served
+		}
+	}
+}
+
+var noteOnlyBeneficiaries = label(
+	"Hanya PM periode ini. Bantuan sebelum kesepakatan atau sesudah terminasi bisa tidak ikut: saring menurut Dilayani pada.",
+	"Only the period's beneficiaries. Aid before an agreement or after an exit may be missing: filter by Served in.")
+
+// LeavesOutAid reports whether q has only the beneficiaries of a period, although others may have got aid in it.
+func (q Query) LeavesOutAid() bool { return q.ValuesOf(Served) != nil }
+
+// WithAllAid returns q for everybody who got a service in its period.
+func (q Query) WithAllAid() Query {
+	all := q.Without(Served)
+	if q.ValuesOf(ServiceDay) == nil {
+		all.Conditions = append(all.Conditions, Condition{ServiceDay, q.ValuesOf(Served)})
+	}
+	return all
 }
 
 // Values returns the parameters of the text form.

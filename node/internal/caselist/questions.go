@@ -18,6 +18,9 @@ const (
 	answerPrefix = "answer."
 	scorePrefix  = "score."
 	ChangePrefix = "change."
+
+	// With the name of such an attribute, draftPrefix names the cases in which its value is from an unsigned form.
+	draftPrefix = "draft."
 )
 
 // answerName stays the same when a question moves.
@@ -91,7 +94,7 @@ func attributesOfForm(form forms.Classified) (list []*attribute) {
 
 func fieldChoices(form forms.Form, field forms.Field) (c choices) {
 	if field.Kind == forms.FieldYesNo {
-		return choices{fixed: []choice{{forms.Yes, label("ya", "yes")}, {forms.No, label("tidak", "no")}}}
+		return choices{fixed: slices.Clone(yesOrNo.fixed)} // questionAttributes edits them
 	}
 	for _, o := range slices.Concat(field.Options, form.Lists[field.List]) {
 		c.fixed = append(c.fixed, choice{o.Code, label(o.ID, o.EN)})
@@ -105,6 +108,16 @@ type answeredSection struct {
 	form    forms.Classified
 	section forms.Section
 	answer  forms.Answer
+}
+
+func (s answeredSection) isDraft() bool { return s.sheet.Ended().IsZero() }
+
+// title marks a draft.
+func (s answeredSection) title(lang casework.Language) string {
+	if s.isDraft() {
+		return s.form.Title.In(lang) + label(" (draf, belum ditandatangani)", " (draft, not signed)").In(lang)
+	}
+	return s.form.Title.In(lang)
 }
 
 func (s answeredSection) scoreLevel(key string) level {
@@ -141,13 +154,19 @@ func readAnswers(tx casework.Tx, id casework.CaseID) (list []answeredSection, er
 // answerEntries returns the newest answer to each question, the newest scores, and their changes.
 func answerEntries(facts *report.CaseFacts, sections []answeredSection) (entries []entry) {
 	seen := map[string]bool{}
+	var isDraft bool
 	add := func(name string, l level, values ...value) {
-		if !seen[name] {
-			entries = appendEntries(entries, name, l, values)
+		if seen[name] {
+			return
 		}
 		seen[name] = true
+		entries = appendEntries(entries, name, l, values)
+		if isDraft && len(values) > 0 {
+			entries = append(entries, entry{draftPrefix + name, l, codeValue(forms.Yes)})
+		}
 	}
 	for i, s := range slices.Backward(sections) {
+		isDraft = s.isDraft()
 		for _, field := range s.section.Fields {
 			if _, counts := questionKinds[field.Kind]; counts {
 				l := levelOf(s.form.Protection(s.section, field, s.answer))
@@ -182,7 +201,7 @@ func (s answeredSection) scores() []forms.Result {
 	return slices.DeleteFunc(s.form.ScoresOf(s.section.Key, s.answer.Values), func(r forms.Result) bool { return !r.Known })
 }
 
-// firstComparable follows the report: both assessments are this balai's, and asked the same questions.
+// firstComparable follows the report: both assessments are this balai's, are signed, and asked the same questions.
 func (s answeredSection) firstComparable(facts *report.CaseFacts, key string, earlier []answeredSection) (float64, bool) {
 	for _, e := range earlier {
 		alike := e.form.Code == s.form.Code && e.section.Key == s.section.Key && e.scoreLevel(key) == s.scoreLevel(key)

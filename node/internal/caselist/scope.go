@@ -14,6 +14,7 @@ type ListScope struct {
 	Total    int             `json:"total" doc:"How many cases match"`
 	Unjudged int             `json:"unjudged,omitempty" doc:"Cases that might count, but in which you may not read what was asked"`
 	Partial  bool            `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+	Drafts   int             `json:"drafts,omitempty" doc:"Matches in which an answer or a score that was asked for is from an unsigned form"`
 }
 
 // An AppliedFilter is a condition in words.
@@ -34,6 +35,7 @@ func (s *selection) scope(further ...*attribute) ListScope {
 	for _, a := range further {
 		doubtful.cases.Or(roaring.AndNot(s.visible.at(onCard), s.visible.at(a.level)))
 	}
+	doubtful.cases = s.withoutMistakes(doubtful.cases)
 	for _, c := range s.conditions {
 		lenient := *c
 		lenient.codes = append(slices.Clip(c.codes), Hidden)
@@ -41,6 +43,26 @@ func (s *selection) scope(further ...*attribute) ListScope {
 	}
 	scope.Unjudged = int(doubtful.cases.GetCardinality())
 	return scope
+}
+
+// drafts counts the matches in which a condition or a further attribute reads an unsigned form. Attributes may be nil.
+func (s *selection) drafts(further ...*attribute) int {
+	further = slices.Clone(further)
+	for _, c := range s.conditions {
+		further = append(further, c.attribute)
+	}
+	found := roaring.New()
+	for _, a := range further {
+		if a == nil {
+			continue
+		}
+		for l, values := range s.columns[draftPrefix+a.name] {
+			for _, cases := range values {
+				found.Or(roaring.FastAnd(cases, s.cases, s.visible.at(a.level), s.visible.at(l)))
+			}
+		}
+	}
+	return int(found.GetCardinality())
 }
 
 func (s *selection) describe(c *condition) string {

@@ -51,6 +51,9 @@ func (req *request) filter(conditions []Condition) (selection, error) {
 		}
 		s = s.assuming(c)
 	}
+	if !slices.ContainsFunc(s.conditions, func(c *condition) bool { return c.name == Status && slices.Contains(c.codes, inError) }) {
+		s.cases = req.withoutMistakes(s.cases)
+	}
 	// Bitmaps go first, so that fewer cases have to be looked at one by one.
 	for _, scanned := range []bool{false, true} {
 		for _, c := range s.conditions {
@@ -60,6 +63,18 @@ func (req *request) filter(conditions []Condition) (selection, error) {
 		}
 	}
 	return s, nil
+}
+
+// withoutMistakes leaves out the cases that were registered by mistake, as the report does.
+func (x *index) withoutMistakes(cases *roaring.Bitmap) *roaring.Bitmap {
+	if mistaken := x.columns[Status][onCard][codeValue(inError)]; mistaken != nil {
+		return roaring.AndNot(cases, mistaken)
+	}
+	return cases
+}
+
+func (s *selection) limitsEvents() bool {
+	return slices.ContainsFunc(s.conditions, func(c *condition) bool { return c.events != noEvents })
 }
 
 func (a *attribute) isScanned() bool { return a.computed != nil || a.ofEvent != nil }
@@ -160,7 +175,7 @@ func (s *selection) scan(a *attribute, yield func(n uint32, v value)) {
 		}
 		hasNone := true
 		for _, e := range r.events(a.events) {
-			hasNone = hasNone && a.events == services && !s.inPeriod(e.first.value())
+			hasNone = hasNone && a.events != stays && !s.inPeriod(e.first.value())
 			if s.wants(a.events, e) {
 				yield(n, a.ofEvent(s.request, e))
 			}

@@ -17,6 +17,7 @@ type summary struct {
 	link            link
 	entries         []entry
 	stays, services []eventSummary
+	deliveries      []eventSummary
 }
 
 // An entry is one value of an indexed attribute.
@@ -56,7 +57,8 @@ func (s *Service) summarize(tx casework.Tx, c casework.Case) (*summary, error) {
 		sum.link = link{facts.CountsAs, facts.Related}
 	}
 	born, _ := facts.Person.Born()
-	sum.dates = dates{dayOf(born.First).date(), dayOf(born.Last).date(), dayOf(c.Opened.In(zone)), uint32(c.Changed.Unix())}
+	died := dayOf(c.Died.In(time.UTC)).date()
+	sum.dates = dates{dayOf(born.First).date(), dayOf(born.Last).date(), died, dayOf(c.Opened.In(zone)), uint32(c.Changed.Unix())}
 	for _, a := range attributes {
 		if a.indexed != nil {
 			sum.entries = appendEntries(sum.entries, a.name, a.level, a.indexed(facts))
@@ -68,6 +70,9 @@ func (s *Service) summarize(tx casework.Tx, c casework.Case) (*summary, error) {
 	}
 	for _, service := range facts.Services {
 		sum.services = append(sum.services, summarizeService(service.Data))
+	}
+	for _, d := range facts.Devices {
+		sum.deliveries = append(sum.deliveries, eventSummary{first: dayOf(d.Day.In(time.UTC)), details: eventDetails{item: textValue(d.Name)}})
 	}
 	return sum, nil
 }

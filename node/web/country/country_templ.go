@@ -660,7 +660,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 						}
 						switch b.State {
 						case national.Missing:
-							templ_7745c5c3_Err = ui.WordsCell(len(rowCodes), ui.Wait, v.T("national.missing")).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.WordsCell(len(rowCodes), ui.Wait, v.whyMissing(b)).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
@@ -891,6 +891,11 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		switch {
+		case own.Before:
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("report.before"), v.T("national.own.before")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		case !own.Signed:
 			templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("national.own.sign"), ui.GoTo(report, v.T("report.open", "month", v.monthOnly(own.Month))).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
@@ -1172,7 +1177,7 @@ func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
 					var templ_7745c5c3_Var47 string
 					templ_7745c5c3_Var47, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("national.tables.true.text"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `country/country.templ`, Line: 238, Col: 41}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `country/country.templ`, Line: 240, Col: 41}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var47))
 					if templ_7745c5c3_Err != nil {

@@ -184,10 +184,19 @@ func (v *visit) whyLacking(b national.CountryBalai) string {
 	switch {
 	case b.State == national.Flawed:
 		return v.T("national.gaps.flawed")
+	case b.Before:
+		return v.T("national.gaps.before")
 	case b.Node:
 		return v.T("national.unsigned")
 	}
 	return v.T("national.nonode")
+}
+
+func (v *visit) whyMissing(b national.CountryBalai) string {
+	if b.Before {
+		return v.T("report.state.before")
+	}
+	return v.T("national.missing")
 }
 
 func (v *visit) flaw(code string) string {
@@ -358,7 +367,7 @@ func (v *visit) gapActs(p sheet) []ui.Act {
 	if !v.May(casework.SignReport) {
 		return nil
 	}
-	if slices.ContainsFunc(gapsOf(p), func(b national.CountryBalai) bool { return b.ID == string(v.Balai) }) {
+	if slices.ContainsFunc(gapsOf(p), func(b national.CountryBalai) bool { return b.ID == string(v.Balai) && !b.Before }) {
 		return []ui.Act{ui.GoTo(monthPath(p.Month, "/ralat"), v.T("national.own.go")).Filled()}
 	}
 	return []ui.Act{ui.GoTo(monthPath(p.Month, "/tabel"), v.T("national.tables.go")).Filled()}

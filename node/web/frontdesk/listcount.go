@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"serasi/node/internal/caselist"
+	"serasi/node/report"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -41,7 +43,39 @@ func (v *listVisit) countPage(a listAddress) error {
 		}
 	}
 	view.CaseCount, err = v.lists.Count(v.Ctx, v.By, a.query(), v.Lang)
+	for i, rows := range [][]caselist.CountRow{view.Rows, view.Columns}[:min(len(a.By), len(axisFields))] {
+		if axis, _ := attributeNamed(all, a.By[i]); axis.Kind == caselist.Date {
+			v.nameMonths(rows)
+		}
+	}
 	return v.Present(err, ui.PageProps{Title: v.T("caselist.count")}, countBody(v, view))
+}
+
+func (v *listVisit) nameMonths(rows []caselist.CountRow) {
+	for i, row := range rows {
+		if month := report.Month(row.Group.Value); len(month.Check()) == 0 {
+			rows[i].Group.Label = format.MonthName(v.Ctx, month)
+		}
+	}
+}
+
+// total is a dash for the average of nobody.
+func (v *listVisit) total(f caselist.CountFigure) string {
+	if f.People == 0 {
+		return "–"
+	}
+	return v.number(f.Value)
+}
+
+func (v *listVisit) closedCasesNote(a listAddress) string {
+	q := a.query()
+	switch {
+	case q.ValuesOf(caselist.Worklist) != nil:
+		return v.T("caselist.closed.no")
+	case q.ValuesOf(caselist.Status) != nil:
+		return v.T("caselist.closed.chosen")
+	}
+	return v.T("caselist.closed.yes")
 }
 
 // layoutForm has the fields that choose rows, columns and measure.

@@ -11,7 +11,7 @@ import (
 )
 
 // commonFilters share the first filter page. Every attribute also has a page of its own.
-var commonFilters = []string{caselist.Served, "sex", "age-group", "disability", "regency", caselist.Worker}
+var commonFilters = []string{caselist.ServiceDay, caselist.Served, "sex", "age-group", "disability", "regency", caselist.Worker}
 
 // A filterField is an attribute with the values that it offers.
 type filterField struct {
@@ -55,6 +55,17 @@ func (v *listVisit) filterPage(a listAddress) error {
 	}
 	others := linkGroup{v.T("caselist.others"), attributeLinks(a, all, "")[0].links}
 	return v.Show(page, filtersBody(v, a, fields, []linkGroup{others, {v.T("caselist.forms"), formLinks(a, all)}}))
+}
+
+// filterHint tells the two periods apart, or names the section of a question.
+func (v *listVisit) filterHint(field filterField) string {
+	switch field.Name {
+	case caselist.ServiceDay:
+		return v.T("caselist.hint.served")
+	case caselist.Served:
+		return v.T("caselist.hint.beneficiary")
+	}
+	return field.Section
 }
 
 func attributeNamed(all []caselist.CaseAttribute, name string) (caselist.CaseAttribute, bool) {

@@ -85,7 +85,7 @@ func filtersBody(v *listVisit, a listAddress, fields []filterField, more []linkG
 			}
 			for _, field := range fields {
 				if len(field.Values) > 0 || len(a.ValuesOf(field.Name)) > 1 {
-					templ_7745c5c3_Err = ui.Checks(f, field.Name, field.Label, field.options, ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Checks(f, field.Name, field.Label, field.options, ui.FieldProps{Inline: true, Hint: v.filterHint(field)}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -233,7 +233,7 @@ func attributeBody(v *listVisit, a listAddress, field filterField) templ.Compone
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Checks(f, field.Name, field.Label, field.options, ui.FieldProps{Inline: true, Hint: field.Section}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(f, field.Name, field.Label, field.options, ui.FieldProps{Inline: true, Hint: v.filterHint(field)}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -375,15 +375,15 @@ func countBody(v *listVisit, view countView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, "measure", v.T("caselist.measure"), view.measures, ui.FieldProps{Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, "measure", v.T("caselist.measure"), view.measures, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, axisFields[0], v.T("caselist.rows"), view.axes, ui.FieldProps{Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, axisFields[0], v.T("caselist.rows"), view.axes, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(f, axisFields[1], v.T("caselist.columns"), append([]ui.Option{{Label: "–"}}, view.axes...), ui.FieldProps{Width: "medium"}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, axisFields[1], v.T("caselist.columns"), append([]ui.Option{{Label: "–"}}, view.axes...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -401,12 +401,32 @@ func countBody(v *listVisit, view countView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
+		if caselist.IsSum(a.Measure) && a.LeavesOutAid() {
+			templ_7745c5c3_Err = ui.Hint(v.T("caselist.aid.some")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			if a.Measure != caselist.Devices {
+				templ_7745c5c3_Err = ui.More(a.showing(a.WithAllAid()).on(countPath), v.T("caselist.aid.all")).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+		}
 		if view.Scope.Total == 0 {
 			templ_7745c5c3_Err = ui.Empty(v.T("caselist.empty")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else {
+			templ_7745c5c3_Err = ui.Sum([]ui.Term{{Label: optionLabel(view.measures, a.measure()), Value: v.total(view.Total)}}).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Hint(v.closedCasesNote(a)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = ui.CountTable(optionLabel(view.measures, a.measure()), v.countHeadings(view), v.countLines(view)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -38,7 +38,10 @@ func (v *visit) reportPage() (err error) {
 	return v.Show(ui.PageProps{Title: v.reportTitle(p.Report.Month), OwnHead: true}, reportBody(v, p))
 }
 
-func (p monthPage) compares() bool { return p.Before.Month != "" }
+func (p monthPage) compares() bool { return p.Before.Month != "" && !p.Before.Before }
+
+// began names the day on which the balai began with SERASI.
+func (v *visit) began(r report.Report) string { return words.Date(v.Ctx, r.Began.In(v.Zone)) }
 
 func reportPath(m report.Month, rest string) string { return "/laporan/" + string(m) + rest }
 
@@ -67,8 +70,8 @@ func (v *visit) monthShort(m report.Month) string {
 }
 
 func (v *visit) reportLead(r report.Report) string {
-	_, state := reportState(v.Ctx, r.Signed, len(r.Corrections), r.Over)
-	if r.Signed != nil {
+	_, state := reportState(v.Ctx, r.Line())
+	if r.Signed != nil || r.Before {
 		return state + "."
 	}
 	if !r.Over && r.Month.Length() > report.OneMonth {
@@ -83,7 +86,7 @@ func (v *visit) reportActs(r report.Report) []ui.Act {
 	if n := missingEntries(r); n > 0 && awaitsEntries(r) && v.May(casework.WriteReport) {
 		acts = append(acts, ui.GoTo(reportPath(r.Month, "/isian"), v.N("report.complete", n)))
 	}
-	if r.Over && r.Signed == nil && v.May(casework.SignReport) {
+	if canBeSigned(r) && v.May(casework.SignReport) {
 		acts = append(acts, ui.GoTo(reportPath(r.Month, "/tandatangan"), v.T("report.sign.go")))
 	}
 	if len(r.Corrections) > 0 {
@@ -96,9 +99,11 @@ func (v *visit) reportActs(r report.Report) []ui.Act {
 	return acts
 }
 
+func canBeSigned(r report.Report) bool { return r.Over && r.Signed == nil && !r.Before }
+
 // awaitsEntries is false for outsiders, whose hidden figures look like missing ones.
 func awaitsEntries(r report.Report) bool {
-	return r.Signed == nil && !r.Outside && missingEntries(r) > 0
+	return r.Signed == nil && !r.Outside && !r.Before && missingEntries(r) > 0
 }
 
 func (v *visit) reportLinks(r report.Report) (links parts.NavLinks) {
@@ -218,7 +223,7 @@ func chaptersOf(figures []report.Figure) []reportChapter {
 
 func (v *visit) chapterNote(r report.Report, c reportChapter) string {
 	note := v.N("report.count", len(c.figures))
-	if c.missing > 0 && !r.Outside {
+	if c.missing > 0 && !r.Outside && !r.Before {
 		note += ", " + v.T("report.missing", "n", c.missing)
 	}
 	return note

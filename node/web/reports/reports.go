@@ -50,13 +50,15 @@ func olderMonthsURL(months []report.MonthLine) string {
 }
 
 // reportState is how far the report of a month is, and how it is shown.
-func reportState(ctx context.Context, signed *report.Signature, corrections int, over bool) (kind, text string) {
+func reportState(ctx context.Context, m report.MonthLine) (kind, text string) {
 	switch {
-	case signed != nil && corrections > 0:
-		return ui.Wait, words.N(ctx, "report.state.corrected", corrections)
-	case signed != nil:
+	case m.Before:
+		return ui.Plain, words.T(ctx, "report.state.before")
+	case m.Signed != nil && m.Corrections > 0:
+		return ui.Wait, words.N(ctx, "report.state.corrected", m.Corrections)
+	case m.Signed != nil:
 		return ui.Good, words.T(ctx, "report.state.signed")
-	case over:
+	case m.Over:
 		return ui.Wait, words.T(ctx, "report.state.unsigned")
 	}
 	return ui.Plain, words.T(ctx, "report.state.running")

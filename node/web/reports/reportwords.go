@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/report"
 	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -16,6 +17,8 @@ import (
 // unknownFigure says why a figure is not there.
 func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string {
 	switch {
+	case r.Before:
+		return words.T(ctx, "report.before.figure")
 	case f.ByHand:
 		return words.T(ctx, "report.notentered")
 	case r.Outside:
@@ -28,6 +31,16 @@ func unknownFigure(ctx context.Context, r report.Report, f report.Figure) string
 func whole(ctx context.Context, code string) bool {
 	u := indicator(ctx, code).Unit
 	return u != "%" && u != "jam"
+}
+
+// knownMonths are the months of a chart, oldest first.
+func knownMonths(newestFirst []report.MonthLine) []report.MonthLine {
+	known := sliceutil.Filter(sliceutil.Take(newestFirst, report.TrendMonths), func(m report.MonthLine) bool { return !m.Before })
+	return sliceutil.Reversed(known)
+}
+
+func completeOptions(ctx context.Context) []ui.Option {
+	return []ui.Option{{Label: words.T(ctx, "report.whole.no")}, {Value: report.Complete, Label: words.T(ctx, "report.whole.yes")}}
 }
 
 func orNone(ctx context.Context, s string) string {

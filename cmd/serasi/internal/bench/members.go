@@ -198,6 +198,10 @@ func (f *Fleet) signAll(ctx context.Context) error {
 	month := demo.MonthBefore(time.Now().In(format.WIB), 1)
 	err := f.inTurn(ctx, func(n *demo.Node) error {
 		c := f.As(n.Code, demo.Head)
+		complete := client.EditReportEntriesInput{Values: map[string]string{"complete": "ya"}} // the balai is newer than the month
+		if _, err := c.EditReportEntries(ctx, month, 0, complete); err != nil {
+			return err
+		}
 		r, err := c.GetReport(ctx, month, client.GetReportQuery{})
 		if err == nil {
 			_, err = c.SignReport(ctx, month, client.SignReportInput{Hash: r.Hash})

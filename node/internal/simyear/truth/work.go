@@ -40,6 +40,7 @@ func (t *tally) countWork(e *Episode) {
 			t.countEvent(e, event)
 		}
 	}
+	t.countAssessmentDue(e)
 	if d := e.Device; d != nil {
 		t.addIf(t.Has(d.Asked), "devices.asked")
 		t.addIf(t.Has(d.Made), "devices.made")
@@ -52,6 +53,50 @@ func (t *tally) countWork(e *Episode) {
 		t.addOnceIf(t.Has(course.Employed) && !course.OwnBusiness, e.Person, "vocational.work")
 		t.addOnceIf(t.Has(course.Employed) && course.OwnBusiness, e.Person, "vocational.business")
 	}
+}
+
+// countAssessmentDue counts an assessment when it is completed on time, or else when its deadline has passed.
+func (t *tally) countAssessmentDue(e *Episode) {
+	if e.Admitted == Never || !e.beginsUnassessed() {
+		return
+	}
+	assessed, deadline := e.assessedOn(), e.Admitted
+	for t.history.workingDays(e.Admitted, deadline) <= assessmentDeadline { // the first working day does not count
+		deadline++
+	}
+	switch {
+	case assessed <= deadline && t.Has(assessed):
+		t.addToShare("assessed.on time", true)
+	case assessed > deadline && e.Left > deadline && t.Has(deadline) && deadline < t.asOf:
+		t.addToShare("assessed.on time", false)
+	}
+}
+
+func (e *Episode) assessedOn() Day {
+	if i := slices.IndexFunc(e.Events, func(event Event) bool { return event.Kind == Assessment }); i >= 0 {
+		return e.Events[i].Day
+	}
+	return Never
+}
+
+// beginsUnassessed follows the file through its transfers. Clients from the register are past their assessment.
+func (e *Episode) beginsUnassessed() bool {
+	if e.Arrival != ByTransfer {
+		return e.Arrival != InRegister
+	}
+	before := e.Person.Episodes[slices.Index(e.Person.Episodes, e)-1]
+	return before.assessedOn() == Never && before.beginsUnassessed()
+}
+
+// givesDevice is false for the first wheelchair within a week of the one from the workshop, which is the same one.
+func (e *Episode) givesDevice(service Event) bool {
+	isFromWorkshop := func(event Event) bool {
+		return event.Item == "kursi roda" && e.Device != nil && max(event.Day-e.Device.Delivered, e.Device.Delivered-event.Day) <= 7
+	}
+	if isFromWorkshop(service) {
+		return slices.ContainsFunc(e.Events, func(other Event) bool { return isFromWorkshop(other) && other.Day < service.Day })
+	}
+	return service.Item == "kursi roda" || service.Component == "K7"
 }
 
 // countAftercareDue expects no visit to somebody who has died in a later episode.
@@ -69,15 +114,13 @@ func (t *tally) countEvent(e *Episode, event Event) {
 	t.addIf(true, countedEachTime[event.Kind]...)
 	code, perPerson := countedPerPerson[event.Kind]
 	t.addOnceIf(perPerson, e.Person, code)
-	if event.Kind == Assessment && e.Arrival != InRegister {
-		t.addToShare("assessed.on time", t.history.workingDays(e.Admitted+1, event.Day) <= assessmentDeadline)
-	}
 	if event.Kind == Service {
 		component := componentCodes[event.Component]
 		t.figures[component]++
 		t.isFirst(e.Person, component) // the national totals count people
 		t.addOnceIf(true, e.Person, baseCodes[event.Base])
 		t.addOnceIf(event.Activity == FamilyTracing, e.Person, "traced")
+		t.addIf(e.givesDevice(event), "devices.given")
 	}
 }
 
