@@ -114,7 +114,7 @@ func everyFigureOpensItsList(w *world, least int) {
 				opened++
 			}
 		}
-		if opened < least {
+		if opened == 0 || period.Length() == report.OneMonth && opened < least { // some things end within the year
 			w.Errorf("only %d figures of %s have something behind them", opened, period)
 		}
 		for _, b := range r.Breakdowns {

@@ -97,7 +97,8 @@ func TestTwoCasesOfOnePersonAreOnePerson(t *testing.T) {
 // A month turns at midnight of the balai, which is not midnight UTC.
 func TestMonthTurnsInTheZoneOfTheBalai(t *testing.T) {
 	w := newWorld(t)
-	w.at("2026-02-01 00:30") // 31 January, 16:30 UTC
+	w.open("P", "1980", casework.Intake{}) // the balai begins in January
+	w.at("2026-02-01 00:30")               // 31 January, 16:30 UTC
 	w.serve(w.open("L", "1980", casework.Intake{}))
 	w.figure("2026-01", "in", 0)
 	w.figure("2026-02", "in", 1)

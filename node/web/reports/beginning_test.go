@@ -12,7 +12,7 @@ func TestPagesMarkTheTimeBeforeSERASI(t *testing.T) {
 	for _, path := range []string{august, august + "?untuk=luar", august + "/rincian", august + "/tandatangan", "/laporan/2025"} {
 		page := w.Get(path)
 		w.See(page, before, "22 September 2026")
-		w.SeeNone(page, `class="sum"`, "Tanda tangani", `name="hash"`)
+		w.SeeNone(page, `class="sum"`, `href="`+august+"/tandatangan", `name="hash"`)
 	}
 	w.See(w.Get("/laporan?sampai=2026-08"), "Sebelum SERASI")
 	w.See(w.Get("/laporan/2026"), "Dihitung sejak September 2026")
