@@ -19,7 +19,7 @@ var rateBases = map[string]casework.Label{
 var (
 	ofAnswered    = casework.Label{ID: "dari yang sudah dijawab", EN: "of those that were answered"}
 	remarkBefore  = casework.Label{ID: "tidak diketahui: sebelum balai memakai SERASI", EN: "not known: before the balai began with SERASI"}
-	remarkPartial = casework.Label{ID: "dihitung sejak bulan %s; SERASI dipakai sejak %s", EN: "counted from the month %s; SERASI is in use since %s"}
+	remarkPartial = casework.Label{ID: "dihitung sejak bulan %s; catatan dimulai %s", EN: "counted from the month %s; records begin on %s"}
 )
 
 // RateBase says whom a rate or a median counts. It is empty for other figures.

@@ -55,7 +55,8 @@ func TestTheCountAgreesWithTheReport(t *testing.T) {
 func TestTheQuestionsOfAPilotHaveRightAnswers(t *testing.T) {
 	w := newVillagers(t).withApplicant()
 	w.give(1, "2026-11-22", "kursi roda", 1_700_000)
-	w.Put(table.Stays, string(w.cases[0].ID), w.NewID(), care.Record[care.Stay]{Data: care.Stay{House: care.ID(w.NewID()), From: "2026-11-22"}})
+	stay := care.Stay{House: care.ID(w.NewID()), From: "2026-11-22"}
+	w.Put(table.Stays, string(w.cases[0].ID), w.NewID(), care.Record[care.Stay]{Data: stay})
 	for filter, want := range map[string]string{
 		"house=*&admitted=..2026":           "Darmi",
 		"house=*&admitted=..2025":           "",
