@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -142,7 +143,8 @@ func (w *world) opensItsList(period report.Period, f report.Figure) bool {
 		}
 		entries, cursor = entries+len(b.Items)+len(b.Things)+b.Hidden, b.Next
 	}
-	if isRate := i.Unit == "%" || i.Unit == "jam"; isRate && entries == 0 || !isRate && entries != int(f.Value) {
+	isRate, isCount := i.Unit == "%" || i.Unit == "jam", !slices.Contains([]string{"%", "jam", "rupiah"}, i.Unit)
+	if isRate && entries == 0 || isCount && entries != int(f.Value) {
 		w.Errorf("%s of %s is %v, behind it stand %d", f.Code, period, f.Value, entries)
 	}
 	return entries > 0
