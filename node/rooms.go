@@ -295,15 +295,12 @@ func (n *Node) openLetters() (err error) {
 func (n *Node) openReports() (err error) {
 	f := n.folder
 	n.reports, err = report.New(report.Config{
-		Base:     f.Base(),
-		Spread:   exchange.WriteSheets,
-		Calendar: caseload.CalendarOf,
-		Tell:     n.accounts.Tell,
+		Base: f.Base(), Spread: exchange.WriteSheets, Calendar: caseload.CalendarOf, Tell: n.accounts.Tell, BalaiName: n.BalaiName,
 	})
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)
 	}
-	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits, Spread: exchange.WriteSheets})
+	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits})
 	f.DB.AfterShred(func() {
 		n.reports.Forget()
 		n.lists.Refresh()

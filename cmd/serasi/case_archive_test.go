@@ -3,9 +3,11 @@ package main
 import (
 	"archive/zip"
 	"bytes"
+	"errors"
 	"io/fs"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,5 +44,31 @@ func TestTheHeadArchivesAllCasesAndLearnsWhichAreLeftOut(t *testing.T) {
 			t.Errorf("the archive lacks %s: %v", name, err)
 		}
 		_ = archive.Close() // only read
+	}
+}
+
+func TestArchivingGoesOnWhereItStopped(t *testing.T) {
+	inEmptyFolder(t)
+	b := nodetest.Start(t, nil, "TMG").Of("TMG")
+	var files []string
+	for _, name := range []string{"Rizal", "Dewi"} {
+		c := b.Open(name, nil)
+		files = append(files, "arsip/kasus-"+c.Number+"-"+string(c.ID)+".zip")
+	}
+	if err := errors.Join(os.Mkdir("arsip", 0o700), os.WriteFile(files[0], []byte("earlier"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	signedIn := []string{"--url", b.URL(), "--token-file", tokenOf(t, b, "head"), "case"}
+	for _, tt := range []struct{ command, file, begins string }{
+		{"archive arsip --continue", files[0], "earlier"},
+		{"archive arsip --continue", files[1], "PK"},
+		{"archive arsip", files[0], "PK"},
+		{"export kasus.xlsx", "kasus.xlsx", "PK"},
+	} {
+		var out bytes.Buffer
+		code := run(t.Context(), slices.Concat(signedIn, strings.Fields(tt.command)), strings.NewReader(""), &out, &out)
+		if content, err := os.ReadFile(tt.file); code != 0 || !bytes.HasPrefix(content, []byte(tt.begins)) {
+			t.Errorf("after %s, %s does not begin with %q: exit code %d, %v: %s", tt.command, tt.file, tt.begins, code, err, &out)
+		}
 	}
 }

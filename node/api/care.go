@@ -40,6 +40,7 @@ type careCalls struct {
 
 func (a careCalls) careRoutes() {
 	r, records := a.chapter("plan and services"), a.care
+	earlierAidRoutes(r, records)
 	sheets := records.Kept()
 	recordRoutes(r, sheets.Conferences, "conferences", "Conference", casework.WriteCase, "a case conference (pembahasan kasus)")
 	recordRoutes(r, sheets.Services, "services", "Service", casework.AddToCase,

@@ -7,7 +7,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/casework"
-	"serasi/node/exchange"
 	"serasi/node/internal/caselist"
 	"serasi/node/room"
 	"serasi/node/waits"
@@ -18,10 +17,9 @@ var _ = addRoom("case list", caseListCalls, everyCaseListCall)
 func caseListCalls(w *world) api.Calls {
 	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
 	return api.CaseListCalls(caselist.New(caselist.Config{
-		Base:   room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
-		Cases:  w.cases,
-		Tasks:  waits.Over(w.cases),
-		Spread: exchange.WriteSheets,
+		Base:  room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
+		Cases: w.cases,
+		Tasks: waits.Over(w.cases),
 	}))
 }
 

@@ -20,6 +20,7 @@ func everyOwnPartCall(w *world, do doer, c casework.Case) {
 	do(w, "budi", "PUT", at+"/allergies", `{"to":"udang"}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "GET", at+"/medicines", "", 200)
 	do(w, "budi", "GET", at+"/day-doubts?day=2020-01-04", "", 200)
+	do(w, "budi", "POST", at+"/earlier-aid", `{"item":"kursi roda"}`, 200)
 	do(w, "budi", "GET", base+"/earlier-imports", "", 403)
 	do(w, "budi", "POST", base+"/earlier-imports/repair", "{}", 403)
 

@@ -89,6 +89,7 @@ func (a reportCalls) reportRoutes() {
 
 func (a reportCalls) revisionRoutes() {
 	r, reports := a.chapter("reports"), a.reports
+	aidChangeRoutes(r, reports)
 	r.get("/reports/{month}/changes", "listReportChanges", casework.ReadReport).does(
 		"Why today's count differs from the signed report: the cases that count differently, 25 a page",
 		withParams(func(c call, q reportChangesQuery) (report.ChangedCases, error) {

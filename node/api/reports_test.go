@@ -61,6 +61,7 @@ func everyReportCall(w *world, do doer) {
 	do(w, "head", "PATCH", last+"/entries", `{"values":{"budget":"90"}}`, 200, ifMatch(`"1"`))
 	do(w, "head", "GET", last, "", 200).into(&r)
 	do(w, "head", "GET", last+"/changes", "", 200)
+	do(w, "head", "GET", last+"/aid-changes?afterSigning=true", "", 200)
 	do(w, "head", "POST", last+"/corrections", `{"hash":"`+r.CurrentHash+`","reason":"anggaran"}`, 200).into(&r)
 	var first report.Report
 	do(w, "head", "GET", last+"/revisions/1", "", 200).into(&first)

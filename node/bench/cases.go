@@ -127,7 +127,7 @@ func indexesOf(f *folder.Folder, cases *caseload.Cases, names *search.Index) (ho
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
 	reports, err := report.New(report.Config{Base: f.Base(), Spread: noSheets, Calendar: caseload.CalendarOf})
 	tasks := waits.Over(cases)
-	lists := caselist.New(caselist.Config{Base: f.Base(), Cases: cases, Tasks: tasks, Spread: noSheets})
+	lists := caselist.New(caselist.Config{Base: f.Base(), Cases: cases, Tasks: tasks})
 	return housekeeping.Indexes{
 		Checkpoint: housekeeping.NewCheckpoint(f), Cases: cases, Names: names, Tasks: tasks, Reports: reports, Lists: lists,
 	}, err

@@ -52,10 +52,12 @@ func (cs *Cases) Care() *Care {
 	programmes := newSheet(cs, table.Programmes, ofProgramme, validateProgramme)
 	programmes.current = care.CurrentProgrammes
 	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) casework.Day { return x.Day }))
+	services := newSheet(cs, table.Services, ofService, validateService)
+	services.preserve = func(was care.Service, x *care.Service) { x.Course = was.Course }
 	return &Care{cs, care.Sheets{
 		Members:     cs.memberSheet(),
 		Conferences: conferences,
-		Services:    newSheet(cs, table.Services, ofService, validateService),
+		Services:    services,
 		Provisions:  provisions,
 		Incidents:   cs.incidentSheet(),
 		Civil:       civil,
@@ -215,6 +217,11 @@ func (f *caseTx) outgoingTransfer() casework.HandoffID {
 
 // saveRecord writes a record and raises the revision of its case.
 func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
+	if service, is := any(r).(serviceRecord); is {
+		if err := (aidLog{f}).beforeSaving(service); err != nil {
+			return err
+		}
+	}
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
@@ -271,7 +278,7 @@ func SaveRecord[T any](cs *Cases, tx casework.Tx, by casework.UserID, t table.Na
 
 // validateService checks the goal that a service names. A service without one is saved too: see care.DuePlan.
 func validateService(f *caseTx, x *care.Service) ([]casework.Fault, error) {
-	list := f.futureDayFaults("day", x.Day)
+	list := append(f.futureDayFaults("day", x.Day), aidLog{f}.takeWhy(x)...)
 	if x.Goal == "" {
 		return list, nil
 	}

@@ -51,6 +51,8 @@ type caseTx struct {
 	newConsent casework.ConsentID // written in this transaction: its row has only the time when it was given
 
 	alreadyWaits bool // of a new case: see casework.Intake
+
+	whyAidChanges string // see aidLog
 }
 
 func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {
@@ -153,6 +155,9 @@ func (f *caseTx) save(touched bool) error {
 		if err := f.followWork(); err != nil {
 			return err
 		}
+	}
+	if err := (aidLog{f}).followRegistration(); err != nil {
+		return err
 	}
 	if err := f.inheritIdentity(); err != nil {
 		return err

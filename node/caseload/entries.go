@@ -101,6 +101,8 @@ func entryKindOf(t table.Name) entryKind {
 		return entryKind{takeOut: (*removal).stay, putBack: (*caseTx).putStayBack}
 	case table.CareIncidents:
 		return entryKind{takeOut: (*removal).registeredIncident}
+	case table.Services:
+		return entryKind{putBack: putServiceBack}
 	case table.Provisions:
 		return entryKind{putBack: (*caseTx).putProvisionBack}
 	}

@@ -34,6 +34,9 @@ var dropped = map[string]string{
 	"care.provisions.data.course":    "an id of that balai; item has the name",
 	"care.provisions.data.order.id":  "an id of that balai",
 
+	"care.services.data.course": "an id of that balai; activity has the name",
+	"care.services.data.why":    "never stored",
+
 	"care.stays.data.familyBeds": "ids of that balai; place names the beds",
 
 	"care.members.id": "about the row", "care.members.case": "about the row", "care.members.by": "about the row",

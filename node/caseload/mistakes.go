@@ -169,7 +169,7 @@ func (f *caseTx) takeBackRegistration(why string) error {
 		return casework.Conflict.Because(
 			"case %s came from another balai, so its registration cannot be taken back; close it instead", f.c.Number)
 	}
-	f.c = f.c.AsRegisteredInError()
+	f.c, f.whyAidChanges = f.c.AsRegisteredInError(), why
 	if f.c.State != casework.Closed {
 		// The stay ends on its first day, so that the right person can be given those nights.
 		if err := cmp.Or(f.endStay("", "lainnya"), f.end(f.c.Reason)); err != nil {

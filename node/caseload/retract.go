@@ -80,7 +80,7 @@ func (row RetractionRow) fact(c casework.Case) room.Retracted {
 type NewRetraction struct {
 	Entry  string `json:"entry" doc:"Its id in listEntries"`
 	Reason string `json:"reason" enum:"wrong-person,wrong-content,duplicate"`
-	Why    string `json:"why,omitempty" doc:"More words for the supervisor. They stay at this balai"`
+	Why    string `json:"why,omitempty" doc:"More words for the supervisor. They stay at this balai. Needed for aid in a signed report"`
 	MoveTo string `json:"moveTo,omitempty" doc:"Id or number of the case to which this note or document belongs"`
 }
 
@@ -165,6 +165,9 @@ func (f *caseTx) checkLetterIsVoid(e FileEntry) error {
 
 // retract is for staff of this balai. The caller has checked that they may.
 func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
+	if err := (aidLog{f}).checkRetraction(e, in.Why); err != nil {
+		return RetractionRow{}, err
+	}
 	row := RetractionRow{Why: strings.TrimSpace(in.Why), Visibility: e.visibility, Retraction: revocation.Retraction{
 		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: e.rows, Claim: e.Claim, Reason: in.Reason,
 		By: f.by, Balai: f.cfg.Balai, At: f.now, Moved: strings.TrimSpace(in.MoveTo) != "",
@@ -216,6 +219,9 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal, error) {
 	r, err := f.takeOut(row.Retraction)
 	if err != nil || len(r.held) == 0 || row.Destroyed {
+		return r, err
+	}
+	if err := (aidLog{f}).retracted(r, row); err != nil {
 		return r, err
 	}
 	if row.Until.IsZero() {

@@ -137,7 +137,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 		} else if !changeable(r) {
 			return r, casework.Frozen.Because("this stays as it was offered; write a new record, which follows the case")
 		}
-		s.Item, s.Value = r.Data.Item, r.Data.Value // a session has no fields for them
+		s.Item, s.Value, s.Course = r.Data.Item, r.Data.Value, r.Data.Course // a session has no fields for them
 		if s.Item != "" && s.Amount == 0 {
 			s.Amount, s.Unit = r.Data.Amount, r.Data.Unit
 		}
@@ -151,6 +151,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 		return r, nil
 	}
 	if r, found := casework.First(sameDay, func(r care.Record[care.Service]) bool { return bare(r.Data) && changeable(r) }); found && !in.Again {
+		s.Course = r.Data.Course
 		err := updateRecord(f, table.Services, &r, r.Version, s)
 		return r, err
 	}

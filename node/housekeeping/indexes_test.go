@@ -84,7 +84,7 @@ func (h *history) open(dir string) *run {
 	r.Tasks = waits.Over(r.Cases)
 	f.DB.Watch(r.Tasks.Wrote)
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
-	r.Lists = caselist.New(caselist.Config{Base: conf.Base, Cases: r.Cases, Tasks: r.Tasks, Spread: noSheets})
+	r.Lists = caselist.New(caselist.Config{Base: conf.Base, Cases: r.Cases, Tasks: r.Tasks})
 	r.Reports, err = report.New(report.Config{Base: conf.Base, Spread: noSheets, Calendar: caseload.CalendarOf})
 	h.must(err)
 	return r

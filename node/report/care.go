@@ -113,6 +113,7 @@ func (p period) countCases(t tallies, m *memory, beds []Thing) {
 		t.begin(m.keeps[name], codes...)
 	}
 	countBeds(t, beds, p.countMarks(t, m.cases))
+	t.concludeAid(m.keeps[table.Services])
 	t.conclude("response.hours", median)
 	t.conclude("assessed.on time", share(func(days float64) bool { return int(days) <= p.calendar.Deadlines.Assessment }))
 	t.conclude("functioning", share(func(gained float64) bool { return gained > 0 }))
@@ -152,6 +153,7 @@ var (
 // markCare marks what the records of care say.
 func (k *marker) markCare() {
 	k.services()
+	k.markAid()
 	k.plans()
 	k.provisions()
 	k.stays()

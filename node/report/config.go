@@ -15,13 +15,15 @@ import (
 // Spread writes worksheets as a file: format is csv or xlsx.
 type Spread func(w io.Writer, format string, sheets []Worksheet) error
 
-// Config is what a Service needs. All but Tell is required.
+// Config is what a Service needs. All but BalaiName and Tell is required.
 type Config struct {
 	room.Base
 	Spread Spread
 
 	// Calendar returns the working days and deadlines of the balai.
 	Calendar func(casework.Tx) (care.Calendar, error)
+	// BalaiName says what a balai is called. nil: a file has only its code.
+	BalaiName func(casework.BalaiCode) string
 	// Tell gives a notice to these accounts. nil: nobody is told.
 	Tell func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 }

@@ -32,10 +32,11 @@ func hideSmallCounts(r Report) Report {
 		r.Signed.Reason = ""
 	}
 	r.Figures = slices.Clone(r.Figures)
+	fewGotAid := small(r.Figure(aidPeople).Value) // the total would then tell what one of them got
 	for i := range r.Figures {
 		f := &r.Figures[i]
 		f.List = false
-		if f.Text != "" || small(f.Value) && countsPeople(f.Code) {
+		if f.Text != "" || small(f.Value) && countsPeople(f.Code) || f.Code == aidRupiah && fewGotAid {
 			*f = Figure{Code: f.Code, ByHand: f.ByHand}
 		}
 	}

@@ -150,7 +150,7 @@ func figure(i Indicator, t *tally, entered string) Figure {
 // entered by hand. What comes from care is entered as long as a balai keeps no
 // such records.
 func counted(i Indicator) bool {
-	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan" || i.Source == fromEvents
+	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan" || i.Source == fromEvents || i.Source == fromAid
 }
 
 // fromEvents is the source of figures that a room counts as things happen. No list lies behind them.

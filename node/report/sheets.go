@@ -33,7 +33,7 @@ func (svc *Service) Download(ctx context.Context, by casework.Actor, month Month
 	if err != nil {
 		return File{}, err
 	}
-	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, sheets(r, l))
+	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, append(sheets(r, l), svc.aboutSheet(r, l)))
 }
 
 func (svc *Service) file(name, media, format string, sheets []Worksheet) (File, error) {

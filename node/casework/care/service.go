@@ -50,6 +50,9 @@ type Service struct {
 
 	Item  string `json:"item,omitempty" doc:"What was handed over, such as a wheelchair; amount is its quantity"`
 	Value int64  `json:"value,omitempty" doc:"Of the whole quantity, in whole rupiah"`
+
+	Course ID     `json:"course,omitempty" readOnly:"true" doc:"The course whose attendance this records"`
+	Why    string `json:"why,omitempty" doc:"Why aid is changed; needed once its report is signed. It is kept with the change, not here"`
 }
 
 // Check returns what is wrong with s.
@@ -70,6 +73,8 @@ func (s Service) Check() []casework.Fault {
 		f.Addf("value", "must be 0 to 1,000,000,000,000 rupiah")
 	}
 	f.Text("unit", s.Unit, casework.MaxValue)
+	f.ID("course", string(s.Course))
+	f.Text("why", s.Why, casework.MaxValue)
 	f.Text("remark", s.Remark, casework.MaxText)
 	return f
 }

@@ -116,6 +116,11 @@ func (s *Service) candidates(r *casework.Reader, by casework.Actor, h header, id
 		} else if err != nil {
 			return nil, err
 		}
+		earlier, err := h.earlierAid(r, c)
+		if err != nil {
+			return nil, err
+		}
+		it.GotBefore = len(earlier) > 0
 		list = append(list, &candidate{it, c.Person, c.State != casework.Closed})
 	}
 	return list, nil

@@ -102,6 +102,8 @@ type item struct {
 	Entry    string          `json:"entry,omitempty"`   // the row that the action added
 	Before   assignment      `json:"before,omitzero"`
 	After    assignment      `json:"after,omitzero"`
+
+	GotBefore bool `json:"gotBefore,omitempty"` // at the preview, the person already had the item
 }
 
 type assignment struct {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
@@ -35,6 +36,8 @@ type Batch struct {
 	Groups  [][]casework.CaseID     `json:"groups,omitempty" doc:"For refer: the cases of each letter, for offerGroup or prepare"`
 	Items   []SelectedCase          `json:"items" doc:"One page. Cases with reasons come first"`
 	Next    string                  `json:"next,omitempty"`
+
+	Repeats int `json:"repeats,omitempty" doc:"Ready cases whose person already got the item. They come first among the ready ones"`
 }
 
 // A SelectedCase is one case of a batch.
@@ -43,6 +46,8 @@ type SelectedCase struct {
 	Outcome Outcome         `json:"outcome" enum:"ready,left-out,done,taken-back,kept"`
 	Reasons []string        `json:"reasons,omitempty" doc:"Why it is left out, or could not be taken back"`
 	Worker  casework.UserID `json:"worker,omitempty" doc:"For assign: who gets it"`
+
+	Earlier []care.ReceivedAid `json:"earlier,omitempty" doc:"In a preview of aid: when the person got that item, newest first"`
 }
 
 // read gives f a batch with those of its cases that the user may find now.
@@ -82,10 +87,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id, cursor string,
 		if err != nil {
 			return err
 		}
-		shown, err := listing.Map(page, func(it item) (SelectedCase, error) {
-			card, err := s.cfg.Cases.FindCard(r, by, it.Case)
-			return SelectedCase{Card: card, Outcome: it.Outcome, Reasons: it.Reasons, Worker: it.newWorker()}, err
-		})
+		shown, err := listing.Map(page, func(it item) (SelectedCase, error) { return s.showItem(r, by, h, it) })
 		b.Items, b.Next = shown.Items, shown.Next
 		return err
 	})
@@ -93,7 +95,7 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, id, cursor string,
 }
 
 func (it item) order() listing.Key {
-	return listing.By.First(it.Outcome == Kept).First(it.Outcome == LeftOut).Least(int64(it.Position))
+	return listing.By.First(it.Outcome == Kept).First(it.Outcome == LeftOut).First(it.repeats()).Least(int64(it.Position))
 }
 
 func (it item) newWorker() casework.UserID {
@@ -111,6 +113,9 @@ func summarize(h header, items []item) Batch {
 	var referred []casework.CaseID
 	for _, it := range items {
 		b.Counts[it.Outcome]++
+		if it.repeats() {
+			b.Repeats++
+		}
 		if worker := it.newWorker(); worker != "" {
 			b.Shares[worker]++
 		}

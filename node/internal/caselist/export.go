@@ -18,14 +18,6 @@ import (
 	"serasi/node/report"
 )
 
-// The limits of one workbook, which is made in memory.
-const (
-	maxExportedCases = 10_000
-	maxExportedRows  = 300_000
-)
-
-var errExportTooLarge = casework.Invalid.Because("this is too much for one file: add a filter, or choose a shorter period")
-
 // An exportedCase is what the index knows of a case for the workbook.
 type exportedCase struct {
 	id    casework.CaseID
@@ -41,15 +33,16 @@ type workbook struct {
 	columns []*attribute
 	lines   []casework.Line
 
-	people, services, answers, notes report.Worksheet
+	book                             xlsxBook
+	people, services, answers, notes *xlsxTable
 }
 
 // Export returns a workbook of the matches, their services and their answers. If only names cases, the other matches are
-// left out. Each case needs the permission to export and gets its line in the audit trail. The last sheet lists the refused.
+// left out. Each case needs the permission to export and gets its line in the audit trail. The fourth sheet lists the refused.
 func (s *Service) Export(
 	ctx context.Context, by casework.Actor, q Query, only []casework.CaseID, lang casework.Language,
 ) (report.File, error) {
-	w := &workbook{Service: s, by: by, lang: lang}
+	w := &workbook{Service: s, by: by, lang: lang, book: xlsxBook{maxRows: sheetRows}}
 	var cases []exportedCase
 	err := s.ask(ctx, by, q, lang, "list", func(matches selection) (err error) {
 		if len(only) > 0 {
@@ -79,7 +72,7 @@ func (s *Service) Export(
 		return report.File{}, err
 	}
 	var content bytes.Buffer
-	if err := s.cfg.Spread(&content, "xlsx", []report.Worksheet{w.people, w.services, w.answers, w.notes}); err != nil {
+	if err := w.book.writeTo(&content); err != nil {
 		return report.File{}, fmt.Errorf("write the workbook: %w", err)
 	}
 	return report.File{
@@ -89,28 +82,17 @@ func (s *Service) Export(
 	}, nil
 }
 
-// sheet takes a title and the headings, separated by "|".
-func (w *workbook) sheet(indonesian, english string) report.Worksheet {
+// sheet takes a title and the headings, separated by "|". columns follow these headings.
+func (w *workbook) sheet(indonesian, english string, columns ...*attribute) *xlsxTable {
 	words := strings.Split(label(indonesian, english).In(w.lang), "|")
-	return report.Worksheet{Title: words[0], Columns: words[1:]}
+	for _, a := range columns {
+		words = append(words, a.label.In(w.lang))
+	}
+	return w.book.table(words[0], words[1:])
 }
 
 func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err error) {
-	if matches.cases.GetCardinality() > maxExportedCases {
-		return nil, errExportTooLarge
-	}
 	w.matches = matches
-	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born")
-	w.services = w.sheet(
-		"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
-		"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
-	w.answers = w.sheet(
-		"Jawaban|Nomor kasus|Nama|Tanggal|Formulir|Bagian|Pertanyaan|Jawaban",
-		"Answers|Case number|Name|Date|Form|Section|Question|Answer")
-	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
-	for _, filter := range matches.scope().Filters {
-		w.note("", filter.Label)
-	}
 	var names []string
 	for _, a := range attributes {
 		if a.events != services && a.fromTasks == nil && a.name != Served {
@@ -120,8 +102,16 @@ func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err 
 	if w.columns, err = matches.attributes(append(names, q.Columns...)); err != nil {
 		return nil, err
 	}
-	for _, a := range w.columns {
-		w.people.Columns = append(w.people.Columns, a.label.In(w.lang))
+	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born", w.columns...)
+	w.services = w.sheet(
+		"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
+		"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
+	w.answers = w.sheet(
+		"Jawaban|Nomor kasus|Nama|Tanggal|Formulir|Bagian|Pertanyaan|Jawaban",
+		"Answers|Case number|Name|Date|Form|Section|Question|Answer")
+	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
+	for _, filter := range matches.scope().Filters {
+		w.note("", filter.Label)
 	}
 	order, err := matches.sorted(q.Sort)
 	cells := matches.cells(w.columns)
@@ -139,7 +129,7 @@ func textCells(texts ...string) (cells []report.Cell) {
 }
 
 func (w *workbook) note(number, text string) {
-	w.notes.Rows = append(w.notes.Rows, textCells(number, text))
+	w.notes.add(textCells(number, text))
 }
 
 var (
@@ -182,9 +172,6 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 	for _, section := range sections {
 		w.addAnswers(c, person, section, sightOf(levels))
 	}
-	if len(w.services.Rows)+len(w.answers.Rows) > maxExportedRows {
-		return errExportTooLarge
-	}
 	return err
 }
 
@@ -197,7 +184,7 @@ func (w *workbook) addPerson(c casework.Case, p casework.Person, cells []CaseLis
 			line = append(line, report.TextCell(cell.String()))
 		}
 	}
-	w.people.Rows = append(w.people.Rows, line)
+	w.people.add(line)
 }
 
 func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.Record[care.Service]) {
@@ -210,7 +197,7 @@ func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.
 		component := w.matches.labelOf(fixedAttribute("service"), s.Component)
 		line := textCells(c.Number, p.Name(), string(s.Day), component, s.Activity, s.Item)
 		line = append(line, numberIfAny(float64(s.Amount)), report.TextCell(s.Unit), numberIfAny(float64(s.Value)))
-		w.services.Rows = append(w.services.Rows, line)
+		w.services.add(line)
 	}
 }
 
@@ -221,7 +208,7 @@ func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSect
 	}
 	start := textCells(c.Number, p.Name(), begun.String(), s.form.Title.In(w.lang), s.section.Title.In(w.lang))
 	add := func(question casework.Label, answer report.Cell) {
-		w.answers.Rows = append(w.answers.Rows, slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
+		w.answers.add(slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
 	}
 	open, answer := s.form.Open(s.section, s.answer, sees)
 	for _, field := range open.Fields {

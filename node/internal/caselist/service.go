@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/report"
 	"serasi/node/room"
 	"serasi/node/waits"
 )
@@ -18,9 +17,8 @@ import (
 // Config is what a Service needs. All of it is required.
 type Config struct {
 	room.Base
-	Cases  *caseload.Cases
-	Tasks  *waits.Index
-	Spread report.Spread
+	Cases *caseload.Cases
+	Tasks *waits.Index
 }
 
 // Service holds the use cases. Its methods may be called concurrently.

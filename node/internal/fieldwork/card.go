@@ -20,6 +20,7 @@ const (
 	PhoneLost    Reason = "phone lost"
 	WrongClock   Reason = "clock"
 	DoubtfulDay  Reason = "day"
+	RepeatedAid  Reason = "repeated aid"
 	Duplicate    Reason = "duplicate"
 	AfterErasure Reason = "erasure"      // the node keeps no name of an erased person, so only people can tell
 	FormChanged  Reason = "form changed" // only of entries that an earlier release held back

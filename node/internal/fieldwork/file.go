@@ -98,11 +98,18 @@ func (a *attempt) aroundAddition(tx *casework.Reader, write func() error) error 
 	if err := a.checkUnsettled(tx); err != nil {
 		return err
 	}
+	repeats, err := a.repeatsAid(tx)
+	if err != nil {
+		return err
+	}
 	if err := write(); err != nil {
 		return err
 	}
 	if len(care.DayDoubts(c, a.day(), a.cfg.Now())) > 0 && !a.card.accepts(DoubtfulDay) {
 		return waitError(DoubtfulDay)
+	}
+	if repeats {
+		return waitError(RepeatedAid)
 	}
 	if c.State == casework.HandedOver {
 		if !a.card.Taken {

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
@@ -38,6 +39,8 @@ type WaitingContent struct {
 	Form       forms.Form        `json:"form,omitzero" doc:"In the version that was answered"`
 	Duplicates []caseload.Double `json:"duplicates,omitempty"`
 	Dependants int               `json:"dependants,omitempty" doc:"Entries that are filed or discarded with this new person"`
+
+	Earlier []care.ReceivedAid `json:"earlier,omitempty" doc:"Of aid: when the person got that item, newest first"`
 }
 
 func supervises(by casework.Actor) bool { return slices.Contains(by.Roles, casework.Supervisor) }
@@ -151,6 +154,8 @@ func (s *Service) Content(ctx context.Context, by casework.Actor, id string) (ou
 		out = WaitingContent{WaitingEntry: summary, Entry: entry, Dependants: len(children)}
 		if entry.Kind == KindForm {
 			out.Form, err = formOf(r, card.Case, entry.Form)
+		} else {
+			out.Earlier, err = entry.earlierAid(r, card.Case)
 		}
 		return errors.Join(err, err1, err2, err3)
 	})

@@ -23,13 +23,14 @@ const vocational = "K5"
 type AttendanceList struct {
 	Name   string       `json:"name"`
 	Day    casework.Day `json:"day"`
-	People []Attendee   `json:"people" doc:"The participants whom you help or lead, by name"`
+	People []Attendee   `json:"people" doc:"The participants of that day whom you help or lead, by name"`
 }
 
 // An Attendee is one participant.
 type Attendee struct {
 	Person  caseload.Assisted `json:"person"`
 	Present bool              `json:"present,omitempty" doc:"The service of that day is recorded"`
+	Away    bool              `json:"away,omitempty" doc:"By the roll call, the person was not at the balai that day"`
 }
 
 // Attendance says who came to a course. It leaves alone whoever is in neither list.
@@ -47,12 +48,14 @@ type GroupSession struct {
 	Present   []casework.CaseID `json:"present"`
 }
 
-// A class is a course on one day, with the participants that the user may see.
+// A class is a course on one day, with the participants that the user may see. That of a group session has only its service.
 type class struct {
 	course  workshop.Course
 	isOwn   bool // the user is assigned to it; others must give vocational services to the person
 	service care.Service
 	people  map[casework.CaseID]*caseload.AssistedCase
+
+	formerNames []string // of the course, when these people enrolled
 }
 
 func (r request) class(id care.ID, day casework.Day) (c class, _ error) {
@@ -71,39 +74,67 @@ func (r request) class(id care.ID, day casework.Day) (c class, _ error) {
 	c = class{
 		course:  course,
 		isOwn:   slices.ContainsFunc(own, func(w access.Workplace) bool { return w.ID == id }),
-		service: care.Service{Day: day, Component: vocational, Activity: course.Name},
+		service: care.Service{Day: day, Component: vocational, Activity: course.Name, Course: id},
 		people:  map[casework.CaseID]*caseload.AssistedCase{},
 	}
 	for _, one := range ids {
-		if err := r.addParticipant(c, one); err != nil {
+		if err := r.addParticipant(&c, one); err != nil {
 			return c, err
 		}
 	}
 	return c, nil
 }
 
-func (r request) addParticipant(to class, id casework.CaseID) error {
+func (r request) addParticipant(to *class, id casework.CaseID) error {
 	person, err := r.open(id)
 	if person == nil || err != nil {
 		return err
 	}
 	provisions, err := stored.Rows[care.Record[care.Provision]](r.tx, table.Provisions, id)
-	attends := slices.ContainsFunc(care.CurrentProvisions(provisions), func(p care.Record[care.Provision]) bool {
-		return p.Data.Course == to.course.ID && p.Data.State == care.TrainingAttended
+	day := to.service.Day
+	place, attends := casework.First(care.CurrentProvisions(provisions), func(p care.Record[care.Provision]) bool {
+		return p.Data.Course == to.course.ID && takesPartOn(p.Data, day)
 	})
-	if attends && (to.isOwn || slices.Contains(person.Components(), vocational)) {
+	hadCome := casework.DayOf(person.Case().Opened.In(r.base.Zone)) <= day
+	if attends && hadCome && (to.isOwn || slices.Contains(person.Components(), vocational)) {
 		to.people[id] = person
+		if !slices.Contains(to.formerNames, place.Data.Item) {
+			to.formerNames = append(to.formerNames, place.Data.Item)
+		}
 	}
 	return err
 }
 
-// recorded returns the id of the service that this balai has recorded for the same activity on the same day, or "".
-func (r request) recorded(id casework.CaseID, s care.Service) (care.ID, error) {
+// takesPartOn is true from the day of the enrolment to the day of the result.
+func takesPartOn(p care.Provision, day casework.Day) bool {
+	return p.Asked <= day && (p.State == care.TrainingAttended || day <= cmp.Or(p.Passed, p.Since))
+}
+
+// wasAway is true from the day on which an absence began to the day before the return.
+func (r request) wasAway(id casework.CaseID, day casework.Day) (bool, error) {
+	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, id)
+	return slices.ContainsFunc(stays, func(stay care.Record[care.Stay]) bool {
+		covers := func(a care.Absence) bool { return a.From <= day && (a.Until == "" || day < a.Until) }
+		return stay.Balai == r.base.Balai && stay.Data.Here(day) && slices.ContainsFunc(stay.Data.Away, covers)
+	}), err
+}
+
+// isRecordedBy reports whether a service is that of c. One without a course, as earlier releases wrote them, is known by its name.
+func (c class) isRecordedBy(s care.Service) bool {
+	if s.Day != c.service.Day {
+		return false
+	}
+	if s.Course != "" && c.service.Course != "" {
+		return s.Course == c.service.Course
+	}
+	isCalled := func(name string) bool { return strings.EqualFold(s.Activity, name) }
+	return s.Component == c.service.Component && (isCalled(c.service.Activity) || slices.ContainsFunc(c.formerNames, isCalled))
+}
+
+// recorded returns the id of the service that this balai has recorded for a class, or "".
+func (r request) recorded(id casework.CaseID, c class) (care.ID, error) {
 	all, err := stored.Rows[care.Record[care.Service]](r.tx, table.Services, id)
-	same, _ := casework.First(all, func(x care.Record[care.Service]) bool {
-		d := x.Data
-		return x.Balai == r.base.Balai && d.Day == s.Day && d.Component == s.Component && strings.EqualFold(d.Activity, s.Activity)
-	})
+	same, _ := casework.First(all, func(x care.Record[care.Service]) bool { return x.Balai == r.base.Balai && c.isRecordedBy(x.Data) })
 	return same.ID, cmp.Or(err, r.audit(id))
 }
 
@@ -114,9 +145,10 @@ func (s *Service) Attendance(ctx context.Context, by casework.Actor, id care.ID,
 		out = AttendanceList{Name: c.course.Name, Day: c.service.Day, People: []Attendee{}}
 		for _, one := range c.people {
 			person, err1 := one.Person()
-			service, err2 := r.recorded(one.ID(), c.service)
-			err = cmp.Or(err, err1, err2)
-			out.People = append(out.People, Attendee{Person: person, Present: service != ""})
+			service, err2 := r.recorded(one.ID(), c)
+			away, err3 := r.wasAway(one.ID(), c.service.Day)
+			err = cmp.Or(err, err1, err2, err3)
+			out.People = append(out.People, Attendee{Person: person, Present: service != "", Away: away})
 		}
 		return err
 	})
@@ -139,12 +171,12 @@ func (s *Service) RecordAttendance(ctx context.Context, by casework.Actor, id ca
 			return casework.Faulty(casework.Fault{Field: "day", Words: "the course does not run on that day"})
 		}
 		for _, one := range in.Present {
-			if err := r.markPresent(c.people[one], c.service); err != nil {
+			if err := r.markPresent(c.people[one], c); err != nil {
 				return err
 			}
 		}
 		for _, one := range in.Absent {
-			if err := r.markAbsent(c.people[one], c.service); err != nil {
+			if err := r.markAbsent(c.people[one], c); err != nil {
 				return err
 			}
 		}
@@ -152,21 +184,21 @@ func (s *Service) RecordAttendance(ctx context.Context, by casework.Actor, id ca
 	})
 }
 
-func (r request) markPresent(person *caseload.AssistedCase, s care.Service) error {
+func (r request) markPresent(person *caseload.AssistedCase, c class) error {
 	if person == nil {
 		return notListed("present")
 	}
-	if service, err := r.recorded(person.ID(), s); service != "" || err != nil {
+	if service, err := r.recorded(person.ID(), c); service != "" || err != nil {
 		return err
 	}
-	return person.AddSession(s)
+	return person.AddSession(c.service)
 }
 
-func (r request) markAbsent(person *caseload.AssistedCase, s care.Service) error {
+func (r request) markAbsent(person *caseload.AssistedCase, c class) error {
 	if person == nil {
 		return notListed("absent")
 	}
-	service, err := r.recorded(person.ID(), s)
+	service, err := r.recorded(person.ID(), c)
 	if service == "" || err != nil {
 		return err
 	}
@@ -196,7 +228,7 @@ func (s *Service) RecordGroupSession(ctx context.Context, by casework.Actor, in 
 			if person != nil && !slices.Contains(person.Components(), in.Component) {
 				return casework.Faulty(casework.Fault{Field: "component", Words: "is not a service that your profession gives to all these people"})
 			}
-			if err := r.markPresent(person, service); err != nil {
+			if err := r.markPresent(person, class{service: service}); err != nil {
 				return err
 			}
 		}

@@ -85,7 +85,7 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 }
 
 func (f *caseFile) retract(ctx context.Context, id, reason string) error {
-	saved, err := f.worker().RetractEntry(ctx, f.id, client.NewRetraction{Entry: id, Reason: reason})
+	saved, err := f.worker().RetractEntry(ctx, f.id, client.NewRetraction{Entry: id, Reason: reason, Why: "Salah input."})
 	if err != nil || f.Person.Category == truth.ConfidentialCategory {
 		return err
 	}

@@ -115,6 +115,7 @@ func (v *visit) letterActs(b batch.Batch) (acts []ui.Act) {
 
 func (v *visit) personLine(it batch.SelectedCase) (string, ui.LineProps) {
 	line := ui.LineProps{Note: it.Card.Number, What: words.Dotted(sliceutil.Map(it.Reasons, v.Say)...)}
+	line.What = words.Dotted(line.What, careparts.EarlierAidWords(v.Visit, it.Earlier))
 	if !it.Card.Shut {
 		line.Href = "/kasus/" + string(it.Card.ID)
 	}

@@ -20,7 +20,7 @@ const (
 		listProgrammes listVisits`
 	recordWrites = `addConference editConference addService editService addProvision editProvision
 		addCivilPaper editCivilPaper addHouseholdMember editHouseholdMember addProgramme editProgramme addVisit editVisit
-		listDayDoubts`
+		listDayDoubts listEarlierAid`
 )
 
 // sheetPlaces say where in a tab the records of a kind are listed.
@@ -85,6 +85,12 @@ func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference)
 		v.fillToday(f, k.Inputs)
 		f.Set("month", v.Query("bulan")) // the task of an aftercare visit says which one it is
 	}
+	p.inputs = withoutAidReason(p.inputs, f, row != "")
+	if f.Fault(fieldRepeat) != "" {
+		if p.earlier, err = v.earlierAid(k, f); err != nil {
+			return err
+		}
+	}
 	return v.careForm(p)
 }
 
@@ -102,7 +108,7 @@ func (v *visit) fillToday(f *ui.Form, inputs []careparts.Input) {
 func (v *visit) saveRecord(k careparts.Sheet) error {
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care "+k.Name+" "+string(row), v.CaseID())
-	err := cmp.Or(v.askIfSureOfMember(k, row, f), v.askIfSureOfDay(f))
+	err := cmp.Or(v.askIfSureOfMember(k, row, f), v.askIfSureOfDay(f), v.askIfSureOfAid(k, f))
 	if err == nil {
 		err = k.Save(v.Visit, v.care.Kept(), row, v.Version(), f)
 	}
@@ -121,6 +127,7 @@ type careFormProps struct {
 	both      []web.Difference     // a stale edit: what differs
 	catalogue bool                 // show the services to choose from
 	services  []care.CatalogueLine // careForm reads them for the catalogue
+	earlier   []care.ReceivedAid   // when the person got the item that was typed
 }
 
 // careForm shows a form that can be saved.

@@ -26,7 +26,7 @@ func (v *visit) attendeeOption(p caseload.Assisted) ui.Option {
 	return option
 }
 
-// showAttendance ticks everybody on a new day, so that only the absent take a click.
+// showAttendance ticks everybody who was at the balai on a new day, so that only the absent take a click.
 func (v *visit) showAttendance(f *ui.Form) error {
 	list, err := v.shifts.Attendance(v.Ctx, v.By, v.placeID(), v.paperDay())
 	if err != nil {
@@ -35,8 +35,12 @@ func (v *visit) showAttendance(f *ui.Form) error {
 	recorded := sliceutil.Filter(list.People, func(a shift.Attendee) bool { return a.Present })
 	var options []ui.Option
 	for _, a := range list.People {
-		options = append(options, v.attendeeOption(a.Person))
-		if v.Request.Method != http.MethodPost && (a.Present || len(recorded) == 0) {
+		option := v.attendeeOption(a.Person)
+		if !a.Away || option.Hint == "" || list.Day != v.Today() { // the person's own absence is today's
+			option.Hint = v.WordsIf(a.Away, "house.attendance.away")
+		}
+		options = append(options, option)
+		if v.Request.Method != http.MethodPost && (a.Present || len(recorded) == 0 && !a.Away) {
 			f.Values.Add(fieldPresent, string(a.Person.Case))
 		}
 	}

@@ -103,10 +103,10 @@ func attendanceForm(v *visit, f *ui.Form, day casework.Day, people []ui.Option, 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Filters(v.T("house.day"), v.recentDays(paths.Attendance(v.placeID()))).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
+		}
+		templ_7745c5c3_Err = ui.Filters(v.T("house.day"), v.recentDays(paths.Attendance(v.placeID()))).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		templ_7745c5c3_Err = ui.More("/kursus/"+string(v.placeID()), v.T("course.participants")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {

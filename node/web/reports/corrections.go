@@ -15,6 +15,7 @@ import (
 )
 
 func correctionRoutes(r router) {
+	r.Page("GET /laporan/{bulan}/bantuan", (*visit).aidPage, "listAidChanges", casework.ReadReport)
 	r.Page("GET /laporan/{bulan}/ralat", web.Unfilled((*visit).showCorrection), "listReportChanges", casework.ReadReport)
 	r.Page("POST /laporan/{bulan}/ralat", (*visit).signCorrection, "signReportCorrection", casework.SignReport)
 }

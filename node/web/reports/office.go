@@ -183,6 +183,8 @@ func addedWords(ctx context.Context, code string, value float64) string {
 		return words.T(ctx, "report.adds.days", "n", n)
 	case "functioning":
 		return words.T(ctx, "report.adds.points", "n", n)
+	case "aid.rupiah":
+		return words.Of(ctx).Rupiah(int64(value))
 	}
 	return words.T(ctx, "report.adds.hours", "n", n)
 }

@@ -103,6 +103,7 @@ func awaitsEntries(r report.Report) bool {
 
 func (v *visit) reportLinks(r report.Report) (links parts.NavLinks) {
 	links.Add(v.May(casework.WriteReport), reportPath(r.Month, "/isian"), v.T("report.entries.go"))
+	links.Add(!r.Outside, reportPath(r.Month, "/bantuan"), v.T("aid.changes"))
 	links.Add(true, reportPath(r.Month, "?semua=1"+outsideOf(r)), v.T("report.unfold"))
 	links.Add(true, reportPath(r.Month, "/unduh?bentuk=csv"+outsideOf(r)), v.T("report.csv"))
 	links.Add(v.May(casework.FeedRegister) && r.Month.Length() == report.OneMonth, reportPath(r.Month, "/register"), v.T("register.go"))

@@ -18,33 +18,68 @@ import (
 )
 
 func (a Commands) caseArchive() *cobra.Command {
-	return a.SignedInCommand("archive FOLDER",
+	var job archiveJob
+	command := a.SignedInCommand("archive FOLDER",
 		a.T("Simpan tiap kasus sebagai ZIP yang terbaca tanpa SERASI", "Save every case as a ZIP that is readable without SERASI"),
 		func(ctx context.Context, c *client.Client, args []string) error {
-			return a.WithStepUp(ctx, c, func(c *client.Client) error { return a.archiveAll(ctx, c, args[0]) })
+			job.dir = args[0]
+			for { // a proof of identity lasts five minutes, and a large balai needs several
+				before := job.done
+				err := a.WithStepUp(ctx, c, func(c *client.Client) error { return a.archiveRest(ctx, c, &job) })
+				if !cli.NeedsStepUp(err) || job.done == before {
+					return err
+				}
+				if !a.Interactive() {
+					a.Tell("%s", a.T("Masuk lagi, lalu ulangi dengan --continue.", "Sign in again, then repeat this with --continue."))
+					return err
+				}
+			}
 		})
+	command.Flags().BoolVar(&job.keepSaved, "continue", false,
+		a.T("lewati kasus yang arsipnya sudah ada di folder", "skip the cases whose archive is already in the folder"))
+	return command
 }
 
-// archiveAll goes on after a case that may not be exported, such as a restricted one, and then fails.
-func (a Commands) archiveAll(ctx context.Context, c *client.Client, dir string) error {
-	cards, err := allCards(ctx, c)
-	if err != nil {
-		return err
+// An archiveJob remembers how far it has come, so that it goes on after a new sign-in.
+type archiveJob struct {
+	dir       string
+	keepSaved bool
+	cards     []client.Card
+	done      int
+	refusals  []error
+}
+
+func (job *archiveJob) save(ctx context.Context, c *client.Client, card client.Card) error {
+	// The id keeps two cases apart if a restore has given them one number.
+	path := filepath.Join(job.dir, filepath.Base("kasus-"+card.Number+"-"+card.ID+".zip"))
+	if _, err := os.Stat(path); err == nil && job.keepSaved {
+		return nil
 	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
-	}
-	var refusals []error
-	for _, card := range cards {
-		err := saveArchive(ctx, c, card, dir)
-		if refusesOneCase(err) {
-			a.Tell("%s: %v", card.Number, err)
-			refusals = append(refusals, err)
-		} else if err != nil {
+	return saveArchive(ctx, c, card, path)
+}
+
+// archiveRest goes on after a case that may not be exported, such as a restricted one, and then fails.
+func (a Commands) archiveRest(ctx context.Context, c *client.Client, job *archiveJob) (err error) {
+	if job.done == 0 {
+		if job.cards, err = allCards(ctx, c); err != nil {
 			return err
 		}
 	}
-	saved := len(cards) - len(refusals)
+	if err := os.MkdirAll(job.dir, 0o700); err != nil {
+		return err
+	}
+	for _, card := range job.cards[job.done:] {
+		err := job.save(ctx, c, card)
+		if refusesOneCase(err) {
+			a.Tell("%s: %v", card.Number, err)
+			job.refusals = append(job.refusals, err)
+		} else if err != nil {
+			return err
+		}
+		job.done++
+	}
+	dir, refusals := job.dir, job.refusals
+	saved := len(job.cards) - len(refusals)
 	if saved == 0 && len(refusals) > 0 {
 		return refusals[0]
 	}
@@ -78,13 +113,13 @@ func allCards(ctx context.Context, c *client.Client) (cards []client.Card, err e
 }
 
 // saveArchive streams to the disk, because a case's documents can be larger than the memory.
-func saveArchive(ctx context.Context, c *client.Client, card client.Card, dir string) error {
+func saveArchive(ctx context.Context, c *client.Client, card client.Card, path string) error {
 	content, err := c.ArchiveCase(ctx, card.ID, client.ArchiveCaseInput{Kind: "whole"})
 	if err != nil {
 		return err
 	}
 	defer func() { _ = content.Close() }() // only read
-	partial, err := os.CreateTemp(dir, "incomplete-")
+	partial, err := os.CreateTemp(filepath.Dir(path), "incomplete-")
 	if err != nil {
 		return err
 	}
@@ -92,6 +127,5 @@ func saveArchive(ctx context.Context, c *client.Client, card client.Card, dir st
 	if err := errors.Join(err, partial.Sync(), partial.Close()); err != nil {
 		return errors.Join(err, os.Remove(partial.Name()))
 	}
-	// The id keeps two cases apart if a restore has given them one number.
-	return files.Rename(partial.Name(), filepath.Join(dir, filepath.Base("kasus-"+card.Number+"-"+card.ID+".zip")))
+	return files.Rename(partial.Name(), path)
 }

@@ -2,6 +2,7 @@ package casecmd
 
 import (
 	"context"
+	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
@@ -141,7 +142,7 @@ func (a Commands) caseExport() *cobra.Command {
 		Args:    cobra.MinimumNArgs(1),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.WithStepUp(ctx, c, func(c *client.Client) error {
-				content, err := client.ReadAll(c.ExportCases(ctx, client.CaseExportInput{Filter: a.filterOf(args[1:])}))
+				content, err := client.ReadAll(patient(c).ExportCases(ctx, client.CaseExportInput{Filter: a.filterOf(args[1:])}))
 				if err != nil {
 					return err
 				}
@@ -153,4 +154,20 @@ func (a Commands) caseExport() *cobra.Command {
 			})
 		}),
 	}
+}
+
+// patient returns a client that waits for an answer however long it takes. The node sends a workbook only when all of it is made.
+func patient(c *client.Client) *client.Client {
+	if c.HTTP == nil {
+		return c
+	}
+	usual, ok := c.HTTP.Transport.(*http.Transport)
+	if !ok {
+		return c
+	}
+	transport := usual.Clone()
+	transport.ResponseHeaderTimeout = 0
+	slow := *c
+	slow.HTTP = &http.Client{Transport: transport}
+	return &slow
 }

@@ -77,6 +77,8 @@ func (t *tally) countEvent(e *Episode, event Event) {
 		t.figures[component]++
 		t.isFirst(e.Person, component) // the national totals count people
 		t.addOnceIf(true, e.Person, baseCodes[event.Base])
+		t.figures["aid.rupiah"] += float64(event.Rupiah)
+		t.addOnceIf(event.Rupiah > 0, e.Person, "aid.people")
 		t.addOnceIf(event.Activity == FamilyTracing, e.Person, "traced")
 	}
 }

@@ -73,6 +73,7 @@ var Sheets = []Sheet{
 		{Name: "amount", Kind: InNumber, Optional: true, Unfolded: true},
 		{Name: "unit", Optional: true, Unfolded: true, Beside: true},
 		{Name: "value", Kind: InNumber, Label: "service.value", Optional: true, Unfolded: true, Beside: true},
+		{Name: "why", Label: "service.why", Optional: true, Unfolded: true},
 		{Name: "provider", Optional: true, Shown: true},
 		{Name: "partner", Optional: true},
 		{Name: "remark", Kind: InText, Optional: true},

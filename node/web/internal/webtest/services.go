@@ -139,10 +139,9 @@ func NewServices(t *testing.T) *Services {
 	r.openCases()
 	r.openLetters(guard)
 	r.Lists = caselist.New(caselist.Config{
-		Base:   room.Base{Guard: guard, Clock: r.Clock, NewID: r.NewID, Balai: "SRK", Zone: WIB},
-		Cases:  r.Cases,
-		Tasks:  r.Waits,
-		Spread: exchange.WriteSheets,
+		Base:  room.Base{Guard: guard, Clock: r.Clock, NewID: r.NewID, Balai: "SRK", Zone: WIB},
+		Cases: r.Cases,
+		Tasks: r.Waits,
 	})
 	var err error
 	r.Reports, err = report.New(report.Config{
