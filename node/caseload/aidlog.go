@@ -14,7 +14,7 @@ import (
 )
 
 // An aidLog keeps each change of the aid that this balai gave in a case. Every way to change aid passes it:
-// saveRecord, a retraction and its undo, and a registration that is taken back.
+// saveRecord, Settle, a retraction and its undo, and a registration that is taken back.
 type aidLog struct{ f *caseTx }
 
 type serviceRecord = care.Record[care.Service]
@@ -104,23 +104,24 @@ func (l aidLog) beforeSaving(next serviceRecord) error {
 	if err != nil || !l.counts(was) && !l.counts(next) {
 		return err
 	}
-	change := care.AidChange{
-		Service: next.ID, Why: l.f.whyAidChanges, After: care.AidVersion{AidFacts: next.Data.AidFacts(), By: l.f.by, At: l.f.now},
+	if was.ID == "" {
+		return l.entered(next)
 	}
-	if was.ID != "" {
-		return l.edited(was, change)
-	}
-	// A late entry needs no reason: phones deliver them, and nothing is overwritten.
-	signed, err := isReportSigned(l.f.tx, next.Data.Day)
+	return l.edited(was, next)
+}
+
+// entered logs a new service only if it is late. That needs no reason: phones deliver such entries, and nothing is overwritten.
+func (l aidLog) entered(service serviceRecord) error {
+	signed, err := isReportSigned(l.f.tx, service.Data.Day)
 	if err != nil || !signed {
 		return err
 	}
-	change.Kind = care.AidAdded
-	return l.add(change)
+	return l.addWhole(service, care.AidAdded)
 }
 
-func (l aidLog) edited(was serviceRecord, change care.AidChange) (err error) {
-	change.Kind = care.AidEdited
+func (l aidLog) edited(was, next serviceRecord) (err error) {
+	change := care.AidChange{Service: next.ID, Kind: care.AidEdited, Why: l.f.whyAidChanges}
+	change.After = care.AidVersion{AidFacts: next.Data.AidFacts(), By: l.f.by, At: l.f.now}
 	if change.Before, err = l.versionOf(was); err != nil {
 		return err
 	}
@@ -224,7 +225,7 @@ func putServiceBack(f *caseTx, h heldRow) error {
 	return aidLog{f}.addWhole(service, care.AidRestored)
 }
 
-// addWhole says that an unchanged service has begun or ceased to count.
+// addWhole says that a whole service has begun or ceased to count.
 func (l aidLog) addWhole(service serviceRecord, kind care.AidChangeKind) error {
 	if !l.counts(service) {
 		return nil
@@ -234,10 +235,13 @@ func (l aidLog) addWhole(service serviceRecord, kind care.AidChangeKind) error {
 		return err
 	}
 	change := care.AidChange{Service: service.ID, Kind: kind, Why: l.f.whyAidChanges}
-	if kind == care.AidRestored {
-		change.After = version
-	} else {
+	if kind == care.AidVoided {
 		change.Before = version
+	} else {
+		change.After = version
+	}
+	if kind == care.AidRestored { // an undo leaves the typed words where they were before, and nowhere else
+		change = change.WithoutText()
 	}
 	return l.add(change)
 }

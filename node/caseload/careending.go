@@ -66,6 +66,9 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
 				return err
 			}
+			if err := (aidLog{f}).entered(given); err != nil {
+				return err
+			}
 		}
 		r := newRecord(f, in.Record())
 		if err := put(f.tx, table.Discharges, id, string(r.ID), r); err != nil {

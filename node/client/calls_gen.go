@@ -499,6 +499,12 @@ func (c *Client) JudgeDouble(ctx context.Context, id string, other string, in Ju
 	return call[PairDecision](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/doubles/" + segment(other), Body: in})
 }
 
+// ListEarlierAid calls POST /api/v1/cases/{id}/earlier-aid.
+// When the person got an item, in any spelling and any of their cases that you may read. Ask before addService, which refuses none.
+func (c *Client) ListEarlierAid(ctx context.Context, id string, in ListEarlierAidInput) (Page[ReceivedAid], error) {
+	return call[Page[ReceivedAid]](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/earlier-aid", Body: in})
+}
+
 // GetEnding calls GET /api/v1/cases/{id}/ending.
 // How a case ended, and the visits since.
 func (c *Client) GetEnding(ctx context.Context, id string) (CareFile, error) {
@@ -2915,6 +2921,12 @@ func (c *Client) ListReports(ctx context.Context, q ListReportsQuery) (Page[Mont
 // The report (form F12) of a month, quarter or year: as last signed, with corrections since, or live.
 func (c *Client) GetReport(ctx context.Context, month string, q GetReportQuery) (Report, error) {
 	return call[Report](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month), Query: values(q)})
+}
+
+// ListAidChanges calls GET /api/v1/reports/{month}/aid-changes.
+// The rupiah of a period as signed and today, and how its aid was changed, 25 a page.
+func (c *Client) ListAidChanges(ctx context.Context, month string, q ListAidChangesQuery) (AidAudit, error) {
+	return call[AidAudit](ctx, c, Request{Method: "GET", Path: "/api/v1/reports/" + segment(month) + "/aid-changes", Query: values(q)})
 }
 
 // ListReportChanges calls GET /api/v1/reports/{month}/changes.

@@ -137,6 +137,29 @@ type AgreementScan struct {
 	At    time.Time `json:"at"`
 }
 
+// AidAudit is the schema AidAudit of the OpenAPI document.
+type AidAudit struct {
+	Today       int64             `json:"today"`            // Rupiah as the files stand
+	Signed      *int64            `json:"signed,omitempty"` // Rupiah in the newest signed revision, if that has the figure
+	Unexplained int64             `json:"unexplained"`      // The part of today minus signed that no change accounts for, as after an erasure
+	Items       []ChangedAid      `json:"items"`
+	Next        string            `json:"next,omitempty"`
+	Total       int               `json:"total"`
+	Staff       map[string]string `json:"staff,omitempty"` // The names of the accounts on this page, closed ones too
+}
+
+// AidVersion is the schema AidVersion of the OpenAPI document.
+type AidVersion struct {
+	Day       string    `json:"day"`
+	Component string    `json:"component"`
+	Item      string    `json:"item,omitempty"` // Only for readers of the case, and not of an entry that was entered in error
+	Amount    int       `json:"amount,omitempty"`
+	Unit      string    `json:"unit,omitempty"` // Given like item
+	Value     int64     `json:"value"`          // In whole rupiah
+	By        string    `json:"by,omitempty"`
+	At        time.Time `json:"at"`
+}
+
 // Ailment is the schema Ailment of the OpenAPI document.
 type Ailment struct {
 	Code     string    `json:"code"` // Fixed name of the check, for programs
@@ -485,13 +508,14 @@ type Attendance struct {
 type AttendanceList struct {
 	Name   string     `json:"name"`
 	Day    string     `json:"day"`
-	People []Attendee `json:"people"` // The participants whom you help or lead, by name
+	People []Attendee `json:"people"` // The participants of that day whom you help or lead, by name
 }
 
 // Attendee is the schema Attendee of the OpenAPI document.
 type Attendee struct {
 	Person  Assisted `json:"person"`
 	Present bool     `json:"present,omitempty"` // The service of that day is recorded
+	Away    bool     `json:"away,omitempty"`    // By the roll call, the person was not at the balai that day
 }
 
 // AttributeValue is the schema AttributeValue of the OpenAPI document.
@@ -591,6 +615,7 @@ type Batch struct {
 	Groups   [][]string     `json:"groups,omitempty"` // For refer: the cases of each letter, for offerGroup or prepare
 	Items    []SelectedCase `json:"items"`            // One page. Cases with reasons come first
 	Next     string         `json:"next,omitempty"`
+	Repeats  int            `json:"repeats,omitempty"` // Ready cases whose person already got the item. They come first among the ready ones
 }
 
 // BatchInput is the schema BatchInput of the OpenAPI document.
@@ -1078,6 +1103,20 @@ type ChainStep struct {
 	By   string    `json:"by"` // A name
 	At   time.Time `json:"at"`
 	Why  string    `json:"why,omitempty"` // Set if it was sent back to its writer
+}
+
+// ChangedAid is the schema ChangedAid of the OpenAPI document.
+type ChangedAid struct {
+	Kind         string      `json:"kind"`
+	At           time.Time   `json:"at"`
+	By           string      `json:"by,omitempty"`
+	Before       *AidVersion `json:"before,omitempty"`       // Absent if the aid did not count before
+	After        *AidVersion `json:"after,omitempty"`        // Absent if the aid counts no more
+	Difference   int64       `json:"difference"`             // What it adds to the rupiah of the period
+	AfterSigning bool        `json:"afterSigning,omitempty"` // The period had been signed at least once
+	Reason       string      `json:"reason,omitempty"`       // Of a retraction: wrong-person, wrong-content or duplicate
+	Why          string      `json:"why,omitempty"`
+	Card         *Card       `json:"card,omitempty"`
 }
 
 // ChangedCase is the schema ChangedCase of the OpenAPI document.
@@ -4055,6 +4094,12 @@ type LinkedAccount struct {
 	Expires time.Time    `json:"expires"`
 }
 
+// ListAidChangesQuery is the query of [Client.ListAidChanges].
+type ListAidChangesQuery struct {
+	AfterSigning string `url:"afterSigning"` // true: only changes after the period was first signed
+	Cursor       string `url:"cursor"`       // next of the page before
+}
+
 // ListBatchesQuery is the query of [Client.ListBatches].
 type ListBatchesQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
@@ -4121,6 +4166,11 @@ type ListDevicesQuery struct {
 type ListDocumentsQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
+}
+
+// ListEarlierAidInput is the schema EarlierAidInBody of the OpenAPI document.
+type ListEarlierAidInput struct {
+	Item string `json:"item"` // Or the activity, for aid that has a value and no item
 }
 
 // ListEntriesQuery is the query of [Client.ListEntries].
@@ -5036,7 +5086,7 @@ type NewRetraction struct {
 	Entry  string `json:"entry"`            // Its id in listEntries
 	MoveTo string `json:"moveTo,omitempty"` // Id or number of the case to which this note or document belongs
 	Reason string `json:"reason"`
-	Why    string `json:"why,omitempty"` // More words for the supervisor. They stay at this balai
+	Why    string `json:"why,omitempty"` // More words for the supervisor. They stay at this balai. Needed for aid in a signed report
 }
 
 // NewSectionRequest is the schema NewSectionRequest of the OpenAPI document.
@@ -6240,6 +6290,16 @@ type ReceiptList struct {
 	Separate []string      `json:"separate,omitempty"` // Confidential or restricted cases. Ask for the sheet of each with case
 }
 
+// ReceivedAid is the schema ReceivedAid of the OpenAPI document.
+type ReceivedAid struct {
+	Entry  string `json:"entry"`  // The id of the service, or of the device that was handed over
+	Number string `json:"number"` // Of the case that has the entry
+	Balai  string `json:"balai"`
+	Day    string `json:"day"`
+	Item   string `json:"item"`
+	Value  int64  `json:"value,omitempty"`
+}
+
 // RecordAllergies is the schema RecordAllergies of the OpenAPI document.
 type RecordAllergies struct {
 	ID      string    `json:"id"`
@@ -7033,10 +7093,11 @@ type SectionView struct {
 
 // SelectedCase is the schema SelectedCase of the OpenAPI document.
 type SelectedCase struct {
-	Card    Card     `json:"card"`
-	Outcome string   `json:"outcome"`
-	Reasons []string `json:"reasons,omitempty"` // Why it is left out, or could not be taken back
-	Worker  string   `json:"worker,omitempty"`  // For assign: who gets it
+	Card    Card          `json:"card"`
+	Outcome string        `json:"outcome"`
+	Reasons []string      `json:"reasons,omitempty"` // Why it is left out, or could not be taken back
+	Worker  string        `json:"worker,omitempty"`  // For assign: who gets it
+	Earlier []ReceivedAid `json:"earlier,omitempty"` // In a preview of aid: when the person got that item, newest first
 }
 
 // SentBack is the schema SentBack of the OpenAPI document.
@@ -7086,8 +7147,10 @@ type Service struct {
 	Amount    int    `json:"amount,omitempty"`
 	Unit      string `json:"unit,omitempty"`
 	Remark    string `json:"remark,omitempty"`
-	Item      string `json:"item,omitempty"`  // What was handed over, such as a wheelchair; amount is its quantity
-	Value     int64  `json:"value,omitempty"` // Of the whole quantity, in whole rupiah
+	Item      string `json:"item,omitempty"`   // What was handed over, such as a wheelchair; amount is its quantity
+	Value     int64  `json:"value,omitempty"`  // Of the whole quantity, in whole rupiah
+	Course    string `json:"course,omitempty"` // The course whose attendance this records
+	Why       string `json:"why,omitempty"`    // Why aid is changed; needed once its report is signed. It is kept with the change, not here
 }
 
 // ServiceSession is the schema ServiceSession of the OpenAPI document.
@@ -8133,21 +8196,22 @@ type Vitals struct {
 
 // WaitingContent is the schema WaitingContent of the OpenAPI document.
 type WaitingContent struct {
-	ID         string     `json:"id"`
-	Kind       string     `json:"kind"`
-	Writer     string     `json:"writer"` // Name of who wrote it
-	Case       string     `json:"case,omitempty"`
-	Number     string     `json:"number,omitempty"`
-	Name       string     `json:"name,omitempty"`
-	Parent     string     `json:"parent,omitempty"` // The waiting entry that registers its person
-	At         time.Time  `json:"at"`               // When it happened. With the reason clock, this is an estimate
-	Danger     bool       `json:"danger,omitempty"`
-	Reason     string     `json:"reason"`           // Such as duplicate, newer answers, clock, writer left or refused
-	Faults     []Fault    `json:"faults,omitempty"` // Why its use case refused it
-	Entry      FieldEntry `json:"entry"`
-	Form       Form       `json:"form,omitzero"` // In the version that was answered
-	Duplicates []Double   `json:"duplicates,omitempty"`
-	Dependants int        `json:"dependants,omitempty"` // Entries that are filed or discarded with this new person
+	ID         string        `json:"id"`
+	Kind       string        `json:"kind"`
+	Writer     string        `json:"writer"` // Name of who wrote it
+	Case       string        `json:"case,omitempty"`
+	Number     string        `json:"number,omitempty"`
+	Name       string        `json:"name,omitempty"`
+	Parent     string        `json:"parent,omitempty"` // The waiting entry that registers its person
+	At         time.Time     `json:"at"`               // When it happened. With the reason clock, this is an estimate
+	Danger     bool          `json:"danger,omitempty"`
+	Reason     string        `json:"reason"`           // Such as duplicate, newer answers, clock, writer left or refused
+	Faults     []Fault       `json:"faults,omitempty"` // Why its use case refused it
+	Entry      FieldEntry    `json:"entry"`
+	Form       Form          `json:"form,omitzero"` // In the version that was answered
+	Duplicates []Double      `json:"duplicates,omitempty"`
+	Dependants int           `json:"dependants,omitempty"` // Entries that are filed or discarded with this new person
+	Earlier    []ReceivedAid `json:"earlier,omitempty"`    // Of aid: when the person got that item, newest first
 }
 
 // WaitingEntry is the schema WaitingEntry of the OpenAPI document.

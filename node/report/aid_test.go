@@ -146,7 +146,7 @@ func TestEveryWayToChangeSignedAidIsAccountedFor(t *testing.T) {
 	w.must(err)
 	c = w.did(w.cases.TakeBackRegistration(ctx, head, c.ID, now.Case.Version, "terdaftar dua kali"))
 	w.audit(auditor, "2026-01", 0, care.AidVoided)
-	w.did(w.cases.TakeBackClosure(ctx, head, c.ID, c.Version, ""))
+	w.did(w.cases.TakeBackClosure(ctx, worker, c.ID, c.Version, ""))
 	w.audit(auditor, "2026-01", 1_300_000, care.AidRestored)
 
 	w.put(func(tx casework.Tx) error { return tx.Delete(table.Services, string(c.ID), string(aid.ID)) })

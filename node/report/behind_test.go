@@ -118,7 +118,6 @@ func everyFigureOpensItsList(w *world, least int) {
 		case i.Source == "event" && !f.List: // what it counts is deleted, so it must offer no list
 		case err != nil || !f.List:
 			w.Errorf("%s opens no list: %v", f.Code, err)
-		case i.Unit == "rupiah": // a sum, not a count: TestSignedAidCanBeAudited adds up its list
 		case i.Unit != "%" && i.Unit != "jam" && b.Total != int(f.Value):
 			w.Errorf("%s is %v, behind it stand %d", f.Code, f.Value, b.Total)
 		case (i.Unit == "%" || i.Unit == "jam") && b.Total == 0:

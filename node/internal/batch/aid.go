@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"errors"
 	"slices"
 
 	"serasi/node/caseload"
@@ -22,7 +23,11 @@ func (h header) earlierAid(r *casework.Reader, c casework.Case) ([]care.Received
 }
 
 // checkAidIsNew catches a colleague's batch for the same aid, however it was spelled.
-func checkAidIsNew(r *casework.Reader, c casework.Case, s care.Service) error {
+func checkAidIsNew(tx casework.Tx, c casework.Case, s care.Service) error {
+	r, isReader := tx.(*casework.Reader)
+	if !isReader {
+		return errors.New("aid was checked outside a use case")
+	}
 	earlier, err := caseload.EarlierAid(r, c, s.AidItem())
 	if slices.ContainsFunc(earlier, func(aid care.ReceivedAid) bool { return aid.Day == s.Day && aid.Value == s.Value }) {
 		return errHasAid

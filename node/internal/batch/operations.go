@@ -19,7 +19,7 @@ import (
 type operation struct {
 	do, undo func(step, context.Context) error
 	// The checks run first, in the same transaction. They leave out what a user should decide case by case. Both may be nil.
-	check, checkUndo func(step, *casework.Reader, casework.Case) error
+	check, checkUndo func(step, casework.Tx, casework.Case) error
 
 	adds      table.Name // gets one row for each case, if the action makes entries
 	perPerson bool       // a person with two selected cases gets it once
@@ -70,7 +70,7 @@ func (s step) addService(ctx context.Context) error {
 	return err
 }
 
-func (s step) checkService(tx *casework.Reader, c casework.Case) error {
+func (s step) checkService(tx casework.Tx, c casework.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Service.Day, s.cfg.Now()); len(doubts) > 0 {
 		return casework.Faulty(casework.Fault{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
@@ -85,7 +85,7 @@ func (s step) addVisit(ctx context.Context) error {
 	return err
 }
 
-func (s step) checkVisit(tx *casework.Reader, c casework.Case) error {
+func (s step) checkVisit(tx casework.Tx, c casework.Case) error {
 	if c.Died != "" {
 		return errDied
 	}
@@ -106,7 +106,7 @@ func (s step) enrol(ctx context.Context) error {
 	return err
 }
 
-func (step) checkInCare(_ *casework.Reader, c casework.Case) error {
+func (step) checkInCare(_ casework.Tx, c casework.Case) error {
 	switch {
 	case c.Died != "":
 		return errDied
@@ -125,8 +125,8 @@ func (s step) retract(ctx context.Context) error {
 }
 
 // unchanged keeps an entry that somebody has corrected or completed since.
-func unchanged(t table.Name) func(step, *casework.Reader, casework.Case) error {
-	return func(s step, tx *casework.Reader, _ casework.Case) error {
+func unchanged(t table.Name) func(step, casework.Tx, casework.Case) error {
+	return func(s step, tx casework.Tx, _ casework.Case) error {
 		record, err := stored.Row[care.Record[struct{}]](tx, t, s.Case, s.Entry)
 		if record.Version > 1 {
 			return casework.Conflict.Because("this entry was changed afterwards; take it back in the case itself")
@@ -145,7 +145,7 @@ func (s step) withdraw(ctx context.Context) error {
 	return s.cfg.Proposals.Answer(ctx, s.by, s.Entry, answer)
 }
 
-func (s step) checkUnsigned(tx *casework.Reader, _ casework.Case) error {
+func (s step) checkUnsigned(tx casework.Tx, _ casework.Case) error {
 	nomination, err := stored.Row[programme.Nomination](tx, table.Nominees, s.Case, s.Entry)
 	if nomination.State == programme.Sent {
 		return casework.Conflict.Because("the letter is signed already; withdraw the person on the page of the proposal")
@@ -158,7 +158,7 @@ func (s step) discharge(ctx context.Context) error {
 	return err
 }
 
-func (s step) checkClosure(tx *casework.Reader, c casework.Case) error {
+func (s step) checkClosure(tx casework.Tx, c casework.Case) error {
 	if err := cmp.Or(c.Editable(), s.checkInCare(tx, c)); err != nil {
 		return err
 	}
@@ -170,7 +170,7 @@ func (s step) reopen(ctx context.Context) error {
 	return err
 }
 
-func (s step) checkReferral(_ *casework.Reader, c casework.Case) error {
+func (s step) checkReferral(_ casework.Tx, c casework.Case) error {
 	if c.Died != "" {
 		return errDied
 	}

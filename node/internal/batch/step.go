@@ -86,9 +86,7 @@ func (s step) revert(r *casework.Reader, action string, write func() error) (ite
 	return next, write()
 }
 
-func (s step) precheck(
-	r *casework.Reader, action string, check func(step, *casework.Reader, casework.Case) error, write func() error,
-) error {
+func (s step) precheck(r *casework.Reader, action string, check func(step, casework.Tx, casework.Case) error, write func() error) error {
 	c, err := r.Case(PermissionOf(action), s.Case)
 	if err != nil {
 		return cmp.Or(write(), err) // the use case's own refusal names the case in the audit trail

@@ -82,27 +82,15 @@ func (s *Service) Export(
 	}, nil
 }
 
-// sheet takes a title and the headings, separated by "|". columns follow these headings.
-func (w *workbook) sheet(indonesian, english string, columns ...*attribute) *xlsxTable {
+// sheet takes a title and the headings, separated by "|".
+func (w *workbook) sheet(indonesian, english string) *xlsxTable {
 	words := strings.Split(label(indonesian, english).In(w.lang), "|")
-	for _, a := range columns {
-		words = append(words, a.label.In(w.lang))
-	}
 	return w.book.table(words[0], words[1:])
 }
 
 func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err error) {
 	w.matches = matches
-	var names []string
-	for _, a := range attributes {
-		if a.events != services && a.fromTasks == nil && a.name != Served {
-			names = append(names, a.name)
-		}
-	}
-	if w.columns, err = matches.attributes(append(names, q.Columns...)); err != nil {
-		return nil, err
-	}
-	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born", w.columns...)
+	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born")
 	w.services = w.sheet(
 		"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
 		"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
@@ -112,6 +100,18 @@ func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err 
 	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
 	for _, filter := range matches.scope().Filters {
 		w.note("", filter.Label)
+	}
+	var names []string
+	for _, a := range attributes {
+		if a.events != services && a.fromTasks == nil && a.name != Served {
+			names = append(names, a.name)
+		}
+	}
+	if w.columns, err = matches.attributes(append(names, q.Columns...)); err != nil {
+		return nil, err
+	}
+	for _, a := range w.columns {
+		w.people.columns = append(w.people.columns, a.label.In(w.lang))
 	}
 	order, err := matches.sorted(q.Sort)
 	cells := matches.cells(w.columns)

@@ -55,11 +55,12 @@ type xlsxBook struct {
 type xlsxTable struct {
 	book    *xlsxBook
 	title   string
-	columns []string
+	columns []string // may grow until the first row is added
 	sheet   *xlsxSheet
 }
 
 type xlsxSheet struct {
+	table    *xlsxTable
 	name     string
 	rows     int
 	packed   bytes.Buffer
@@ -83,21 +84,29 @@ func (b *xlsxBook) fail(err error) {
 }
 
 func (t *xlsxTable) beginSheet() {
-	s := &xlsxSheet{name: t.title}
+	s := &xlsxSheet{table: t, name: t.title}
 	if n := len(t.book.sheets); n > 0 {
 		s.name += " " + strconv.Itoa(n+1)
 	}
 	s.packer, _ = flate.NewWriter(&s.packed, flate.DefaultCompression) // fails only for an unknown level
 	t.sheet, t.book.sheets = s, append(t.book.sheets, s)
+}
+
+// addHeading does nothing the second time.
+func (s *xlsxSheet) addHeading() error {
+	if s.rows > 0 {
+		return nil
+	}
 	fmt.Fprintf(&s.line, `%s<worksheet%s><cols><col min="1" max="%d" width="22" customWidth="1"/></cols><sheetData>`,
-		xml.Header, mainXMLNS, len(t.columns))
-	t.book.fail(s.addRow(textCells(t.columns...), headingStyle))
+		xml.Header, mainXMLNS, len(s.table.columns))
+	return s.addRow(textCells(s.table.columns...), headingStyle)
 }
 
 func (t *xlsxTable) add(row []report.Cell) {
 	if t.sheet.rows == t.book.maxRows {
 		t.beginSheet()
 	}
+	t.book.fail(t.sheet.addHeading())
 	t.book.fail(t.sheet.addRow(row, textStyle))
 }
 
@@ -153,6 +162,9 @@ func (s *xlsxSheet) pack() error {
 }
 
 func (s *xlsxSheet) writeTo(archive *zip.Writer, path string) error {
+	if err := s.addHeading(); err != nil {
+		return err
+	}
 	s.line.WriteString(`</sheetData></worksheet>`)
 	if err := s.pack(); err != nil {
 		return err

@@ -78,7 +78,9 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 		return c.corrected("a service in the wrong case", event.Day, addWrong(other, event.Day), addAndRetract(other, "wrong-person"))
 	case isFirst && f.mistake == ServiceOnWrongDay: // last year's number
 		return c.corrected("a misdated service", event.Day, addWrong(f, event.Day-365), func(ctx context.Context) error {
-			return errOf(f.worker().EditService(ctx, f.id, wrong.ID, wrong.Version, serviceOf(event)))
+			right := serviceOf(event)
+			right.Why = "Salah tahun."
+			return errOf(f.worker().EditService(ctx, f.id, wrong.ID, wrong.Version, right))
 		})
 	}
 	return []entry{c.oftenLate("service", event.Day, add)}

@@ -39,5 +39,5 @@ func TestTheFormSaysWhenThePersonGotTheItemAndAsksWhySignedAidChanges(t *testing
 	w.See(w.Get(edit), `name="why"`)
 	refused(w.Post(edit, aid("Kursi Roda anak", "950.000", "_versi", "1")...), "tulis alasan perubahannya")
 	w.Post(edit, aid("Kursi Roda anak", "950.000", "_versi", "1", "why", "sesuai nota")...)
-	w.See(w.Get("/kasus/"+string(c.ID)+"/riwayat"), "Bantuan diralat: Rp900.000 (2026-11-22) menjadi Rp950.000")
+	w.See(w.Get("/kasus/"+string(c.ID)), "Bantuan diralat: Rp900.000 (2026-11-22) menjadi Rp950.000")
 }

@@ -22,5 +22,6 @@ func TestThePageSaysWhichAidChangedAfterSigning(t *testing.T) {
 	w.OK(err)
 	w.See(w.Get(at), at+"/bantuan", "Nilai bantuan (Rp)")
 	w.See(w.Get(at+"/bantuan?setelah=1"), "Rp650.000 · Kasur", "Rp65.000.000 · Motor", "Rp64.350.000", "Salah barang", c.Number)
+	w.See(w.Get(at+"/bantuan"), "Perubahan bantuan, Oktober 2026")
 	w.See(w.Get(at+"/daftar?angka=aid.rupiah"), "Rp650.000")
 }
