@@ -74,7 +74,10 @@ func (s step) checkService(tx casework.Tx, c casework.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Service.Day, s.cfg.Now()); len(doubts) > 0 {
 		return casework.Faulty(casework.Fault{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
-	return checkIsNew(tx, table.Services, c.ID, *s.in.Service)
+	if err := checkIsNew(tx, table.Services, c.ID, *s.in.Service); err != nil {
+		return err
+	}
+	return checkAidIsNew(tx, c, *s.in.Service)
 }
 
 func (s step) addVisit(ctx context.Context) error {
@@ -115,6 +118,9 @@ func (step) checkInCare(_ casework.Tx, c casework.Case) error {
 
 func (s step) retract(ctx context.Context) error {
 	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent})
+	if slices.Contains(casework.Faults(err), caseload.AidNeedsReason) {
+		return errSignedAid
+	}
 	return err
 }
 

@@ -82,7 +82,9 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 		return c.corrected("a service in the wrong case", event.Day, addWrong(other, event.Day), addAndRetract(other, "wrong-person"))
 	case isFirst && f.mistake == ServiceOnWrongDay: // last year's number
 		return c.corrected("a misdated service", event.Day, addWrong(f, event.Day-365), func(ctx context.Context) error {
-			return errOf(f.worker().EditService(ctx, f.id, wrong.ID, wrong.Version, serviceOf(event)))
+			right := serviceOf(event)
+			right.Why = "Salah tahun."
+			return errOf(f.worker().EditService(ctx, f.id, wrong.ID, wrong.Version, right))
 		})
 	}
 	return []entry{c.oftenLate("service", event.Day, add)}
@@ -105,7 +107,7 @@ func (f *caseFile) mistypedEntries(event truth.Event) []entry {
 
 // retract takes an entry back, and has the supervisor check that.
 func (f *caseFile) retract(ctx context.Context, id, reason string) error {
-	saved, err := f.worker().RetractEntry(ctx, f.id, client.NewRetraction{Entry: id, Reason: reason})
+	saved, err := f.worker().RetractEntry(ctx, f.id, client.NewRetraction{Entry: id, Reason: reason, Why: "Salah input."})
 	if err != nil || f.Person.Category == truth.ConfidentialCategory {
 		return err
 	}
