@@ -54,7 +54,7 @@ LONG_DOORS := TestEveryPage|TestNoPageOffersWhatMustBeRefused|TestGoInstallFromA
 LONG_DOORS := $(LONG_DOORS)|TestABalaiMovesInWith600Clients|TestSixtyCasesAreSharedOutInEightClicks|TestAidToFortyPeopleTakesTwelveClicks
 LONG_DOORS := $(LONG_DOORS)|TestAGroupOf15FromAnswerToArrivalInFewClicks|TestTheShiftOfAHouse|TestEveryActionOnASelection
 LONG_DOORS := $(LONG_DOORS)|TestTenOrdinaryQuestionsTakeFewClicks|TestBothHeadsApproveAMerger|TestASupervisorEditsForms
-LONG_DOORS := $(LONG_DOORS)|TestAWeekInTheVillages
+LONG_DOORS := $(LONG_DOORS)|TestAWeekInTheVillages|TestThePilotPageFromFirstStepToLast
 LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
 LONG       := $(LONG_DOORS)|$(LONG_LEAKS)|TestWeeksOfOffices
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start

@@ -71,6 +71,9 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 		if err := tx.Delete(table.Settings, casework.NodeOwner, firstCodeID); err != nil {
 			return err
 		}
+		if err := a.noteIfNewBalai(tx); err != nil {
+			return err
+		}
 		if err := putAccount(tx, row); err != nil {
 			return err
 		}

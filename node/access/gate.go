@@ -74,7 +74,11 @@ func (g Gate) MayName(tx casework.Tx, by casework.Actor, c *casework.Case) bool 
 // judge is Check without the token. What a case alone does not tell is read only
 // if it matters: who helps with it, and who opened it in an emergency.
 func (g Gate) judge(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	refused := g.Rule(by, act, relation(by, c))
+	rel, err := relation(tx, by, c)
+	if err != nil {
+		return err
+	}
+	refused := g.Rule(by, act, rel)
 	if refused == nil {
 		refused = checkHandedOver(act, c)
 	}
@@ -183,17 +187,18 @@ func (g Gate) Ever(by casework.Actor, act casework.Action) bool {
 }
 
 // relation is how by stands to c, the nearest that holds.
-func relation(by casework.Actor, c *casework.Case) Relation {
-	switch {
-	case c == nil:
-		return NoRelation
-	case c.Lead != "" && c.Lead == by.User:
-		return Assigned
-	case c.Unit != "" && c.Unit == by.Unit:
-		return SameUnit
-	default: // every account of a node is of its balai
-		return SameBalai
+func relation(tx casework.Tx, by casework.Actor, c *casework.Case) (Relation, error) {
+	if c == nil {
+		return NoRelation, nil
 	}
+	if c.Lead != "" && c.Lead == by.User {
+		return Assigned, nil
+	}
+	ofUnit, err := supervises(tx, by, c)
+	if err != nil || !ofUnit {
+		return SameBalai, err // every account of a node is of its balai
+	}
+	return SameUnit, nil
 }
 
 var errNeedsGrant = casework.Forbidden.Because("this case needs a grant that you do not have")
@@ -279,7 +284,11 @@ func (g Gate) MaySee(tx casework.Tx, by casework.Actor, c casework.Case, class c
 	if class == casework.Secret && group != "" && !slices.Contains(by.Grants, group) {
 		return casework.Forbidden.Because("this part of the case needs a grant that you do not have")
 	}
-	if g.Rule(by, casework.ReadCase, relation(by, &c)) == nil || tx == nil {
+	rel, err := relation(tx, by, &c)
+	if err != nil {
+		return err
+	}
+	if g.Rule(by, casework.ReadCase, rel) == nil || tx == nil {
 		return nil
 	}
 	m, found, err := g.MemberOf(tx, by, c.ID)

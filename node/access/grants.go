@@ -66,6 +66,10 @@ func (a *Accounts) actorAt(tx casework.Tx, row account, via string) (casework.Ac
 		return by, err
 	}
 	by.Replaced = replacement != nil
+	by.OneUnit, err = HasOneUnit(tx)
+	if err != nil {
+		return by, err
+	}
 	_, suspended, err := suspensionOf(tx)
 	if by.Suspended = suspended; err == nil && !suspended {
 		by.Grants, err = GroupsGranted(tx, row.ID, a.clock())

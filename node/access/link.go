@@ -391,6 +391,9 @@ func (a *Accounts) finishLink(tx casework.Tx, l link, in LinkClaim) (by casework
 	if err := dropLink(tx, a.clock(), l); err != nil {
 		return by, out, err
 	}
+	if err := a.noteIfNewBalai(tx); err != nil {
+		return by, out, err
+	}
 	if err := putAccount(tx, row); err != nil {
 		return by, out, err
 	}

@@ -108,10 +108,7 @@ func activeAccounts(tx casework.Tx, wanted func(account) bool) (ids []casework.U
 // case: its lead, the supervisors of its unit, the kepala balai and the data
 // protection officers.
 func watchers(tx casework.Tx, c casework.Case) ([]casework.UserID, error) {
-	return activeAccounts(tx, func(row account) bool {
-		return row.ID == c.Lead || row.answersForPrivacy() ||
-			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
-	})
+	return supervisorsAnd(tx, c, func(row account) bool { return row.ID == c.Lead || row.answersForPrivacy() })
 }
 
 // answersForPrivacy reports whether an account is that of a kepala balai or a data protection officer.
@@ -133,9 +130,8 @@ func counterResponders(tx casework.Tx, c casework.Case) ([]casework.UserID, erro
 	if err != nil {
 		return nil, err
 	}
-	return activeAccounts(tx, func(row account) bool {
-		return slices.Contains(duty.Users, row.ID) || slices.Contains(row.Roles, casework.Head) ||
-			slices.Contains(row.Roles, casework.Supervisor) && row.Unit != "" && row.Unit == c.Unit
+	return supervisorsAnd(tx, c, func(row account) bool {
+		return slices.Contains(duty.Users, row.ID) || slices.Contains(row.Roles, casework.Head)
 	})
 }
 

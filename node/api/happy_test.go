@@ -304,6 +304,11 @@ func everyPeopleCall(w *world, do doer) {
 		t.Errorf("signed in with %+v", in.Scopes)
 	}
 	do(w, "head", "PUT", base+"/duty", `{"users":["`+string(w.users["budi"].ID)+`"]}`, 200)
+	do(w, "head", "POST", base+"/unit-rule/confirm", "", 200)
+	var rule access.UnitRule
+	if do(w, "desk", "GET", base+"/unit-rule", "", 200).into(&rule); !rule.OneUnit {
+		t.Errorf("the rule of units is %+v", rule)
+	}
 	var duty access.Duty
 	if do(w, "desk", "GET", base+"/duty", "", 200).into(&duty); len(duty.Users) != 1 {
 		t.Errorf("on duty are %v", duty.Users)

@@ -18,6 +18,10 @@ func (a accountCalls) peopleRoutes() {
 		"Say who is on duty: "+
 			"they see each case that waits for a worker, secret ones without what they are about, and give it one",
 		passBody(people.SetDuty))
+	r.get("/unit-rule", "getUnitRule", casework.ReadStatus).does("What a supervisor without a unit may open", passActor(people.UnitRule))
+	r.post("/unit-rule/confirm", "confirmOneUnit", casework.GrantSecrecy).does(
+		"Let supervisors without a unit supervise the cases without one; only a balai set up with release 0.5 or earlier needs this",
+		passActor(people.ConfirmOneUnit))
 	r.get("/notices", "listNotices", noRight).does("What you must know of and have not put aside, newest first",
 		passActor(people.Notices))
 	r.delete("/notices/{notice}", "dropNotice", noRight).does("Put a notice aside", passIDNoContent(people.DropNotice))

@@ -148,6 +148,7 @@ func arriving(c casework.Case, b Bundle, a Arrival) casework.Case {
 	c.Handoff, c.From, c.To, c.Epoch = a.Handoff, a.From, "", max(c.Epoch, a.Epoch)
 	c.Stage, c.Mode, c.Cluster, c.PPKS, c.Ragam = t.Stage, t.Mode, t.Cluster, t.PPKS, t.Ragam
 	c.Urgency, c.Basis, c.Need, c.NumberThere = t.Urgency, t.Basis, t.Need, t.Number
+	c.FormerNumber = cmp.Or(c.FormerNumber, t.FormerNumber)
 	if alert, said := b.alert(); said {
 		c.Alert = alert
 	}

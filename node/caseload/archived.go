@@ -73,6 +73,7 @@ func (cs *Cases) EnterArchived(tx casework.Tx, by casework.Actor, a Archived, in
 	c.ID, c.NumberThere, c.Opened, c.Stage, c.Mode = a.id, old.Number, cmp.Or(old.Opened, f.now), old.Stage, old.Mode
 	c.Cluster, c.PPKS, c.Ragam, c.Secrecy, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Groups(), old.Assessed
 	c.Urgency, c.Basis, c.Source, c.Need, c.Alert = old.Urgency, old.Basis, old.Source, old.Need, old.Alert
+	c.FormerNumber = old.FormerNumber
 	*c = c.WithSecrecy(casework.Case{}) // only the head of this balai takes a case out of a group
 	if old.Died.Valid() {
 		c.Died = old.Died

@@ -288,7 +288,7 @@ func inScope(by casework.Actor, q care.TaskQuery, d care.Due, today casework.Day
 	case care.TasksAll:
 		return true
 	case care.TasksUnit:
-		return d.Unit != "" && d.Unit == by.Unit
+		return d.Unit == by.Unit && (d.Unit != "" || by.OneUnit)
 	default:
 		return d.For == by.User
 	}

@@ -226,8 +226,8 @@ func checkWords(field, words string) error {
 }
 
 // Close ends a case with one of casework.Endings. "dirujuk" is for a case with
-// a referral that has ended: a transfer closes the case here by itself. It happened
-// on day; "" is today, here and below.
+// a referral that has ended: a transfer closes the case here by itself, and Care.Discharge records a
+// referral that was made on paper. It happened on day; "" is today, here and below.
 //
 // The errors are those of Edit.
 func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, reason string, day casework.Day) (casework.Case, error) {
@@ -238,27 +238,28 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(day)); err != nil {
 			return err
 		}
+		if err := f.mustKnowWhereReferred(reason); err != nil {
+			return err
+		}
 		return f.end(reason)
 	})
 }
 
-// checkEnding returns a Conflict if the case cannot end for a reason.
-func (f *caseTx) checkEnding(reason string) error {
-	if reason == casework.EndedReferred {
-		if ok, err := referred(f.tx, f.c.ID); err != nil {
-			return err
-		} else if !ok {
-			return casework.Conflict.Because("case %s has no referral that ended; close it when one has, or with another reason", f.c.Number)
-		}
+// mustKnowWhereReferred returns a Conflict if a case would end as referred, and nothing says where to.
+func (f *caseTx) mustKnowWhereReferred(reason string) error {
+	if reason != casework.EndedReferred {
+		return nil
 	}
-	return nil
+	ended, err := referred(f.tx, f.c.ID)
+	if err != nil || ended {
+		return err
+	}
+	return casework.Conflict.Because(
+		"case %s has no referral that ended; for one made on paper, name the destination in the record of termination", f.c.Number)
 }
 
 // end closes the case for a reason.
 func (f *caseTx) end(reason string) error {
-	if err := f.checkEnding(reason); err != nil {
-		return err
-	}
 	next, err := f.c.Move(casework.Closed)
 	if err != nil {
 		return err

@@ -23,6 +23,8 @@ var dropped = map[string]string{
 
 	"person.claims.village": "the text of the address has it too",
 
+	"case.formerNumber": "the note of the import has it too",
+
 	"case.alert":     "in words",
 	"notes.corrects": "in words",
 

@@ -2,6 +2,7 @@ package caseload
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -19,6 +20,8 @@ type Legacy struct {
 	Reason string         // one of Endings
 	Note   string         // what has no field of its own, with its headings
 	House  care.ID        // where the person gets a bed, or ""
+
+	FormerNumber string // in the register that it comes from
 
 	Allergies string        // "": the records do not say
 	Dangers   []danger.Kind // they mark the person, unless the case has ended
@@ -57,7 +60,9 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(casework.Listed(now.In(cs.cfg.Zone))), casework.CheckBirths("claims", in.Claims, cs.day(now))...)
 	allergies := care.Allergies{To: l.Allergies, Step: 1}
-	faults = append(faults, allergies.Check()...)
+	var number casework.Checker
+	number.Text("number", l.FormerNumber, casework.MaxValue)
+	faults = slices.Concat(faults, allergies.Check(), number)
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
@@ -68,6 +73,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := f.checkNewLead(); err != nil { // before the first write: the import goes on after a refusal
 		return casework.Case{}, Mark{}, err
 	}
+	f.c.FormerNumber = l.FormerNumber
 	if l.Stage.Valid() {
 		f.c.Stage = l.Stage
 	}

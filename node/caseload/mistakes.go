@@ -119,7 +119,7 @@ func (cs *Cases) CorrectClosure(
 		if reason == f.c.Reason {
 			return nil
 		}
-		if err := cmp.Or(f.checkEnding(reason), f.correctDischarge(reason)); err != nil {
+		if err := f.correctDischarge(reason); err != nil {
 			return err
 		}
 		f.c.Reason = reason

@@ -175,6 +175,8 @@ type Case struct {
 	Revision    uint64    `json:"revision"` // grows by one with each change of anything a packet of the case would hold
 	Changed     time.Time `json:"changed"`
 
+	FormerNumber string `json:"formerNumber,omitempty" doc:"Its number in the register that it was imported from"`
+
 	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored
 }
 

@@ -60,6 +60,7 @@ type Entry struct {
 	Person  PersonID
 	Names   []string // the current name first, then the other names and aliases
 	Numbers []string // NIK, KK, BPJS, case numbers, register number
+	Former  string   // its number in an imported register, which may have any shape
 	Mother  string   // her name
 	Born    Born     // zero: not known
 	Sex     string
@@ -78,6 +79,7 @@ func EntryOf(c Case, p Person) Entry {
 		ID:      c.ID,
 		Person:  c.Person,
 		Numbers: []string{c.Number},
+		Former:  c.FormerNumber,
 		Mother:  p.Value(ClaimMother),
 		Sex:     p.Value(ClaimSex),
 		Region:  p.Value(ClaimRegion),

@@ -19,6 +19,7 @@ func (c Case) Check(known Known) []Fault {
 	f.Codes("cleared", StringsOf(c.Cleared...), func(s string) bool { return slices.Contains(groups, s) })
 	oneCodeOf(&f, "urgency", c.Urgency, Within24h, Within3d, NotUrgent)
 	oneCodeOf(&f, "basis", c.Basis, ByConsent, ByContract, ByLegalDuty, ByVitalInterest, ByPublicTask, ByLegitimate)
+	f.Text("formerNumber", c.FormerNumber, MaxValue)
 	f.Text("source", c.Source, MaxValue)
 	f.Text("need", c.Need, MaxText)
 	f.Text("alert", c.Alert, MaxValue)

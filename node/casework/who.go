@@ -77,6 +77,7 @@ type Actor struct {
 	StepUp  bool      // proved again within the last five minutes
 	Via     string    // api, web, cli, node, folder
 
+	OneUnit   bool // accounts and cases without a unit form one unit in this balai
 	Suspended bool // access waits for its review after a restore; for what pages offer, and not for decisions
 	Replaced  bool // the node was replaced, and changes nothing any more
 	TakesBack bool // set by a use case that stops something, which no suspension may refuse

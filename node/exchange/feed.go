@@ -205,7 +205,7 @@ func (svc *Service) feedPersonOf(b caseload.Bundle) FeedPerson {
 		Sex:     p.Value(casework.ClaimSex),
 		Born:    p.Value(casework.ClaimBorn),
 		Region:  p.Value(casework.ClaimRegion),
-		Cluster: c.Cluster,
+		Cluster: c.EffectiveCluster(),
 		PPKS:    c.PPKS,
 		Ragam:   c.Ragam,
 		Stage:   c.Stage,

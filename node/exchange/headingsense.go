@@ -130,6 +130,9 @@ func (g headingGuesser) sense(heading string) (s headingSense) {
 	}
 	s.leads = !slices.ContainsFunc(words[:from], func(w string) bool { return !understood(w) })
 	s.rest = slices.DeleteFunc(slices.Concat(words[:from], words[end:]), understood)
+	if s.target == "ended" && planned.any(s.rest) { // even a past day does not say that the person left
+		s.target, s.rest = "note", nil
+	}
 	if s.target == "age" && !slices.Contains(words, "tahun") {
 		s.target = cmp.Or(ageUnits[words[len(words)-1]], s.target)
 	}

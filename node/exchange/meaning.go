@@ -116,6 +116,7 @@ func (j columnJudge) judgeWith(name int) (targets []Target, questions []ImportQu
 		j.takeDatesInParts()
 		j.takePlaceBeforeBirth()
 		j.takeTicks()
+		j.takeCategoryTicks()
 	case OfProgrammes:
 		j.takeProgrammes()
 	default:
@@ -330,7 +331,7 @@ func (j *columnJudge) askWhich(t Target, rivals []int) {
 
 // asGoodAsNotes are the fields whose text loses little as a note, so that nobody is asked about them.
 var asGoodAsNotes = wordsOf(`note legacy number language marks unit source need urgency stage region alias found male female alert allergy
-	lead village regency`)
+	lead village regency surname`)
 
 // askAboutTheRest asks about a column that may hold a field which no other column fills.
 func (j *columnJudge) askAboutTheRest(suspect map[int]suspicion) {

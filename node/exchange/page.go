@@ -121,7 +121,8 @@ func (svc *Service) caseParts(b caseload.Bundle, at time.Time) []part {
 	c := b.Case
 	facts := [][2]string{
 		{"Nomor kasus", c.Number}, {"Nomor register", c.Register}, {"Balai", svc.balaiName(b.Balai)}, {"Tahap", stageName(c.Stage)},
-		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.Cluster)}, {"Ragam disabilitas", strings.Join(c.Ragam, ", ")},
+		{"Klaster", report.GroupName(casework.Indonesian, report.ByCluster, c.EffectiveCluster())},
+		{"Ragam disabilitas", strings.Join(c.Ragam, ", ")}, {"Nomor lama", c.FormerNumber},
 		{"Seberapa mendesak", spoken("urgency", c.Urgency)}, {"Cara masuk", c.Source}, {"Kebutuhan", c.Need}, {"Dibuka", moment(c.Opened, at)},
 		{"Ditutup", moment(c.Ended, at)}, {"Alasan", c.Reason},
 	}

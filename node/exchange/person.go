@@ -88,7 +88,9 @@ func (r *rowReader) personCell(t Target, s string) {
 		if isStreet(s) || len(s) > 5 && saysNo(s) {
 			r.doubt("is no name")
 		}
-		r.claim(casework.ClaimKind(t), singleSpaced(r.withoutNIK(s)), casework.Stated)
+		r.claim(casework.ClaimKind(t), r.withSurname(t, singleSpaced(r.withoutNIK(s))), casework.Stated)
+	case "surname":
+		r.keepAsNote() // the name does not say which of its words it is
 	case "birthplace", "mother", "language", "marks", "found":
 		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
 	case "kk", "bpjs":
@@ -104,7 +106,7 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "cluster":
 		r.readCluster(s)
 	case "ppks":
-		for _, code := range r.codes("ppks", s) {
+		for _, code := range r.categories(s) {
 			if !slices.Contains(in.PPKS, code) {
 				in.PPKS = append(in.PPKS, code)
 			}
@@ -117,14 +119,11 @@ func (r *rowReader) personCell(t Target, s string) {
 		n, _ := strconv.Atoi(r.oneCode("stage", s)) // none is 0
 		r.legacy.Stage = casework.Stage(n)
 	case "reason":
-		r.legacy.Reason = cmp.Or(r.oneCode("reason", s), "lainnya")
-		if !strings.EqualFold(s, r.legacy.Reason) {
-			r.keepAsNote()
-		}
+		r.readReason(s)
 	case "opened":
 		in.At = r.pastDay(r.wholeDate(s))
 	case "ended":
-		r.legacy.Ended = r.pastDay(r.wholeDate(s))
+		r.readLeaving(s)
 	case "source":
 		in.Source = cmp.Or(r.shortText(s), in.Source)
 	case "unit":
@@ -136,7 +135,8 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "allergy":
 		r.readAllergy(s)
 	case "number":
-		r.note("Nomor lama", s)
+		r.legacy.FormerNumber = r.shortText(s)
+		r.note("Nomor lama", s) // for a balai with an older release, which drops the field
 	case "legacy":
 		r.note("PROGRES 5.0, "+r.heading(), s)
 	case "note":
@@ -144,6 +144,18 @@ func (r *rowReader) personCell(t Target, s string) {
 	case "month", "year":
 		r.readDatePart(s)
 	}
+}
+
+// withSurname adds the family name from its own column, unless the name has it already.
+func (r *rowReader) withSurname(t Target, name string) string {
+	surname := singleSpaced(clean(cellAt(r.row.Cells, slices.Index(r.Targets, "surname"))))
+	if t != "name" || !cellFits("surname", surname) || standsForNoName(surname) {
+		return name
+	}
+	if wordsOf(strings.Join(foldWords(name), " ")).all(foldWords(surname)) {
+		return name
+	}
+	return name + " " + surname
 }
 
 func isStreet(s string) bool {

@@ -66,6 +66,9 @@ func (r *rowReader) seemsServed() bool {
 	if slices.ContainsFunc(r.Presence, func(i int) bool { return saysStillHere(cellAt(r.row.Cells, i)) }) {
 		return true
 	}
+	if s := r.seek("ended"); s != "" && r.isYetToLeave(s) {
+		return true
+	}
 	s := r.seek("opened")
 	if s == "" || formStamps[foldKey(r.heading())] {
 		return false
@@ -78,7 +81,7 @@ func (r *rowReader) seemsServed() bool {
 func (r *rowReader) applyServed() {
 	l := &r.legacy
 	answer, _ := r.answerTo(AskServed)
-	if answer == answerYes && l.Stage == 0 && !r.gone && r.seek("ended")+r.seek("reason") == "" {
+	if answer == answerYes && l.Stage == 0 && r.isStillHere() {
 		l.Stage = casework.Implementation
 	}
 }

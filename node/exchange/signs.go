@@ -187,7 +187,7 @@ type signColumn struct {
 }
 
 var (
-	nameFields = wordsOf("name alias mother address domicile birthplace found region lead village regency")
+	nameFields = wordsOf("name surname alias mother address domicile birthplace found region lead village regency")
 	// ofStatus are the words of a heading that is about the person's being here and nothing else.
 	ofStatus = wordsOf(`status keterangan ket keberadaan kondisi keadaan dasar layanan pelayanan saat ini sekarang akhir terakhir aktif
 		keaktifan masih hidup kasus pm klien penerima manfaat ppks tanggal tahun sudah sebab penyebab dunia di balai mutasi`)
@@ -217,6 +217,7 @@ func signColumnsOf(u Upload) []signColumn {
 				c.ofHeading = secrecyAmong(c.ofHeading)
 			}
 		}
+		c.ofHeading = withSigns(c.ofHeading, signsOfTickColumn(t, heading)...)
 		c.text = c.textKindOf(t, words)
 		all[i] = c
 	}
@@ -325,7 +326,10 @@ func (u Upload) categorySays(r ImportRow, group string) bool {
 	var codes []string
 	for i, t := range u.Targets {
 		if t == "ppks" {
-			some, _ := matchWords("ppks", clean(cellAt(r.Cells, i)))
+			some, isTick := u.tickedCategories(r.Cells, i)
+			if !isTick {
+				some, _ = matchWords("ppks", clean(cellAt(r.Cells, i)))
+			}
 			codes = append(codes, some...)
 		}
 	}

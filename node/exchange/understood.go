@@ -63,6 +63,7 @@ func (r *rowReader) keepPerson() {
 	r.keep("village", r.person().Village())
 	r.keep("lead", r.leadWithID(in.Lead).Name)
 	r.keep("cluster", in.Cluster)
+	r.keep("number", l.FormerNumber)
 	r.keep("source", in.Source)
 	r.keep("need", in.Need)
 	r.keep("alert", in.Alert)

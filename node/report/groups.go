@@ -17,7 +17,7 @@ const sourceColumn = 6
 // groups returns the group of a case in each of Breakdowns.
 func (f *caseFacts) groups(age string) []string {
 	list := []string{
-		f.p.Value(casework.ClaimSex), age, f.c.Cluster, first(f.c.PPKS), ragam(f.c.Ragam),
+		f.p.Value(casework.ClaimSex), age, f.c.EffectiveCluster(), first(f.c.PPKS), ragam(f.c.Ragam),
 		regency(f.p.Value(casework.ClaimRegion)), source(f.c.Source),
 	}
 	for i, group := range list {

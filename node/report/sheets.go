@@ -247,7 +247,7 @@ func (svc *Service) personRow(tx casework.Tx, release standing.Release, l casewo
 	text := TextCell
 	return []Cell{
 		text(c.Number), text(p.Name()), text(p.Value(casework.ClaimNIK)), text(p.Value(casework.ClaimSex)), text(p.Value(casework.ClaimBorn)),
-		text(GroupName(l, ByCluster, c.Cluster)), text(strings.Join(categories, "; ")), text(stageNames()[c.Stage].In(l)),
+		text(GroupName(l, ByCluster, c.EffectiveCluster())), text(strings.Join(categories, "; ")), text(stageNames()[c.Stage].In(l)),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, err
 }

@@ -19,6 +19,7 @@ type Hit struct {
 //
 // Numbers (NIK, KK, BPJS, case and register numbers) are found whole or by their first
 // digits, four at least; a case number also by its end, as people say it (00012, or 12).
+// The number of an imported register is found only whole.
 // Names are found with old spellings, in any order, joined or split, with one or two typing
 // errors, and by the beginning of the last word. A year next to a name (Siti 1974) prefers
 // those who may be born in it. Up to two fifths of a full page go to other names that the
@@ -48,7 +49,10 @@ func (x *Index) find(a parsedQuery, w *rowFilter, limit int) (all []finding) {
 	if w.none {
 		return nil
 	}
-	if len(a.numbers) == 0 {
+	if a.former.digits != "" {
+		all = x.byNumber(a.former, false, w, limit)
+	}
+	if len(a.numbers)+len(all) == 0 {
 		return x.byName(a, w, limit)
 	}
 	for _, n := range a.numbers {

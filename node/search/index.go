@@ -171,10 +171,15 @@ func (x *Index) draft(e Entry) (draft, error) {
 	for _, text := range e.Numbers {
 		if n, ok := readNumber(text); ok {
 			d.numbers = append(d.numbers, n)
-			h.WriteString(n.letters)
-			h.WriteString(n.digits)
-			h.WriteByte(0)
 		}
+	}
+	if n, ok := readFormerNumber(e.Former); ok {
+		d.numbers = append(d.numbers, n)
+	}
+	for _, n := range d.numbers {
+		h.WriteString(n.letters)
+		h.WriteString(n.digits)
+		h.WriteByte(0)
 	}
 	d.digest = h.Sum64()
 	return d, nil

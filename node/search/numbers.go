@@ -41,7 +41,7 @@ const maxFresh = 1024
 // serialDigits are the last digits of a case number, those people say.
 const serialDigits = 5
 
-func newNumbers() numbers { return numbers{tags: []string{""}} }
+func newNumbers() numbers { return numbers{tags: []string{"", formerTag: formerLetters}} }
 
 // A numeral is what a number looks like: letters, then digits.
 type numeral struct {
@@ -144,7 +144,8 @@ func (n *numbers) find(num numeral, prefix bool, f func(at uint32, round uint16,
 		span *= 10
 	}
 	fits := func(r number) bool {
-		return r.digits-low < span && int(r.length) >= len(num.digits) && (num.letters == "" || int(r.tag) < len(n.tags) && n.tags[r.tag] == num.letters)
+		tagFits := num.letters == "" && r.tag != formerTag || int(r.tag) < len(n.tags) && n.tags[r.tag] == num.letters
+		return r.digits-low < span && int(r.length) >= len(num.digits) && tagFits
 	}
 	for _, exact := range []bool{true, false} {
 		if !exact && (!prefix || len(num.digits) < minPrefix) {

@@ -16,6 +16,7 @@ type parsedQuery struct {
 	words   []string
 	typing  bool // the last word may be unfinished
 	numbers []numeral
+	former  numeral // all of the query as the number of an imported register; zero if it has no digit
 	year    int
 
 	onlyNumber bool
@@ -25,6 +26,7 @@ type parsedQuery struct {
 func parseQuery(text string) parsedQuery {
 	text = strings.TrimLeft(cut(text, maxQuery), " ")
 	var a parsedQuery
+	a.former, _ = readFormerNumber(text)
 	if n, ok := readNumber(strings.TrimSpace(text)); ok {
 		a.numbers = append(a.numbers, n)
 		if n.letters == "" {

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -206,8 +207,9 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 		x.mu.Unlock()
 	}
 	_, byItself := standaloneTables[t]
-	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms
-	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
+	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms ||
+		t == table.Settings && id == access.OneUnitRow
+	if !concernsAll && (!byItself && !caseTables[t] || t == table.Settings && id != profileRow.id && id != suspensionRow.id) {
 		return
 	}
 	x.mu.Lock()

@@ -211,6 +211,7 @@ var kinds = map[string]Kind{
 
 	// Administration.
 	BalaiUnnamed:      {Harm: HarmRoutine},
+	UnitToConfirm:     {Harm: HarmCare},
 	NewLetterhead:     {Harm: HarmRoutine},
 	MonthToSign:       {Harm: HarmRoutine},
 	DecreeMissing:     {Harm: HarmRoutine},

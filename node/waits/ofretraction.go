@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 )
@@ -26,10 +27,14 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 		Kind: RetractionToReview, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?tinjau=" + row.ID,
 		Since: row.At, Due: row.Until,
 	}
+	oneUnit, err := access.HasOneUnit(r.tx)
+	if err != nil {
+		return nil, err
+	}
 	supervisors := Staff{}
 	if row.UndoAsked != "" {
 		e.Kind = RetractionToUndo
-	} else if c.Unit != "" && !c.NeedsGrant() {
+	} else if (c.Unit != "" || oneUnit) && !c.NeedsGrant() {
 		for id, account := range r.staff {
 			if id != not && account.Unit == c.Unit {
 				supervisors[id] = account

@@ -34,7 +34,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.Notices:              {read: rowsWithStaff(ofNotice)},
 	table.HeardInquiries:       {read: rowsAlone(ofHeard)},
 	table.Erasures:             {read: rowsAlone(ofErasure)},
-	table.Users:                {read: rowsAlone(ofAccount)},
+	table.Users:                {read: rowsBy((*reader).ofUser)},
 	table.Settings:             {read: (*reader).ofSetting},
 
 	table.Partners:   {read: rowsBy(func(r *reader, _ *entry, p partner.Partner) ([]Wait, error) { return r.ofPartner(p), nil })},

@@ -49,6 +49,9 @@ func (v *Visit) fail(err error) {
 		v.Log.Error("a page failed", "request", v.RequestID, "route", v.route, "err", err)
 	}
 	p := ui.PageProps{Title: v.T("fail." + kindID(kind)), Number: v.RequestID}
+	if _, stale := casework.BothVersions(err); stale { // most conflicts are a rule's refusal, and nothing has changed
+		p.Title = v.T("fail.stale")
+	}
 	if shown := v.ShowStatus(status, p, failBody(v, kind, v.ErrorText(err), BothTexts(err), v.typed(), v.keepRefused(err))); shown != nil {
 		v.Log.Error("an error page failed", "request", v.RequestID, "err", shown)
 		http.Error(v.Response, http.StatusText(http.StatusInternalServerError), http.StatusInternalServerError)

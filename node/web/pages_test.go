@@ -83,7 +83,7 @@ func TestErrorPages(t *testing.T) {
 	}{
 		casework.Forbidden:   {http.StatusForbidden, "Tidak diizinkan", "Not permitted", false},
 		casework.NotFound:    {http.StatusNotFound, "Tidak ditemukan", "Not found", false},
-		casework.Conflict:    {http.StatusConflict, "Data sudah berubah", "Things have changed", false},
+		casework.Conflict:    {http.StatusConflict, "Ini tidak dapat dilakukan", "This cannot be done", false},
 		casework.Frozen:      {http.StatusLocked, "Kasus ini sedang dirujuk", "This case is being referred", false},
 		casework.TooMany:     {http.StatusTooManyRequests, "Terlalu banyak percobaan", "Too many tries", false},
 		casework.Unavailable: {http.StatusServiceUnavailable, "Belum bisa sekarang", "Not possible now", false},
@@ -113,6 +113,7 @@ func TestStaleEditShowsBothTexts(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
 	w.Gate.Failure = casework.Stale(casework.Case{Need: "kursi roda", Version: 3}, casework.Case{Need: "kruk <i>", Version: 2})
+	w.See(w.Get("/kasus"), "<h1>Data sudah berubah")
 	a := w.Get("/kasus")
 	if a.StatusCode != http.StatusConflict || !a.Has("kursi roda") || !a.Has("kruk &lt;i&gt;") || !a.Has("Kebutuhan") || a.Has("version") {
 		t.Errorf("%d %s", a.StatusCode, a.HTML)

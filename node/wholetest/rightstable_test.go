@@ -90,7 +90,7 @@ this page is generated from it by ` + "`go test ./node/wholetest -run TestGuideO
 | yes | any, or none in particular |
 | balai | a specific case of this balai |
 | duty | any, while one is on duty |
-| unit | those of one's unit |
+| unit | those of one's unit. Accounts and cases without a unit form one unit |
 | team | those one leads or helps with |
 | lead | those one leads |
 | own | those one leads, and what one did oneself |

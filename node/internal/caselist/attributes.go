@@ -86,6 +86,8 @@ var attributes = []*attribute{
 		indexed: regionLike("33.01.02")},
 	{name: Village, label: label("Desa", "Village"), kind: Text, level: inFile, ofText: villageValue,
 		indexed: func(f *report.CaseFacts) []value { return []value{villageOf(f.Person)} }},
+	{name: "former-number", label: label("Nomor lama", "Former number"), kind: Text, level: inFile, ofText: textValue,
+		indexed: func(f *report.CaseFacts) []value { return []value{verbatimValue(f.Case.FormerNumber)} }},
 
 	{name: "cluster", label: label("Klaster", "Cluster"), kind: Choice, level: inReport, choices: groupChoices(report.ByCluster),
 		indexed: reportGroup(report.ByCluster)},

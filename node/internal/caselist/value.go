@@ -42,6 +42,15 @@ func codeValues(codes ...string) (values []value) {
 
 func foldText(text string) string { return strings.Join(strings.Fields(strings.ToLower(text)), " ") }
 
+// verbatimValue is textValue for a text that is shown as it was written.
+func verbatimValue(text string) value {
+	v := textValue(text)
+	if v != unknown {
+		v.text = text
+	}
+	return v
+}
+
 // textValue gives typed text a digest as its code, because codes appear in URLs and saved lists.
 func textValue(text string) value {
 	if text = foldText(text); text == "" {

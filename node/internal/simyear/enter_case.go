@@ -92,7 +92,10 @@ func (f *caseFile) register(ctx context.Context, earlierCase string) error {
 	}
 	if f.mistake == WrongDetails {
 		in.Claims[0].Value += "h"
-		in.Cluster = ""
+		in.Cluster = "kbk"
+		if p.Cluster == in.Cluster {
+			in.Cluster = "rentan"
+		}
 	}
 	opened, err := f.worker().OpenCase(ctx, in)
 	if err != nil {

@@ -25,6 +25,7 @@ func Pages(cases *caseload.Cases, people *access.Privacy, logins *access.Session
 	})
 	accountRoutes(r)
 	reviewRoutes(r)
+	unitRoutes(r)
 	userRoutes(r)
 	return r.Section()
 }

@@ -77,6 +77,7 @@ var tasksOfPages = map[string]string{
 	"/kasus/{id}/piket":       "memimpin",
 	"/kasus/tugaskan":         "memimpin",
 	"/piket":                  "memimpin",
+	"/unit-kerja":             "memimpin",
 	"/bahaya":                 "bahaya",
 	"/hunian":                 "asrama",
 	"/izin":                   "kasus-rahasia",
