@@ -326,8 +326,8 @@ func (u Upload) categorySays(r ImportRow, group string) bool {
 	var codes []string
 	for i, t := range u.Targets {
 		if t == "ppks" {
-			some, isTick := u.tickedCategories(r.Cells, i)
-			if !isTick {
+			some, ticked := u.tickedCategories(r.Cells, i)
+			if !ticked {
 				some, _ = matchWords("ppks", clean(cellAt(r.Cells, i)))
 			}
 			codes = append(codes, some...)

@@ -70,7 +70,7 @@ func (u Upload) ticksWithoutCross(cells []string) bool {
 
 // categories reads the present cell, which names categories or ticks that of its heading.
 func (r *rowReader) categories(cell string) []string {
-	if codes, isTick := r.tickedCategories(r.row.Cells, r.column); isTick {
+	if codes, ticked := r.tickedCategories(r.row.Cells, r.column); ticked {
 		return codes
 	}
 	return r.codes("ppks", cell)
