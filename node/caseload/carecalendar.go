@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -26,9 +27,20 @@ func CalendarOf(tx casework.Tx) (care.Calendar, error) {
 		return c, fmt.Errorf("read the calendar: %w", err)
 	}
 	if !found {
-		return care.DefaultCalendar().Sorted(), nil
+		return firstCalendar(tx)
 	}
 	return c, nil
+}
+
+// firstCalendar is the calendar of a balai that has never saved one. Releases up to 0.5 reviewed every plan
+// after 30 days, and a balai that has worked by that rule keeps it.
+func firstCalendar(tx casework.Tx) (care.Calendar, error) {
+	c := care.DefaultCalendar().Sorted()
+	n, err := readCounters(tx)
+	if !n.QuarterlyReviews {
+		c.Deadlines.Review, c.Deadlines.ReviewIntensive = 30, 0
+	}
+	return c, err
 }
 
 // AnswerIn returns how long another balai has to answer an offer made now with urgency u, unless
@@ -80,6 +92,9 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 			return casework.Stale(was, c)
 		}
 		c.Version = version + 1
+		if c.Deadlines.ReviewIntensive == 0 { // older clients do not know it
+			c.Deadlines.ReviewIntensive = was.Deadlines.ReviewIntensive
+		}
 		return k.cs.putCalendar(tx, was, c)
 	})
 	return stored.UnlessFailed(k.withExpected(c), err)
@@ -102,15 +117,57 @@ func (cs *Cases) tellOfClosedDays(tx casework.Tx, changed room.ChangedCalendar) 
 	met, err := stored.Where(tx, table.Tasks, func(r care.Record[care.Task]) bool {
 		return r.Data.Done.IsZero() && r.Data.At != "" && slices.Contains(days, r.Data.Due)
 	})
+	if err != nil {
+		return err
+	}
+	var list []appointment
 	for _, r := range met {
 		c, err := casework.CaseOf(tx, r.Case)
-		if err == nil && tasksOpen(c) == nil {
-			n := access.Notice{Case: c.ID, Number: c.Number, Day: r.Data.Due, About: "/kasus/" + string(c.ID) + "/tugas"}
-			err = access.TellOfClosedDay(tx, cs.now(), n, []casework.UserID{r.Data.For, c.Lead})
-		}
 		if err != nil {
 			return err
 		}
+		if tasksOpen(c) == nil {
+			list = append(list, appointment{c, r.Data.Due, slices.Compact([]casework.UserID{cmp.Or(r.Data.For, c.Lead), c.Lead})})
+		}
 	}
-	return err
+	return tellOfAppointments(tx, cs.now(), list)
+}
+
+// An appointment is a task with a time, and the staff who must know if its day is closed.
+type appointment struct {
+	of    casework.Case
+	day   casework.Day
+	staff []casework.UserID
+}
+
+// mostNoticesOfADay is how many appointments of one closed day get a notice each. More get one for the whole day.
+const mostNoticesOfADay = 3
+
+func tellOfAppointments(tx casework.Tx, now time.Time, list []appointment) error {
+	type userDay struct {
+		user casework.UserID
+		day  casework.Day
+	}
+	counts := map[userDay]int{}
+	for _, a := range list {
+		for _, user := range a.staff {
+			counts[userDay{user, a.day}]++
+		}
+	}
+	for _, a := range list {
+		told := map[access.Notice][]casework.UserID{}
+		for _, user := range a.staff {
+			n := access.Notice{Case: a.of.ID, Number: a.of.Number, Day: a.day, About: "/kasus/" + string(a.of.ID) + "/tugas"}
+			if counts[userDay{user, a.day}] > mostNoticesOfADay {
+				n = access.Notice{Day: a.day, About: "/tugas"}
+			}
+			told[n] = append(told[n], user)
+		}
+		for n, users := range told {
+			if err := access.TellOfClosedDay(tx, now, n, users); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }

@@ -57,12 +57,7 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 			return err
 		}
 		if in.Component != "" {
-			given := newRecord(f, care.Service{
-				Day:       casework.DayOf(f.eventTime().In(k.cs.cfg.Zone)),
-				Component: in.Component,
-				Activity:  in.Given,
-				Base:      "harian",
-			})
+			given := newRecord(f, in.Service(f.day(f.eventTime())))
 			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
 				return err
 			}

@@ -153,6 +153,9 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	if err := readMissingWork(tx, &d); err != nil {
 		return nil, err
 	}
+	if err := readReviewNeeds(tx, &d, cal); err != nil {
+		return nil, err
+	}
 	known, err := cs.likelyDoubles(tx, c)
 	if err != nil {
 		return nil, err

@@ -20,6 +20,9 @@ type counters struct {
 	Numbers   map[string]uint64 `json:"numbers"`   // last case number, by year
 	Registers map[string]uint64 `json:"registers"` // last register number, by year
 	States    map[string]int    `json:"states"`    // cases by state
+
+	// QuarterlyReviews is set with a balai's first case. A balai that began with release 0.5 or earlier lacks it: see CalendarOf.
+	QuarterlyReviews bool `json:"quarterlyReviews,omitempty"`
 }
 
 // registerRow is a row of Numbers: a number of the register and whose it is, or
@@ -33,7 +36,7 @@ type registerRow struct {
 
 // CopyOfRow lets the store keep the counters decoded.
 func (n counters) CopyOfRow() any {
-	return counters{maps.Clone(n.Numbers), maps.Clone(n.Registers), maps.Clone(n.States)}
+	return counters{maps.Clone(n.Numbers), maps.Clone(n.Registers), maps.Clone(n.States), n.QuarterlyReviews}
 }
 
 func readCounters(tx casework.Tx) (counters, error) {
@@ -42,7 +45,7 @@ func readCounters(tx casework.Tx) (counters, error) {
 		return n, fmt.Errorf("read the counters: %w", err)
 	}
 	if n.Numbers == nil {
-		n = counters{Numbers: map[string]uint64{}, Registers: map[string]uint64{}, States: map[string]int{}}
+		n = counters{Numbers: map[string]uint64{}, Registers: map[string]uint64{}, States: map[string]int{}, QuarterlyReviews: true}
 	}
 	return n, nil
 }

@@ -196,6 +196,21 @@ func (u entryUser) review(row *RetractionRow, undo bool) error {
 	return u.correcting(func() error { return u.applyUndo(row, room.Retracted{Notify: true}) })
 }
 
+// WaiveReview spares the supervisor the check of a retraction, because another one stands for it. The caller has just
+// retracted the entry in tx.
+func WaiveReview(tx casework.Tx, id casework.CaseID, entry string) error {
+	rows, err := stored.Rows[RetractionRow](tx, table.Retractions, id)
+	if err != nil {
+		return err
+	}
+	row, found := casework.First(rows, func(row RetractionRow) bool { return row.InForce() && row.Rows[0].Key == entry })
+	if !found {
+		return nil
+	}
+	row.ToReview = false
+	return row.put(tx)
+}
+
 // applyUndo puts back what row took out, and saves the case. It completes and raises fact.
 func (f *caseTx) applyUndo(row *RetractionRow, fact room.Retracted) error {
 	if err := f.putBack(row); err != nil {

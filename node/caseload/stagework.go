@@ -25,6 +25,9 @@ type work map[casework.Milestone][]deed
 // of the first days reach casework.Served too, and say nothing of the plan.
 const servedByPlan casework.Milestone = "service by the plan"
 
+// reviewedBriefly is reached by the short entry of a review.
+const reviewedBriefly casework.Milestone = "short review"
+
 // otherProfessions are those roles at a conference with which a social worker has heard the team.
 var otherProfessions = []string{"psikolog", "perawat", "terapis", "instruktur", "pengasuh"}
 
@@ -167,7 +170,7 @@ func (f *caseTx) readAssessmentWork(w work, s forms.Sheet, latest map[string]for
 }
 
 func (f *caseTx) readCareWork(w work) error {
-	all, err := care.Read(f.tx, f.c.ID, table.Conferences, table.Plans, table.Services)
+	all, err := care.Read(f.tx, f.c.ID, table.Conferences, table.Plans, table.Services, table.Tasks)
 	if err != nil {
 		return err
 	}
@@ -180,6 +183,11 @@ func (f *caseTx) readCareWork(w work) error {
 	}
 	for _, r := range all.Services {
 		w.add(casework.Served, f.timeOfDay(r.Data.Day, r.Written), r.Written)
+	}
+	for _, r := range all.Tasks {
+		if r.Data.IsReview() {
+			w.add(reviewedBriefly, r.Data.Done, r.Data.Done)
+		}
 	}
 	for _, r := range all.Plans {
 		if approved := r.Data.Approved; !approved.IsZero() {
@@ -197,7 +205,7 @@ func (f *caseTx) readCareWork(w work) error {
 }
 
 // addReviews notes the services under a plan, and how the plan was looked at afterwards: by a
-// conference, or by the result of a goal.
+// conference, a short entry, or the result of a goal.
 func (w work) addReviews(inForce care.Plan) {
 	approval, _ := w.first(time.Time{}, casework.PlanApproved)
 	w[servedByPlan] = slices.DeleteFunc(slices.Clone(w[casework.Served]), func(d deed) bool { return d.written.Before(approval.at) })
@@ -205,7 +213,7 @@ func (w work) addReviews(inForce care.Plan) {
 	if !found {
 		return
 	}
-	for _, d := range w[casework.Conferred] {
+	for _, d := range slices.Concat(w[casework.Conferred], w[reviewedBriefly]) {
 		if d.at.After(served.at) && d.written.After(approval.at) {
 			w.add(forms.Reviewed, d.at, d.written)
 		}

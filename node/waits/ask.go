@@ -274,11 +274,17 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 	return foldRequests(list)
 }
 
-// rests reports whether an open case has lain untouched for long. An imported file waits for its turn in the backlog instead.
+// rests reports whether an open case has lain untouched for long. An imported file waits for its turn in the backlog instead,
+// and a case with a plan for its review, unless the person is at risk.
 func (k *kept) rests(now time.Time) bool {
 	on := k.on()
 	isOpen := k.shared.Value().isCase && on.state == casework.Open && !on.died
-	return isOpen && casework.Since(now, on.changed) > restsAfter && len(k.duesWhere(isBacklog)) == 0
+	if !isOpen || casework.Since(now, on.changed) <= restsAfter {
+		return false
+	}
+	watch := k.more().watch
+	isAtRisk := watch != nil && len(watch.file.Travelling()) > 0
+	return len(k.duesWhere(func(d care.Due) bool { return d.Backlog || d.Kind == care.DueReview && !isAtRisk })) == 0
 }
 
 // inCase returns what waits in a case now, with who is waited for. What somebody is typing

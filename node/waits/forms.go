@@ -43,7 +43,6 @@ var formsOfDues = map[string]string{
 	care.DueStage:   "?lanjut=1",
 	care.DueConsent: "/persetujuan?hal=" + casework.ForProcessing,
 	care.DueDouble:  "/ganda",
-	care.DueReview:  "/konferensi/baru",
 
 	care.DueAssessment: "/formulir/" + forms.Assessment,
 	care.DuePlan:       "/rencana/tujuan",

@@ -111,6 +111,7 @@ var rights = []right{
 	{act: casework.SetUp, none: true, rest: "POST /houses", body: `{"name":"Melati","beds":[]}`},
 	{act: casework.SetUp, none: true, page: "/kalender", form: url.Values{
 		"_versi": {"0"}, "deadlines.access": {"1"}, "deadlines.agreement": {"3"}, "deadlines.assessment": {"14"}, "deadlines.planning": {"7"}, "deadlines.review": {"30"}, "deadlines.consent": {"3"},
+		"deadlines.reviewIntensive": {"30"},
 	}},
 	{act: casework.Register, none: true, rest: "POST /cases/{c}/here"},
 	{act: casework.ManageUsers, none: true, rest: "GET /users", page: "/pengguna"},

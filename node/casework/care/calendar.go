@@ -38,6 +38,8 @@ type Deadlines struct {
 	Planning   int `json:"planning"`   // stage 4
 	Review     int `json:"review"`     // days from one review of a plan to the next
 	Consent    int `json:"consent"`    // working days until a consent that follows must be there
+
+	ReviewIntensive int `json:"reviewIntensive,omitempty" doc:"Days between reviews for residents and people at risk. Left out: unchanged"`
 }
 
 // A Calendar is when a balai works and how fast. It belongs to the balai and
@@ -68,7 +70,7 @@ type Booking struct {
 func DefaultCalendar() Calendar {
 	return Calendar{
 		Holidays:  slices.Clone(holidays()),
-		Deadlines: Deadlines{Access: 1, Agreement: 3, Assessment: 14, Planning: 7, Review: 30, Consent: 3},
+		Deadlines: Deadlines{Access: 1, Agreement: 3, Assessment: 14, Planning: 7, Review: 90, ReviewIntensive: 30, Consent: 3},
 	}
 }
 
@@ -123,6 +125,9 @@ func (c Calendar) Check() []casework.Fault {
 		if part.days < 1 || part.days > 365 {
 			f.Addf("deadlines."+part.field, "must be 1 to 365 days")
 		}
+	}
+	if d.ReviewIntensive < 0 || d.ReviewIntensive > 365 {
+		f.Addf("deadlines.reviewIntensive", "must be 1 to 365 days")
 	}
 	return f
 }

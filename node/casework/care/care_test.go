@@ -256,11 +256,11 @@ func TestWhatIsDue(t *testing.T) {
 		}, []string{"stage 1 2026-03-06 lead"}},
 		{"a plan is looked at again, and a goal comes to its end", func(d *care.Dossier) {
 			d.Case.Stage, d.Care.Plans = casework.Implementation, approved
-		}, []string{"goal 0 2026-04-01 nurse", "review 0 2026-04-04 lead"}},
+		}, []string{"goal 0 2026-04-01 nurse", "review 0 2026-06-03 lead"}},
 		{"a conference was a review", func(d *care.Dossier) {
 			d.Case.Stage, d.Care.Plans = casework.Monitoring, approved
 			d.Care.Conferences = stamped("1", "c", care.Conference{Day: "2026-03-20"})
-		}, []string{"goal 0 2026-04-01 nurse", "review 0 2026-04-19 lead"}},
+		}, []string{"goal 0 2026-04-01 nurse", "review 0 2026-06-18 lead"}},
 		{"the balai it came from waits for word", func(d *care.Dossier) {
 			d.Case.Stage, d.Case.From = casework.Implementation, "MGL"
 			d.Steps = []casework.Step{{What: casework.WasReceived, Balai: "SRK", At: morning}}

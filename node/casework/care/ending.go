@@ -98,6 +98,10 @@ type Settlement struct {
 	Component   string       `json:"component,omitempty" doc:"Component of the service; left out: information only"`
 	Destination string       `json:"destination" doc:"Where the person goes now"`
 	Day         casework.Day `json:"day,omitempty" doc:"When it was given; without it: today"`
+
+	Item   string `json:"item,omitempty" doc:"What was handed over, such as a wheelchair. Item, amount and value need a component"`
+	Amount int    `json:"amount,omitempty" doc:"Its quantity"`
+	Value  int64  `json:"value,omitempty" doc:"Of the whole quantity, in whole rupiah"`
 }
 
 // Check returns what is wrong with s.
@@ -107,7 +111,20 @@ func (s Settlement) Check() []casework.Fault {
 	f.OneOfOrEmpty("component", s.Component, Components...)
 	f.Need("destination", s.Destination, casework.MaxValue)
 	f.Day("day", s.Day)
+	if s.Component == "" && (s.Item != "" || s.Amount != 0 || s.Value != 0) {
+		f.Addf("component", "is missing")
+	}
+	for _, fault := range s.Service(s.Day).Check() {
+		if fault.Field == "item" || fault.Field == "amount" || fault.Field == "value" {
+			f = append(f, fault)
+		}
+	}
 	return f
+}
+
+// Service returns what was given on a day. Only a Settlement with a component has one.
+func (s Settlement) Service(day casework.Day) Service {
+	return Service{Day: day, Component: s.Component, Activity: s.Given, Base: "harian", Item: s.Item, Amount: s.Amount, Value: s.Value}
 }
 
 // Record makes a record of termination from s, because every ended case needs one.

@@ -116,6 +116,8 @@ type Dossier struct {
 	Imported Imported
 	Assessed bool // the social worker has signed the comprehensive assessment; read only for the backlog
 
+	AtRiskSince time.Time // of the oldest standing sign that every reader of the case may see; zero: none
+
 	Merged bool   // the case came with a merged balai
 	OldBed string // where the person slept there, until they have a bed here
 }
@@ -287,11 +289,7 @@ func (b *dueCollector) plan() {
 	if cur == nil || c.Stage != casework.Implementation && c.Stage != casework.Monitoring {
 		return
 	}
-	last := b.dayOf(cur.Data.Approved)
-	for _, r := range b.d.Care.Conferences {
-		last = max(last, r.Data.Day)
-	}
-	b.addDerived(DueReview, 0, string(last), last.Plus(b.c.Deadlines.Review), "", "")
+	b.review(cur.Data)
 	for _, g := range cur.Data.Goals {
 		if g.Outcome != "" {
 			continue

@@ -13,6 +13,7 @@ const (
 	Propose       = "propose"
 	Enrol         = "enrol"
 	Close         = "close"
+	Review        = "review"
 )
 
 // An Action is something that can be done to many cases at once.
@@ -27,6 +28,7 @@ var Actions = []Action{
 	{RecordService, casework.AddToCase},
 	{Assign, casework.Assign},
 	{ScheduleVisit, casework.AddToCase},
+	{Review, casework.WriteCase},
 	{Refer, casework.PrepareOffer},
 	{Propose, casework.PrepareOffer},
 	{Enrol, casework.AddToCase},

@@ -12,7 +12,7 @@ import (
 
 // A NewBatch asks for a preview.
 type NewBatch struct {
-	Action string `json:"action" enum:"service,assign,visit,refer,propose,enrol,close"`
+	Action string `json:"action" enum:"service,assign,visit,refer,propose,enrol,close,review"`
 	Selection
 	BatchInput
 }
@@ -32,6 +32,7 @@ type BatchInput struct { //nolint:revive // REST publishes the name without its 
 	Proposal *ProposalTerms    `json:"proposal,omitempty" doc:"For propose"`
 	Course   care.ID           `json:"course,omitempty" doc:"For enrol"`
 	Closure  *care.Discharge   `json:"closure,omitempty" doc:"For close"`
+	Meeting  *ReviewMeeting    `json:"meeting,omitempty" doc:"For review"`
 }
 
 // A PlannedVisit becomes a task in each case.
@@ -74,6 +75,7 @@ func (in NewBatch) checkShape() error {
 		{Propose, "proposal", in.Proposal != nil},
 		{Enrol, "course", in.Course != ""},
 		{Close, "closure", in.Closure != nil},
+		{Review, "meeting", in.Meeting != nil},
 	} {
 		switch needed := part.action == in.Action; {
 		case needed && !part.given:
@@ -104,6 +106,8 @@ func (in NewBatch) check(tx casework.Tx, today casework.Day) (err error) {
 		}
 	case Propose:
 		err = in.Proposal.check(tx, &f)
+	case Review:
+		err = in.Meeting.check(tx, &f, today)
 	case Enrol:
 		f.NeedID("course", string(in.Course))
 	case Close:

@@ -41,6 +41,10 @@ var operations = map[string]operation{
 		do: step.enrol, check: step.checkInCare, undo: step.retract, checkUndo: unchanged(table.Provisions),
 		adds: table.Provisions, perPerson: true,
 	},
+	Review: {
+		do: step.review, check: step.checkReview, undo: step.retract, checkUndo: unchanged(table.Conferences),
+		adds: table.Conferences,
+	},
 	Propose: {do: step.propose, undo: step.withdraw, checkUndo: step.checkUnsigned, adds: table.Nominees, perPerson: true},
 }
 
@@ -114,7 +118,7 @@ func (step) checkInCare(_ casework.Tx, c casework.Case) error {
 }
 
 func (s step) retract(ctx context.Context) error {
-	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent})
+	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent, Why: whyUndone})
 	return err
 }
 

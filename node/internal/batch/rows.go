@@ -49,6 +49,8 @@ type header struct {
 	Token    string          `json:"token,omitempty"` // its id: revoking the token stops the batch
 	// Input is dropped when the run ends, so that the typed text is then only in the cases.
 	Input *BatchInput `json:"input,omitempty"`
+	// Checked has the audiences that were asked to check the undo: see askForOneCheck.
+	Checked []string `json:"checked,omitempty"`
 }
 
 var errNoBatch = casework.NotFound.Because("there is no such batch; select the cases again")

@@ -83,7 +83,10 @@ func (s step) revert(r *casework.Reader, action string, write func() error) (ite
 		return next, err
 	}
 	next.Outcome = TakenBack
-	return next, write()
+	if err := write(); err != nil {
+		return next, err
+	}
+	return next, s.askForOneCheck(r, action)
 }
 
 func (s step) precheck(r *casework.Reader, action string, check func(step, casework.Tx, casework.Case) error, write func() error) error {

@@ -155,6 +155,9 @@ func (v *visit) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
 		facts.Add(v.T("proposal.programme"), programme.Title(in.Proposal.Programme))
 		facts.Add(v.T("proposal.office"), labelOf(options, string(in.Proposal.Partner)))
 		facts.Add(v.T("refer.basis"), parts.BasisName(v.Visit, cmp.Or(in.Proposal.Basis, casework.ByConsent)))
+	case batch.Review:
+		facts.Add(v.T("care.f.day"), v.Day(in.Meeting.Day))
+		facts.Add(v.T("care.f.people"), words.Dotted(sliceutil.Map(in.Meeting.Staff, v.NameOf)...))
 	case batch.Enrol:
 		facts.Add(v.T("course.name"), labelOf(options, string(in.Course)))
 	}

@@ -68,6 +68,8 @@ func (v *visit) readInput(f *ui.Form, action string) (in batch.BatchInput, err e
 		}
 	case batch.Propose:
 		in.Proposal = new(ui.Read[batch.ProposalTerms](f.Under("proposal.")))
+	case batch.Review:
+		in.Meeting = &batch.ReviewMeeting{Day: casework.Day(f.Date("meeting.day")), Staff: ui.Chosen[casework.UserID](f, "meeting.staff")}
 	case batch.Enrol:
 		in.Course = care.ID(f.Value("course"))
 	case batch.Close:
@@ -90,6 +92,10 @@ func fieldsOf(in batch.BatchInput) map[string]string {
 // fillInput is the reverse of readInput.
 func fillInput(f *ui.Form, in batch.BatchInput) {
 	f.Values["workers"] = casework.StringsOf(in.Workers...)
+	if in.Meeting != nil {
+		f.Values["meeting.staff"] = casework.StringsOf(in.Meeting.Staff...)
+		f.SetDate("meeting.day", string(in.Meeting.Day))
+	}
 	for name, value := range fieldsOf(in) {
 		f.Set(name, value)
 		if casework.Day(value).Valid() {
@@ -101,6 +107,8 @@ func fillInput(f *ui.Form, in batch.BatchInput) {
 func (v *visit) fillDefaults(f *ui.Form) {
 	f.SetDate("service.day", string(v.Today()))
 	f.SetDate("closure.day", string(v.Today()))
+	f.SetDate("meeting.day", string(v.Today()))
+	f.Set("meeting.staff", string(v.By.User))
 	f.Set("visit.what", v.T("batch.visit.what"))
 	f.Set("course", f.Value("untuk"))
 	f.Set("proposal.programme", f.Value("untuk"))

@@ -94,6 +94,8 @@ func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 		return workers[1:], nil // the first stands for nobody
 	case batch.Propose:
 		return v.officeOptions()
+	case batch.Review:
+		return web.PeopleOptions(v.Colleagues(), "")[1:], nil
 	case batch.Enrol:
 		return v.courseOptions()
 	}

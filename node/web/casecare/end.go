@@ -1,6 +1,7 @@
 package casecare
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,6 +28,15 @@ var endInputs = []careparts.Input{
 	{Name: "noAfter", Kind: careparts.InText, Optional: true, Beside: true, Unfolded: true},
 	{Name: "day", Kind: careparts.InDay, Label: "leftday", Optional: true},
 }
+
+var (
+	settleInputs    = []careparts.Input{{Name: "given"}, {Name: "component"}, {Name: "destination"}, {Name: "day", Kind: careparts.InDay}}
+	settleAidInputs = []careparts.Input{
+		{Name: "item", Label: "service.item", Optional: true, Unfolded: true},
+		{Name: "amount", Kind: careparts.InNumber, Optional: true, Unfolded: true},
+		{Name: "value", Kind: careparts.InNumber, Label: "service.value", Optional: true, Unfolded: true, Beside: true},
+	}
+)
 
 func endRoutes(r router) {
 	r.Page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", casework.ReadCase)
@@ -123,7 +133,10 @@ func (v *visit) settle() error {
 		f.Words = v.T("closure.needed")
 		return v.showSettle(f)
 	}
-	_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.Settlement](f))
+	in, err := careparts.Read[care.Settlement](f, slices.Concat(settleInputs, settleAidInputs))
+	if err == nil {
+		_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
+	}
 	return v.Finish(f, err, v.showSettle, v.CasePath(), v.T("care.settle.done"))
 }
 
@@ -155,13 +168,15 @@ var calendarInputs = []careparts.Input{
 	{Name: "deadlines.assessment", Kind: careparts.InNumber, Label: "deadline.assessment"},
 	{Name: "deadlines.planning", Kind: careparts.InNumber, Label: "deadline.planning", Beside: true},
 	{Name: "deadlines.review", Kind: careparts.InNumber, Label: "deadline.review"},
-	{Name: "deadlines.consent", Kind: careparts.InNumber, Label: "deadline.consent", Beside: true},
+	{Name: "deadlines.reviewIntensive", Kind: careparts.InNumber, Label: "deadline.intensive", Beside: true},
+	{Name: "deadlines.consent", Kind: careparts.InNumber, Label: "deadline.consent"},
 }
 
 // deadlinesOf are in the order of calendarInputs.
 func deadlinesOf(c *care.Calendar) []*int {
 	d := &c.Deadlines
-	return []*int{&d.Access, &d.Agreement, &d.Assessment, &d.Planning, &d.Review, &d.Consent}
+	d.ReviewIntensive = cmp.Or(d.ReviewIntensive, d.Review) // a calendar of release 0.5 has one interval for all
+	return []*int{&d.Access, &d.Agreement, &d.Assessment, &d.Planning, &d.Review, &d.ReviewIntensive, &d.Consent}
 }
 
 // holidayLines writes the holidays, one a line: day, kind, name.

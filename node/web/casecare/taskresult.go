@@ -49,6 +49,9 @@ func (v *visit) showTask(f *ui.Form) error {
 		lead = words.Dotted(lead, v.TOf("agent.dial", "phone", v.directory.Phone(casework.BalaiCode(d.What))))
 	}
 	page := ui.PageProps{Title: v.T("today.act.due"), Head: words.Stored(v.Ctx, taskparts.DueWords(v.Visit, d)), Lead: lead, Form: f}
+	if d.Kind == care.DueReview {
+		return v.Show(page, shortReviewForm(v, f))
+	}
 	return v.Show(page, taskResultForm(v, f, takesVisit))
 }
 

@@ -13,7 +13,6 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/waits"
 	"serasi/node/web"
-	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/nextstep"
 	"serasi/node/web/internal/sliceutil"
@@ -106,13 +105,8 @@ func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
 	if f.Can(casework.AddToCase) {
 		todo.Href = taskparts.DueLink(v.Visit, d)
 	}
-	switch {
-	case !f.MayEdit():
-	case d.Kind == care.DueConsent:
+	if f.MayEdit() && d.Kind == care.DueConsent {
 		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.Visit) }
-	case d.Kind == care.DueReview:
-		todo.Button = v.T("next.open.review")
-		todo.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v.Visit, v.people, f) }
 	}
 	todo.TagKind, todo.Tag = taskparts.Lateness(v.Visit, d)
 	return todo

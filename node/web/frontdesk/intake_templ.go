@@ -1142,6 +1142,16 @@ func registeredBody(v *visit, list []openedCase) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
+					if e.Mine && !e.Settled {
+						templ_7745c5c3_Err = ui.More(paths.Case(e.Case, "selesai"), v.T("intake.once")).Render(ctx, templ_7745c5c3_Buffer)
+						if templ_7745c5c3_Err != nil {
+							return templ_7745c5c3_Err
+						}
+					}
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, " ")
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
 					if e.Mine && e.Traces {
 						templ_7745c5c3_Err = ui.More(paths.Case(e.Case, "telusur"), v.T("tracing.offer.intake")).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {

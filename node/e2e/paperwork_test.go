@@ -1,0 +1,83 @@
+package e2e_test
+
+import (
+	"net/http"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/nodetest"
+	"serasi/node/waits"
+)
+
+func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	tmg := startChecked(t, "TMG").Of("TMG")
+	p := open(t, tmg).withoutScript()
+	p.signIn("worker")
+	p.clicks = 0
+	p.followLink(`a[href="/loket"]`)
+	p.fill("name", "Sarni Contoh")
+	p.pick("sex", "P")
+	p.fill("age", "58")
+	p.fill("need", "Perlu kursi roda")
+	p.submit()
+	p.click("Hanya perlu bantuan sekali")
+	id := p.part(2)
+	p.fill("given", "Alat bantu")
+	p.fill("component", "K7")
+	p.fill("item", "Kursi roda")
+	p.fill("value", "1.850.000")
+	p.submit()
+	p.see("Kasus selesai di tempat")
+	p.wantClicks(15)
+
+	var services casework.Page[care.Record[care.Service]]
+	tmg.Must("worker", http.MethodGet, "/cases/"+id+"/services", nil, &services)
+	if got := services.Items; len(got) != 1 || got[0].Data.Item != "Kursi roda" || got[0].Data.Value != 1_850_000 {
+		t.Errorf("the services are %+v", got)
+	}
+	var day waits.Day
+	tmg.Must("worker", http.MethodGet, "/day", nil, &day)
+	if len(day.Rows) > 0 || day.CaseTasks > 0 {
+		t.Errorf("the worker is left with %+v", day)
+	}
+}
+
+func TestAReviewIsOneEntryAndAMeetingCoversMany(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	c := startChecked(t, "TMG")
+	tmg := c.Of("TMG")
+	for _, name := range []string{"Darmi", "Paimin"} {
+		id := tmg.Open(name, nil).ID
+		at := "/cases/" + string(id) + "/plan"
+		goal := care.Goal{Problem: "sulit berjalan", Aim: "berjalan", Component: "K4a", Activity: "terapi", Base: "keluarga"}
+		goal.From, goal.Until = "2026-01-01", "2099-01-01"
+		tmg.Must("worker", http.MethodPost, at+"/goals", nodetest.At{Body: goal}, nil)
+		tmg.Must("worker", http.MethodPut, at, nodetest.At{Version: 1, Body: care.PlanHead{WithPerson: true}}, nil)
+		tmg.Must("head", http.MethodPost, at+"/approve", nodetest.At{Version: 2, Body: map[string]any{}}, nil)
+		for stage := casework.Agreement; stage <= casework.Implementation; stage++ {
+			tmg.MoveStage(id, stage, "sudah dikerjakan di atas kertas")
+		}
+	}
+	var reviews casework.Page[care.Due]
+	tmg.Must("worker", http.MethodGet, "/tasks?kind=review", nil, &reviews)
+	if len(reviews.Items) != 2 {
+		t.Fatalf("the reviews are %+v", reviews.Items)
+	}
+	p := open(t, tmg).withoutScript()
+	p.signIn("worker")
+	p.visit(waits.FormOfDue(reviews.Items[0]))
+	p.click("Lanjutkan rencana tanpa perubahan")
+	p.visit(waits.FormOfDue(reviews.Items[1]))
+	p.click("Catat satu rapat untuk banyak kasus")
+	p.pick("semua", "1")
+	p.act("review")
+	p.submit()
+	p.see("2 dari 2 kasus siap")
+	id := p.part(2)
+	p.submit()
+	p.awaitBatch(c, id, "2 dari 2 kasus tersimpan")
+}

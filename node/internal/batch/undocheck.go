@@ -1,0 +1,34 @@
+package batch
+
+import (
+	"fmt"
+	"slices"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+)
+
+// whyUndone is what the supervisor reads beside the retracted entry.
+const whyUndone = "Tindakan bersama dibatalkan. Satu pemeriksaan mewakili semua kasusnya."
+
+// askForOneCheck follows the undo of one case. An undo is one decision, so only its first retraction waits for the
+// supervisor. Who is asked depends on a case's unit and confidentiality, so each combination of them gets its own check.
+func (s step) askForOneCheck(r *casework.Reader, action string) error {
+	if adds := operations[action].adds; adds == "" || caseload.EntryTitle(adds) == "" { // nothing was retracted
+		return nil
+	}
+	c, err := casework.CaseOf(r, s.Case)
+	if err != nil {
+		return err
+	}
+	h, err := loadHeader(r, s.by.User, s.Batch)
+	if err != nil {
+		return err
+	}
+	audience := fmt.Sprintf("%q %q", c.Unit, c.Groups())
+	if slices.Contains(h.Checked, audience) {
+		return caseload.WaiveReview(r, s.Case, s.Entry)
+	}
+	h.Checked = append(h.Checked, audience)
+	return h.save(r)
+}
