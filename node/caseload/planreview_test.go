@@ -49,7 +49,8 @@ func TestAShortEntryIsAReview(t *testing.T) {
 func TestAnEarlierBalaiKeepsItsReviews(t *testing.T) {
 	s := served(t)
 	s.wantReview("2026-05-31")
-	ofRelease5 := map[string]any{"numbers": map[string]int{"2026": 1}, "registers": map[string]int{"2026": 1}, "states": map[string]int{"open": 1}}
+	one := map[string]int{"2026": 1}
+	ofRelease5 := map[string]any{"numbers": one, "registers": one, "states": map[string]int{"open": 1}}
 	s.putRow(t, table.Settings, casework.NodeOwner, "caseload counters", ofRelease5)
 	opened(t, s.desk)
 	s.wantReview("2026-04-01")

@@ -196,9 +196,12 @@ func (u entryUser) review(row *RetractionRow, undo bool) error {
 	return u.correcting(func() error { return u.applyUndo(row, room.Retracted{Notify: true}) })
 }
 
-// WaiveReview spares the supervisor the check of a retraction, because another one stands for it. The caller has just
-// retracted the entry in tx.
-func WaiveReview(tx casework.Tx, id casework.CaseID, entry string) error {
+// whyOneOfMany is what the supervisor reads beside such a retraction.
+const whyOneOfMany = "Tindakan bersama dibatalkan. Satu pemeriksaan mewakili semua kasusnya."
+
+// MarkAsOneOfMany says that an entry, which the caller has just retracted in tx, was part of an action on many cases.
+// Only the retraction that stands for the others waits for the supervisor.
+func MarkAsOneOfMany(tx casework.Tx, id casework.CaseID, entry string, standsForAll bool) error {
 	rows, err := stored.Rows[RetractionRow](tx, table.Retractions, id)
 	if err != nil {
 		return err
@@ -207,7 +210,8 @@ func WaiveReview(tx casework.Tx, id casework.CaseID, entry string) error {
 	if !found {
 		return nil
 	}
-	row.ToReview = false
+	row.Why = cmp.Or(row.Why, whyOneOfMany)
+	row.ToReview = row.ToReview && standsForAll
 	return row.put(tx)
 }
 

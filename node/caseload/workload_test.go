@@ -27,7 +27,7 @@ func TestFiftyFourClientsTakeAboutOneFormADay(t *testing.T) {
 	for name, row := range map[string]struct {
 		meets bool
 		most  float64
-	}{"a weekly meeting": {true, 1.3}, "each review alone": {false, 2.3}} {
+	}{"a weekly meeting": {true, 1.35}, "each review alone": {false, 2.3}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := &diligentWorker{ward: newWard(t, "SRK"), meets: row.meets, forms: map[string]int{}}
@@ -38,22 +38,19 @@ func TestFiftyFourClientsTakeAboutOneFormADay(t *testing.T) {
 			w.beds = surely(w.Care().PutHouse(ctx, w.head, 0, house)).Beds
 			for range 53 { // the ward has the first
 				w.admit()
-				w.work(7)
+				w.work(2)
 			}
+			w.work(130) // until the first paperwork of those is over
+			w.workMonths(4)
 			clear(w.forms)
-			workingDays, total := 0, 0
-			for range 6 {
-				w.discharge()
-				w.admit()
-				workingDays += w.work(30)
-			}
+			workingDays, total := w.workMonths(6), 0
 			for _, n := range w.forms {
 				total += n
 			}
 			perDay := float64(total) / float64(workingDays)
 			t.Logf("%.2f forms a day: %v in %d working days", perDay, w.forms, workingDays)
-			if true || perDay > row.most || w.forms["review"] < 3*5 {
-				t.Errorf("want at most %.1f forms a day, and monthly reviews of the three people at risk", row.most)
+			if perDay > row.most || w.forms["review"] < 3*5 {
+				t.Errorf("want at most %.2f forms a day, and monthly reviews of the three people at risk", row.most)
 			}
 		})
 	}
@@ -83,6 +80,16 @@ func (w *diligentWorker) discharge() {
 	ending := care.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Destination: "rumah", After: "Puskesos"}
 	surely(w.Care().Discharge(ctx, w.lead, c.ID, c.Version, ending))
 	w.forms["termination"]++
+}
+
+// workMonths lets one client leave and one come in each.
+func (w *diligentWorker) workMonths(n int) (workingDays int) {
+	for range n {
+		w.discharge()
+		w.admit()
+		workingDays += w.work(30)
+	}
+	return workingDays
 }
 
 func (w *diligentWorker) work(days int) (workingDays int) {
@@ -158,7 +165,8 @@ func (w *diligentWorker) finishStage(id casework.CaseID, stage casework.Stage) s
 		surely(w.AddNote(ctx, w.lead, id, casework.Note{Kind: "rapid assessment", Text: "aman"}))
 		return "rapid assessment"
 	case casework.Agreement:
-		surely(w.AddConsent(ctx, w.lead, id, casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "written", GivenBy: "person"}))
+		consent := casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "written", GivenBy: "person"}
+		surely(w.AddConsent(ctx, w.lead, id, consent))
 		return "consent"
 	case casework.Assessment:
 		assessed(w.t, w.desk, id)

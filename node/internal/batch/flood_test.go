@@ -62,7 +62,7 @@ func (b balai) wantNoFlood(name string, act func(), work ...string) {
 
 func TestNoActionOrUndoFloodsAnybody(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
-		ids, ayu := b.openMany(crowd), b.Hire("ayu", casework.Worker)
+		ids, ayu := b.openMany(crowd), b.Hire("ayu", casework.Worker, "read")
 		b.approvePlans(ids...)
 		b.Must("head", http.MethodPost, "/partners", object{"name": "Dinsos Contoh", "kind": "dinsos"}, nil)
 		var course workshop.CourseView
@@ -116,7 +116,7 @@ func TestAnUndoIsCheckedOnceInEachUnit(t *testing.T) {
 
 func TestNoImportOrUndoFloodsAnybody(t *testing.T) {
 	atBalai(t, func(_ *testing.T, b balai) {
-		b.Hire("ayu", casework.Worker)
+		b.Hire("ayu", casework.Worker, "read")
 		register := "Nama;L/P\n"
 		for i := range crowd {
 			register += fmt.Sprintf("%c%cwarni %c%csari;P\n", 'A'+i, 'a'+i*7%26, 'Z'-i, 'a'+i*11%26)
@@ -135,7 +135,7 @@ func TestNoImportOrUndoFloodsAnybody(t *testing.T) {
 
 func TestAClosedDayGivesOneNoticeForManyVisits(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
-		b.Hire("ayu", casework.Worker)
+		b.Hire("ayu", casework.Worker, "read")
 		day := care.DefaultCalendar().After(today().Plus(7), 0)
 		visit := batch.BatchInput{Visit: &batch.PlannedVisit{What: "Kunjungan", Due: day, At: "09:00"}}
 		preview := b.preview("worker", forCases(batch.ScheduleVisit, b.openMany(crowd), visit), counts{batch.Ready: crowd})

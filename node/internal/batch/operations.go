@@ -118,7 +118,7 @@ func (step) checkInCare(_ casework.Tx, c casework.Case) error {
 }
 
 func (s step) retract(ctx context.Context) error {
-	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent, Why: whyUndone})
+	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent})
 	return err
 }
 

@@ -8,9 +8,6 @@ import (
 	"serasi/node/casework"
 )
 
-// whyUndone is what the supervisor reads beside the retracted entry.
-const whyUndone = "Tindakan bersama dibatalkan. Satu pemeriksaan mewakili semua kasusnya."
-
 // askForOneCheck follows the undo of one case. An undo is one decision, so only its first retraction waits for the
 // supervisor. Who is asked depends on a case's unit and confidentiality, so each combination of them gets its own check.
 func (s step) askForOneCheck(r *casework.Reader, action string) error {
@@ -26,9 +23,12 @@ func (s step) askForOneCheck(r *casework.Reader, action string) error {
 		return err
 	}
 	audience := fmt.Sprintf("%q %q", c.Unit, c.Groups())
-	if slices.Contains(h.Checked, audience) {
-		return caseload.WaiveReview(r, s.Case, s.Entry)
+	isFirst := !slices.Contains(h.Checked, audience)
+	if isFirst {
+		h.Checked = append(h.Checked, audience)
+		if err := h.save(r); err != nil {
+			return err
+		}
 	}
-	h.Checked = append(h.Checked, audience)
-	return h.save(r)
+	return caseload.MarkAsOneOfMany(r, s.Case, s.Entry, isFirst)
 }

@@ -277,8 +277,10 @@ func TestTheCalendarOnAPage(t *testing.T) {
 		t.Fatalf("the calendar: %s", a.HTML)
 	}
 	fields := func(holidays string) []string {
-		return []string{"_versi", a.Seen(), "holidays", holidays, "deadlines.access", "2", "deadlines.agreement", "3", "deadlines.assessment", "14", "deadlines.planning", "7", "deadlines.review", "30", "deadlines.consent", "3",
-			"deadlines.reviewIntensive", "30"}
+		return []string{
+			"_versi", a.Seen(), "holidays", holidays, "deadlines.access", "2", "deadlines.agreement", "3", "deadlines.assessment", "14",
+			"deadlines.planning", "7", "deadlines.review", "90", "deadlines.reviewIntensive", "30", "deadlines.consent", "3",
+		}
 	}
 	bad := w.Post("/kalender", fields("2027-01-01; libur nasional; Tahun Baru\n2027-02-30; libur nasional; Bukan hari")...)
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.Has("baris 2") {
