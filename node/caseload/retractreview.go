@@ -196,6 +196,25 @@ func (u entryUser) review(row *RetractionRow, undo bool) error {
 	return u.correcting(func() error { return u.applyUndo(row, room.Retracted{Notify: true}) })
 }
 
+// whyOneOfMany is what the supervisor reads beside such a retraction.
+const whyOneOfMany = "Tindakan bersama dibatalkan. Satu pemeriksaan mewakili semua kasusnya."
+
+// MarkAsOneOfMany says that an entry, which the caller has just retracted in tx, was part of an action on many cases.
+// Only the retraction that stands for the others waits for the supervisor.
+func MarkAsOneOfMany(tx casework.Tx, id casework.CaseID, entry string, standsForAll bool) error {
+	rows, err := stored.Rows[RetractionRow](tx, table.Retractions, id)
+	if err != nil {
+		return err
+	}
+	row, found := casework.First(rows, func(row RetractionRow) bool { return row.InForce() && row.Rows[0].Key == entry })
+	if !found {
+		return nil
+	}
+	row.Why = cmp.Or(row.Why, whyOneOfMany)
+	row.ToReview = row.ToReview && standsForAll
+	return row.put(tx)
+}
+
 // applyUndo puts back what row took out, and saves the case. It completes and raises fact.
 func (f *caseTx) applyUndo(row *RetractionRow, fact room.Retracted) error {
 	if err := f.putBack(row); err != nil {

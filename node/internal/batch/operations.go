@@ -41,6 +41,10 @@ var operations = map[string]operation{
 		do: step.enrol, check: step.checkInCare, undo: step.retract, checkUndo: unchanged(table.Provisions),
 		adds: table.Provisions, perPerson: true,
 	},
+	Review: {
+		do: step.review, check: step.checkReview, undo: step.retract, checkUndo: unchanged(table.Conferences),
+		adds: table.Conferences,
+	},
 	Propose: {do: step.propose, undo: step.withdraw, checkUndo: step.checkUnsigned, adds: table.Nominees, perPerson: true},
 }
 
