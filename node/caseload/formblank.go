@@ -28,7 +28,7 @@ func (fs *Forms) newest(ctx context.Context, by casework.Actor, id casework.Case
 		if err != nil {
 			return forms.SheetView{}, err
 		}
-		locked := !last.Ended().IsZero() || fs.writable(c, last) != nil
+		locked := !last.Ended().IsZero() || fs.writable(c, last) != nil || isPlanFromElsewhere(last, f.cfg.Balai)
 		if last.ID != "" && (!renew || !locked || fs.cs.checkInCare(c) != nil) {
 			return fs.view(r, by, c, last.ID)
 		}

@@ -82,6 +82,9 @@ func (fs *Forms) addAnswers(f *caseTx, by casework.Actor, sheet forms.Sheet, for
 
 // continues reports whether further answers go onto a sheet. After a handover they never do: the other balai may write on it too.
 func (f *caseTx) continues(s forms.Sheet) bool {
+	if isPlanFromElsewhere(s, f.cfg.Balai) {
+		return false
+	}
 	return s.ID != "" && s.Ended().IsZero() && s.Handoff == f.outgoingTransfer() && !f.c.Freezes(s.Balai, s.Handoff) && !f.c.TakesAddenda
 }
 

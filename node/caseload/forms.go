@@ -291,7 +291,8 @@ func (f *caseTx) carriedAnswers(form forms.Form, s, last forms.Sheet) (carried [
 		for field, v := range a.Values {
 			_, asked := section.At(field)
 			bad := form.CheckAnswer(section, forms.Values{field: v}, nil, f.now.In(f.cfg.Zone))
-			if asked && len(bad) == 0 {
+			outdated := form.Code == forms.SafetyPlan && isOutdatedInPlan(f, a, field)
+			if asked && len(bad) == 0 && !outdated {
 				values[field] = v
 			}
 		}
