@@ -136,24 +136,34 @@ func (c Calendar) Sorted() Calendar {
 
 // Holiday returns the holiday on d, if it is one.
 func (c Calendar) Holiday(d casework.Day) (Holiday, bool) {
-	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
-		return h, true
-	}
-	if h, there := yearlyOn(d); there {
+	if h, there := c.certainHoliday(d); there {
 		return h, true
 	}
 	return casework.First(c.expected(d.In(time.UTC).Year()), func(h Holiday) bool { return h.Day == d })
 }
 
+// certainHoliday is Holiday without those that are only expected.
+func (c Calendar) certainHoliday(d casework.Day) (Holiday, bool) {
+	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
+		return h, true
+	}
+	return yearlyOn(d)
+}
+
 // bookedAhead is how many days ahead anybody is taken to be booked.
 const bookedAhead = 2 * 366
 
-// ClosedSince returns the days from today on that are holidays in c, and were none in was.
+// ClosedSince returns the days from today on that are holidays in c, and were none in was. A day that was only
+// expected counts too once it is entered, because staff and programs may have booked it in the meantime.
 func (c Calendar) ClosedSince(was Calendar, today casework.Day) (days []casework.Day) {
 	for i := range bookedAhead {
-		_, is := c.Holiday(today.Plus(i))
-		if _, before := was.Holiday(today.Plus(i)); is && !before {
-			days = append(days, today.Plus(i))
+		day := today.Plus(i)
+		_, isClosed := c.Holiday(day)
+		_, wasClosed := was.Holiday(day)
+		_, isCertain := c.certainHoliday(day)
+		_, wasCertain := was.certainHoliday(day)
+		if isClosed && !wasClosed || isCertain && !wasCertain {
+			days = append(days, day)
 		}
 	}
 	return days

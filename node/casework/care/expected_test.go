@@ -35,3 +35,17 @@ func TestADecreeReplacesWhatWasExpected(t *testing.T) {
 		t.Errorf("closed anew: %v", got)
 	}
 }
+
+func TestAnExpectedHolidayClosesOnceWhenItIsEntered(t *testing.T) {
+	const idulfitri = casework.Day("2027-03-10")
+	for _, kind := range care.HolidayKinds {
+		was, c := care.DefaultCalendar(), care.DefaultCalendar()
+		c.Holidays = append(c.Holidays, care.Holiday{Day: idulfitri, Name: "Idulfitri", Kind: kind})
+		if got := c.ClosedSince(was, "2026-12-26"); was.Works(idulfitri) || !slices.Equal(got, []casework.Day{idulfitri}) {
+			t.Errorf("%s: closed anew: %v", kind, got)
+		}
+		if again := slices.Concat(c.ClosedSince(c, "2026-12-26"), was.ClosedSince(was, "2026-12-26")); len(again) > 0 {
+			t.Errorf("%s: an unchanged calendar closes %v", kind, again)
+		}
+	}
+}
