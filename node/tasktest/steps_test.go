@@ -32,6 +32,7 @@ var commands = map[string]func(w *world, b *nodetest.Balai, args string){
 		u := b.RunImport(b.Upload("Nama;L/P;Tanggal masuk\n" + name + ";P;13-02-2024\n"))
 		w.vars["import"] = string(u.ID)
 	},
+	"absorb": func(w *world, b *nodetest.Balai, code string) { w.Merge(w.Of(code), b) },
 	"restore": func(w *world, b *nodetest.Balai, _ string) {
 		saved := b.Backup()
 		b.Stop()

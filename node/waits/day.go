@@ -191,7 +191,7 @@ func sectionOfKind(kind string) string {
 	case NoWorker, WorkerLeft:
 		return SectionUnassigned
 	case ToSign, ToApprove, MonthToSign, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
-		LetterWaits + string(letter.Signing):
+		LetterWaits + string(letter.Signing), MergerToApprove:
 		return SectionSign
 	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone,
 		ToArrange, BedAhead:

@@ -207,7 +207,8 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	}
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms
-	if !byItself && !caseTables[t] && !concernsAll || t == table.Settings && id != profileRow.id && id != suspensionRow.id {
+	isQuietSetting := t == table.Settings && id != profileRow.id && id != suspensionRow.id && id != mergersRow.id
+	if !byItself && !caseTables[t] && !concernsAll || isQuietSetting {
 		return
 	}
 	x.mu.Lock()

@@ -134,6 +134,7 @@ func ofNotice(n access.Notice, staff Staff) []Wait {
 		access.NoticeErasure:  erasers,
 		access.NoticeRequest:  guards,
 		access.NoticeIncident: {casework.DPO},
+		access.NoticeMerger:   {casework.Head},
 	}
 	if slices.ContainsFunc(staff[n.To].Roles, func(r casework.Role) bool { return slices.Contains(asked[n.Kind], r) }) {
 		return nil

@@ -157,6 +157,9 @@ func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	if t.at == suspensionRow {
 		return rowsAlone(ofSuspension)(r, t, decode)
 	}
+	if t.at == mergersRow {
+		return ofMergers(decode)
+	}
 	if t.at != profileRow {
 		return nil, nil
 	}

@@ -21,10 +21,12 @@ import (
 	"serasi/node/room"
 )
 
+// SettingsRow is the setting that holds the mergers of this balai.
+const SettingsRow = "mergers"
+
 const (
-	settingsRow = "mergers"
-	ofMerger    = "merger" // in the audit trail
-	maxListed   = 50       // blocked cases that a Merger names
+	ofMerger  = "merger" // in the audit trail
+	maxListed = 50       // blocked cases that a Merger names
 )
 
 // Handoffs moves single cases. handoff.Service is one.
@@ -94,7 +96,14 @@ type record struct {
 }
 
 func readRecords(tx casework.Tx) ([]record, error) {
-	return stored.Row[[]record](tx, table.Settings, casework.NodeOwner, settingsRow)
+	return stored.Row[[]record](tx, table.Settings, casework.NodeOwner, SettingsRow)
+}
+
+// AwaitsApproval reads SettingsRow, and reports whether the head of this balai has a merger to approve.
+func AwaitsApproval(decode func(any) error) (bool, error) {
+	var records []record
+	err := decode(&records)
+	return slices.ContainsFunc(records, func(r record) bool { return !r.Done && r.Approved.IsZero() }), err
 }
 
 // A Stage says what a merger waits for.
@@ -213,7 +222,7 @@ func (s *Service) Approve(ctx context.Context, by casework.Actor, from casework.
 		}
 		approved = records[i]
 		tx.Line.Why = string(from) + " > " + string(approved.To)
-		return tx.Put(table.Settings, casework.NodeOwner, settingsRow, records)
+		return tx.Put(table.Settings, casework.NodeOwner, SettingsRow, records)
 	})
 	if err != nil {
 		return Merger{}, err

@@ -106,7 +106,7 @@ func (s *Service) save(tx casework.Tx, was, now []record) error {
 			err = errors.Join(err, s.cfg.Tell(tx, notice, told...))
 		}
 	}
-	return errors.Join(err, room.CloseIntake(tx, successor), tx.Put(table.Settings, casework.NodeOwner, settingsRow, now))
+	return errors.Join(err, room.CloseIntake(tx, successor), tx.Put(table.Settings, casework.NodeOwner, SettingsRow, now))
 }
 
 func (s *Service) advance(ctx context.Context, r *record) error {
