@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web"
@@ -94,10 +95,7 @@ func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
 			return failed
 		}
 		v.MarkFaults(form, err)
-		for i, x := range form.Faults { // section.field becomes what the form calls it
-			form.Faults[i].Field = v.fieldName(view.Form, x.Field)
-		}
-		return v.showSheet(http.StatusUnprocessableEntity, formparts.FoldedSheet{SheetView: view, Current: formparts.NoSection, Signature: form})
+		return v.showSheet(http.StatusUnprocessableEntity, v.refusedSheet(view, form))
 	}
 	if err != nil {
 		return err
@@ -106,6 +104,35 @@ func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
 		return v.Done(v.CasePath(), v.T("form.signed"))
 	}
 	return v.Done(v.CasePath("formulir", string(s.ID)), v.T("form.signed.team"))
+}
+
+// refusedSheet opens the first section that keeps a sheet from being signed, with the faults at its fields.
+// The faults of other sections are named in the summary.
+func (v *visit) refusedSheet(view forms.SheetView, signature *ui.Form) formparts.FoldedSheet {
+	s := formparts.FoldedSheet{SheetView: view}
+	s.Current = slices.IndexFunc(view.Form.Sections, func(section forms.Section) bool {
+		prefix := formparts.Prefix(section)
+		return slices.ContainsFunc(signature.Faults, func(f casework.Fault) bool { return strings.HasPrefix(f.Field, prefix) })
+	})
+	if s.Current == formparts.NoSection {
+		for i, fault := range signature.Faults {
+			signature.Faults[i].Field = v.fieldName(view.Form, fault.Field)
+		}
+		s.Signature = signature
+		return s
+	}
+	section := view.Form.Sections[s.Current]
+	s.Answers = web.FormTo(v.sectionPath(view, s.Current)) // what was sent is saved, and may be of another section
+	s.Answers.Draft, s.Answers.Case = caseload.SectionDraft(string(view.Sheet.ID), section.Key), v.CaseID()
+	formparts.FillAnswer(s.Answers, section, view.Sections[s.Current].Answer)
+	for _, fault := range signature.Faults {
+		field, isOpen := strings.CutPrefix(fault.Field, formparts.Prefix(section))
+		if !isOpen {
+			field = v.fieldName(view.Form, field)
+		}
+		s.Answers.Faults = append(s.Answers.Faults, casework.Fault{Field: field, Words: fault.Words})
+	}
+	return s
 }
 
 func (v *visit) fieldName(form forms.Form, field string) string {

@@ -90,7 +90,7 @@ func TestARapidAssessmentIsSigned(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	sheet := w.Begun("F2")
 	refused := w.Post(sheet+"/tanda-tangan", "profession", forms.SocialWorker)
-	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.Has("Keselamatan: Ada ancaman keselamatan segera?") {
+	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.Has(`href="#f-ancaman"`) || !refused.Has("Kesimpulan: Putusan") {
 		t.Fatalf("an empty form signed: %d\n%s", refused.StatusCode, refused.HTML)
 	}
 	for section, fields := range map[string][]string{
