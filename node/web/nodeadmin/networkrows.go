@@ -158,13 +158,29 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 	if !b.Silent {
 		disk = ui.WatchCell{Text: fmt.Sprint(x.Disk, " %"), Kind: watchKinds[b.Finds("disk.", "store.")]}
 	}
-	if clock.Kind = watchKinds[b.Finds("clock.")]; x.Clock != nil && !b.Silent {
-		off := time.Duration(*x.Clock) * time.Second
-		if clock.Text = v.T("watch.clock.right"); off.Abs() > 30*time.Second {
-			clock.Text = map[bool]string{true: "+", false: "−"}[off > 0] + v.howLong(off.Abs())
-		}
+	return []ui.WatchCell{backup, disk, v.clockCell(b)}
+}
+
+// clockCell never calls a clock right that has a finding. A small measured difference does not rule one out:
+// the clock may be moved by a setting, or be refused by the ledger.
+func (v *visit) clockCell(b health.Watched) ui.WatchCell {
+	cell := ui.WatchCell{Text: "–", Kind: watchKinds[b.Finds("clock.")]}
+	var ahead time.Duration
+	isMeasured := b.Vitals.Clock != nil && !b.Silent
+	if isMeasured {
+		ahead = time.Duration(*b.Vitals.Clock) * time.Second
 	}
-	return []ui.WatchCell{backup, disk, clock}
+	switch {
+	case ahead > 30*time.Second:
+		cell.Text = "+" + v.howLong(ahead)
+	case ahead < -30*time.Second:
+		cell.Text = "−" + v.howLong(-ahead)
+	case cell.Kind != "":
+		cell.Text = v.T("watch.clock.doubted")
+	case isMeasured:
+		cell.Text = v.T("watch.clock.right")
+	}
+	return cell
 }
 
 func (v *visit) howLong(d time.Duration) string {

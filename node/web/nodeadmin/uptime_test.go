@@ -23,6 +23,36 @@ func TestLastNightIsOneClickAway(t *testing.T) {
 	saysInOrder(t, w.Get("/pantau/riwayat").HTML, "Server tidak aktif", "Antasena", "2 jam 15 menit, sampai", "Listrik padam")
 }
 
+func TestPausesStandInAWeeksGrid(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	after := func(hours float64) time.Time { return webtest.Noon.Add(time.Duration(hours * float64(time.Hour))) }
+	c.Cluster.Pauses = []health.TimeSpan{
+		{From: after(4), Until: after(19.5)}, {From: after(28), Until: after(60)}, {From: after(148), Until: after(200)},
+	}
+	page := w.Get("/pantau").HTML
+	saysInOrder(t, page, "Antarbalai", "Hari ini", "16.00–24.00", "Senin", "00.00–07.30, 16.00–24.00", "Selasa", "00.00–24.00",
+		"Rabu", "Tidak ada", "Sabtu", "16.00–24.00", "</table>", "baru berakhir")
+	const mondayBars = `d="M0 12.5h40M80 12.5h40"` // five units an hour
+	saysInOrder(t, webtest.Between(page, "Senin", "Selasa"), mondayBars)
+}
+
+func TestAClockWithAFindingIsNotCalledRight(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	c.Cluster.Balais = c.Cluster.Balais[:1]
+	b := &c.Cluster.Balais[0]
+	b.Ailments[0].Code, b.Ailments[0].Severity = "clock.moved", health.Mild
+	for ahead, want := range map[int64]string{0: "Periksa jam", 300: "+5 menit", -300: "−5 menit"} {
+		b.Vitals.Clock = &ahead
+		page := w.Get("/pantau")
+		w.See(page, want)
+		w.SeeNone(page, "Tepat")
+	}
+}
+
 func TestDeclaringHoursAndMaintenance(t *testing.T) {
 	c := webtest.NewConsole()
 	w := webtest.New(t, forAdmin(c))
