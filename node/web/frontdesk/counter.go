@@ -60,15 +60,12 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 	if c.mode, err = v.cases.BalaiMode(); err != nil {
 		return err
 	}
-	if name := f.Trim("name"); name != "" && f.Value("cari")+f.Value("case") != "" {
-		found, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: name, Limit: caseparts.MostMatches})
-		if err != nil && !errors.Is(err, casework.Invalid) {
-			return err
-		}
-		c.known, c.matches = found.Items, len(found.Items)
-		if f.Value("cari") == "1" { // after any other button the chosen person must stay in the list
-			c.known = sliceutil.Take(c.known, caseparts.FirstMatches)
-		}
+	if c.known, err = v.namesakes(f); err != nil {
+		return err
+	}
+	c.matches = len(c.known)
+	if f.Value("cari") == "1" || f.Value("cari")+f.Value("case") == "" { // else the chosen person must stay in the list
+		c.known = sliceutil.Take(c.known, caseparts.FirstMatches)
 	}
 	letter := v.ownDesk()
 	c.mine = c.queues[max(0, slices.IndexFunc(c.queues, func(q counter.DeskQueue) bool { return q.Desk.Letter == letter }))]
@@ -76,6 +73,30 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("case", "")
 	return v.Show(ui.PageProps{Title: v.T("counter.title"), OwnHead: true, Form: f}, counterBody(v, f, c))
+}
+
+// fieldLookedUp holds the name whose namesakes the form has shown, so that nobody is asked twice.
+const fieldLookedUp = "_dicari"
+
+// namesakes are the known people who may be the visitor.
+func (v *visit) namesakes(f *ui.Form) ([]casework.Card, error) {
+	if f.Trim("name") == "" {
+		return nil, nil
+	}
+	found, err := v.cases.List(v.Ctx, v.By, casework.Query{Text: f.Trim("name"), Limit: caseparts.MostMatches})
+	if errors.Is(err, casework.Invalid) {
+		return nil, nil
+	}
+	return found.Items, err
+}
+
+// hasUnseenNamesakes reports whether the visitor may be somebody known, and the form has not asked about that.
+func (v *visit) hasUnseenNamesakes(f *ui.Form) (bool, error) {
+	if f.Value("case") != "" || f.Value(fieldLookedUp) == f.Trim("name") {
+		return false, nil
+	}
+	known, err := v.namesakes(f)
+	return len(known) > 0, err
 }
 
 func (v *visit) counterLead() string {
@@ -114,6 +135,14 @@ func (v *visit) admitVisitor() error {
 	}
 	if toIntake {
 		return v.intakeOfArrival(f, a)
+	}
+	unseen, err := v.hasUnseenNamesakes(f)
+	if err != nil {
+		return err
+	}
+	if unseen {
+		f.Words = v.T("counter.known.ask")
+		return v.showCounter(f)
 	}
 	asked := v.Now()
 	t, err := v.counter.Arrive(v.Ctx, v.By, a)
