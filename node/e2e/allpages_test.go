@@ -103,7 +103,7 @@ func (p *tab) look(w *world, row pageRow, lang string) {
 }
 
 // isError reports whether the page is one that tells of an error.
-func (p *tab) isError() bool { return p.says("Nomor gangguan") || p.says("Error number") }
+func (p *tab) isError() bool { return p.says("Kode kesalahan") || p.says("Error number") }
 
 // in is the tab as a subtest uses it.
 func (p *tab) in(t testing.TB) *tab {

@@ -164,7 +164,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 // inEnglish fails if words of the Indonesian screens stand on the page.
 func (p *tab) inEnglish() {
 	p.t.Helper()
-	for _, word := range []string{"Rujukan", "Kasus", "Keluar", "Tutup layar", "Riwayat", "Tenggat"} {
+	for _, word := range []string{"Rujukan", "Kasus", "Keluar", "Kunci layar", "Riwayat", "Tenggat"} {
 		if strings.Contains(p.text(), word) {
 			p.t.Errorf("%s says %q on an English screen", p.where(), word)
 		}

@@ -167,7 +167,8 @@ func readWorld(t *testing.T, withAbsentees bool) (map[reading]answer, []web.Rout
 // byChance is what differs between any two runs: ids, times, ports, the number of a refusal. It also
 // has the numbers of cases, whose gaps one list is enough to show.
 var byChance = regexp.MustCompile(strings.Join([]string{
-	`[0-9a-f]{16,}`, `\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*(Z|[+-]\d\d:\d\d)?`, `127\.0\.0\.1:\d+`, `\b\d\d\.\d\d\b`, `Nomor gangguan: .*`, caseNumber.String(),
+	`[0-9a-f]{16,}`, `\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*(Z|[+-]\d\d:\d\d)?`, `127\.0\.0\.1:\d+`, `\b\d\d\.\d\d\b`,
+	`Kode kesalahan: .*`, caseNumber.String(),
 }, "|"))
 
 var caseNumber = regexp.MustCompile(`\d{4}[-/]\d{5}\b`)

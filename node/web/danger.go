@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -69,6 +70,27 @@ func (v *Visit) SignOrigin(s danger.Sign) string {
 		origin = v.T("danger.from.form", "when", when, "form", form)
 	}
 	return words.Sentences(origin, v.TOf("danger.by", "who", v.NameOrBalai(s.By, s.Balai)))
+}
+
+// originsOf says for each thing that is feared where its newest sign comes from, the gravest first.
+// Signs of one origin share a line, and a single line need not repeat what the band's title says.
+func originsOf(v *Visit, m danger.Mark) []string {
+	var origins []string
+	feared := map[string][]danger.Kind{}
+	for _, kind := range m.Kinds() {
+		newest, _ := casework.First(m.Signs, func(s danger.Sign) bool { return s.Kind.Known() == kind })
+		origin := v.SignOrigin(newest)
+		if feared[origin] == nil {
+			origins = append(origins, origin)
+		}
+		feared[origin] = append(feared[origin], kind)
+	}
+	if len(origins) == 1 {
+		return origins
+	}
+	return sliceutil.Map(origins, func(origin string) string {
+		return words.Sentences(format.Capitalize(danger.Names(feared[origin], v.Lang)), origin)
+	})
 }
 
 // SignPath leads to what was written, or is "".

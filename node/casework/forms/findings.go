@@ -19,6 +19,8 @@ type Findings struct {
 	Belongings string // what the person brought and the balai must hand on
 	Originals  string // the original documents that the person brought
 	Abilities  Values // the Washington Group's questions, from the rapid assessment
+
+	EmergencyHelp string // what the rapid assessment says was given already
 }
 
 // A Conclusion is how the newest assessment ends. Without an assessment it is zero.
@@ -41,6 +43,8 @@ func (f FilledForms) Findings(lang casework.Language) Findings {
 		Belongings: f.belongings(),
 		Originals:  f.originals(),
 		Abilities:  f.newest(Rapid, "kemampuan").Values,
+
+		EmergencyHelp: f.newest(Rapid, "kebutuhan").text("diberi", lang),
 	}
 }
 

@@ -354,7 +354,7 @@ func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case careparts.InPick, careparts.InGoal, careparts.InUser, careparts.InBed:
+		case careparts.InPick, careparts.InLevel, careparts.InGoal, careparts.InUser, careparts.InBed:
 			templ_7745c5c3_Err = ui.Select(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputOptions(in, file), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -26,6 +26,8 @@ type servicesTab struct {
 	rest      parts.Rest // the earlier services
 	earlier   int        // how many the short list leaves out
 	room      []care.BedView
+
+	emergencyHelp string // as the rapid assessment describes it
 }
 
 // A givenService is a line of the list of services.
@@ -48,6 +50,11 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	if tab.room, err = v.roomOf(tab.File); err != nil {
 		return err
 	}
+	summary, err := v.cases.Summary(v.Ctx, v.By, v.CaseID(), v.Lang)
+	if err != nil {
+		return err
+	}
+	tab.emergencyHelp = summary.EmergencyHelp
 	who, _ := v.ColleaguesByID()
 	tab.work = careparts.SessionWork{Form: v.sessionFormOf(sent, nil), Records: tab.Write == nil && v.May(access.Assist), Leads: map[care.ID]string{}}
 	for _, g := range careparts.OpenGoals(tab.File) {

@@ -19,7 +19,7 @@ var endInputs = []careparts.Input{
 	{Name: "reason", Kind: careparts.InPick, List: "reason", Codes: casework.Endings},
 	{Name: "outcome", Kind: careparts.InPick, List: "outcome", Label: "outcome.all", Codes: care.Outcomes, Beside: true},
 	{Name: "results", Kind: careparts.InText, Optional: true},
-	{Name: "functioning", Kind: careparts.InNumber, Optional: true},
+	{Name: "functioning", Kind: careparts.InLevel, List: "functioning", Codes: []string{"1", "2", "3", "4", "5"}, Optional: true},
 	{Name: "destination"},
 	{Name: "with", Optional: true, Beside: true, Unfolded: true},
 	{Name: "papers", Kind: careparts.InLines, Optional: true},
@@ -139,7 +139,8 @@ func (v *visit) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
 	d := r.Data
 	for _, x := range [][2]string{
 		{"reason", v.Code("care.reason", d.Reason)}, {"outcome.all", v.Code("care.outcome", d.Outcome)},
-		{"results", d.Results}, {"functioning", format.CountNote(d.Functioning)}, {"destination", d.Destination}, {"with", d.With},
+		{"results", d.Results}, {"functioning", v.Code("care.functioning", format.CountNote(d.Functioning))},
+		{"destination", d.Destination}, {"with", d.With},
 		{"papers", strings.Join(d.Papers, ", ")}, {"after", d.After}, {"noAfter", d.NoAfter},
 	} {
 		f.Add(v.T("care.f."+x[0]), x[1])

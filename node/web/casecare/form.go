@@ -60,7 +60,7 @@ func fillCare(f *ui.Form, inputs []careparts.Input, data any) {
 		switch stored := fields[in.Name]; {
 		case in.Kind == careparts.InLines:
 			f.Set(in.Name, strings.ReplaceAll(stored, ", ", "\n"))
-		case in.Kind != careparts.InNumber:
+		case in.Kind != careparts.InNumber && in.Kind != careparts.InLevel:
 			ui.Fill(f, data, in.Name)
 		case stored != "0":
 			f.Set(in.Name, stored)

@@ -109,6 +109,14 @@ func TestPicturesHaveThumbnails(t *testing.T) {
 	}
 }
 
+func TestAPictureWithoutAPreviewSaysSo(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	heic := strings.NewReader("\x00\x00\x00\x24ftypheic" + strings.Repeat("\x00", 64))
+	_, err := w.Cases.AddDocument(t.Context(), webtest.Ani, w.C.ID, casework.Document{Kind: "ktp", Title: "KTP", Media: "image/heic"}, heic)
+	w.OK(err)
+	w.See(w.Ask(w.At+"/dokumen"), "Foto HEIC tidak punya pratinjau")
+}
+
 func TestAnAssessmentOpensAtItsNextPart(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	sheet := w.Begun("F3")

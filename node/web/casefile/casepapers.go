@@ -107,6 +107,11 @@ func (v *visit) thumbnailPath(d casework.Document) string {
 	return v.CasePath("dokumen", string(d.ID)) + "?kecil=1"
 }
 
+// lacksPreview reports whether d is a picture in a format that the node cannot decode, such as HEIC.
+func lacksPreview(d casework.Document) bool {
+	return strings.HasPrefix(d.Media, "image/") && !caseload.HasThumbnail(d)
+}
+
 // canBeHeard includes films: a voice recording in 3GP, WebM or MP4 begins with the same bytes as a film.
 func canBeHeard(d casework.Document) bool {
 	m, _ := casework.MediumOf(d.Media)

@@ -355,6 +355,11 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page casework.Page[
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}
+							} else if lacksPreview(d) {
+								templ_7745c5c3_Err = ui.Hint(v.T("doc.nopreview", "format", documentFormat(d))).Render(ctx, templ_7745c5c3_Buffer)
+								if templ_7745c5c3_Err != nil {
+									return templ_7745c5c3_Err
+								}
 							}
 							templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, " ")
 							if templ_7745c5c3_Err != nil {

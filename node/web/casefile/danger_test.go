@@ -23,6 +23,21 @@ func TestTheSafetyPlanUnfoldsFromTheNextStep(t *testing.T) {
 	w.See(w.Get(at), plan, "<textarea")
 }
 
+func TestTheBandCreditsEachSignToItsOwnOrigin(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	at := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Siti")).ID)
+	w.Post(at+"/formulir/F2/keselamatan", "_versi", "0", "bunuh_diri", "rencana")
+	w.Now = w.Now.Add(10 * time.Minute)
+	w.Post(at+"/kejadian/baru", "kind", "kekerasan", "account", "Dipukul")
+	lines := strings.Split(webtest.Between(w.Get(at).HTML, `<section class="alarm"`, "</section>"), "<p>")[1:]
+	if len(lines) != 2 {
+		t.Fatalf("the band says %q", lines)
+	}
+	for i, want := range [][]string{{"Punya rencana bunuh diri", "12.00", "asesmen cepat"}, {"12.10", "laporan kejadian"}} {
+		w.See(webtest.Answer{Response: w.Get(at).Response, HTML: lines[i]}, want...)
+	}
+}
+
 func TestTheFormOfAnIncidentTakesALongAccountOfWhatWasDone(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	at := "/kasus/" + string(w.OpenCase(casework.NotUrgent, webtest.Named("Siti")).ID)

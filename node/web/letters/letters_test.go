@@ -325,3 +325,13 @@ func TestTheReplyPageOfALetterIsAQRCode(t *testing.T) {
 		}
 	}
 }
+
+func TestTheListSetsTheAddresseeApartFromTheState(t *testing.T) {
+	o := newOffice(t, webtest.Ani)
+	o.draft()
+	list := o.Get("/surat")
+	o.See(list, "Kepada: Dinas Contoh")
+	if _, after, _ := strings.Cut(list.HTML, "Kepada: Dinas Contoh"); !strings.Contains(webtest.Between(after, "<", "</li>"), "Draf") {
+		t.Error("the addressee follows the state, as a signer would")
+	}
+}

@@ -29,6 +29,10 @@ func (v *visit) consentPage() error {
 	if scope := v.Query("hal"); scope != "" {
 		form.Set("scope", scope)
 	}
+	if v.Query("jawab") == caseload.Refuses { // also over a draft, which may hold a yes to another matter
+		form.Values.Set("answer", caseload.Refuses)
+		form.Values.Set("scope", v.Query("hal"))
+	}
 	form.Set("answer", caseload.Agrees)
 	form.Set("text", consentparts.Text)
 	if to := v.Query("untuk"); to != "" { // also over a draft: it was chosen just now

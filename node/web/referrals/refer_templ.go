@@ -310,7 +310,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if !r.consented(f) {
-				templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, consentparts.ToShareFile(v.Visit, "")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, consentparts.ToShareFile(v.Visit, "").OrRefusal(v.Visit, casework.ForSharing)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -37,6 +37,9 @@ var replacedIndonesian = map[string]string{
 	`buka dalam darurat|dibuka dalam darurat`:  "akses darurat",
 	`kunci pemulih|kunci akar`:                 "kunci pemulihan, kunci induk",
 	`inkarnasi`:                                "generasi",
+	`tutup layar`:                              "Kunci layar",
+	`nomor gangguan|nomor gangguannya`:         "kode kesalahan",
+	`dari kita|oleh kita`:                      "balai ini",
 	`jejak hijau`:                              "nothing: resource use is in the metrics",
 }
 

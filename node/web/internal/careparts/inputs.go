@@ -27,6 +27,7 @@ const (
 	InTime       = "time" // of the day
 	InPick       = "pick"
 	InNumber     = "number"
+	InLevel      = "level" // a pick whose codes are stored as numbers
 	InCheck      = "check"
 	InGoal       = "goal"        // a line of the plan in force
 	InUser       = "user"        // somebody who works here
@@ -93,7 +94,7 @@ func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 			fields[in.Name] = sliceutil.Filter(f.Values[in.Name], func(bed string) bool { return bed != "" })
 		case InPeople:
 			fields[in.Name] = ReadPeople(f)
-		case InNumber:
+		case InNumber, InLevel:
 			n, err := strconv.ParseInt(strings.NewReplacer(".", "", " ", "", "Rp", "").Replace(typed), 10, 64)
 			if err != nil && typed != "" {
 				faults = append(faults, casework.Fault{Field: in.Name, Words: "is not a number"})

@@ -74,19 +74,6 @@ func LetterLine(v *web.Visit, k letter.Card) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-				var templ_7745c5c3_Var4 string
-				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(" " + LetterAddressee(v, k.To))
-				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/caseparts/letters.templ`, Line: 24, Col: 35}
-				}
-				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
 				templ_7745c5c3_Err = ui.Soft(k.CaseNumber).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -101,6 +88,7 @@ func LetterLine(v *web.Visit, k letter.Card) templ.Component {
 		})
 		templ_7745c5c3_Err = ui.Line(v.T("letter.kind."+string(k.Kind)), ui.LineProps{
 			Href:     paths.Letter(k.ID),
+			What:     v.TOf("letter.to.line", "to", LetterAddressee(v, k.To)),
 			Note:     cmp.Or(k.Number, v.T("letter.nonumber")),
 			WhenNote: v.Day(casework.Day(k.Date)),
 		}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
@@ -138,7 +126,7 @@ func ProposalLinks(v *web.Visit, proposals *programme.Service, id casework.CaseI
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -20,6 +20,7 @@ type Question struct {
 	givers  []string
 	Answers []string // if a "no" is kept too; without them, whoever is named has said yes
 
+	refusalPath          string // the form that records a "no", if this one cannot
 	optional             bool   // the form may be sent without a consent
 	giverField, wayField string // if the page has other forms that ask; else givenBy and how
 }
@@ -55,6 +56,12 @@ func (q Question) In(giverField, wayField string) Question {
 // OrLater lets somebody take back a click, which radio buttons alone do not.
 func (q Question) OrLater() Question {
 	q.optional = true
+	return q
+}
+
+// OrRefusal adds a link to the form on which the case of the page gets a refusal of a scope.
+func (q Question) OrRefusal(v *web.Visit, scope string) Question {
+	q.refusalPath = v.CasePath("persetujuan") + "?hal=" + scope + "&jawab=" + caseload.Refuses
 	return q
 }
 

@@ -10,6 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"serasi/node/casework"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/consentparts"
@@ -98,7 +99,7 @@ func AgreementForm(v *web.Visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = consentparts.Ask(v, form, consentparts.ToBeServed(v)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = consentparts.Ask(v, form, consentparts.ToBeServed(v).OrRefusal(v, casework.ForProcessing)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
