@@ -209,7 +209,8 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms ||
 		t == table.Settings && id == access.OneUnitRow
-	if !concernsAll && (!byItself && !caseTables[t] || t == table.Settings && id != profileRow.id && id != suspensionRow.id) {
+	isQuietSetting := t == table.Settings && id != profileRow.id && id != suspensionRow.id && id != mergersRow.id
+	if !concernsAll && (!byItself && !caseTables[t] || isQuietSetting) {
 		return
 	}
 	x.mu.Lock()
