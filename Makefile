@@ -141,7 +141,7 @@ prove-packages: bin/nfpm-$(NFPM_VER)
 	TZ=Asia/Jayapura $(MAKE) -s -C "$$again/serasi" dist ARCHES=amd64 >/dev/null; \
 	cmp bin/dist/SHA256SUMS "$$again/serasi/bin/dist/SHA256SUMS"; echo 'two builds are the same to the byte'
 
-## screenshots: the pictures of the README's tour and of the handbook, made by the pages themselves
+## screenshots: the pictures of the README's tour and of the handbook, made by the pages themselves; needs fonts-roboto-unhinted
 screenshots: build
 	PROGRAM=$(abspath $(PROGRAM)) SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
 

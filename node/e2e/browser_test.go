@@ -63,6 +63,7 @@ func withBrowser(m *testing.M) {
 	}
 	alloc, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.WindowSize(1280, 900), chromedp.Flag("accept-lang", "id,en"),
+		pictureFont(),
 		chromedp.Flag("force-color-profile", "srgb"), chromedp.WSURLReadTimeout(time.Minute),
 		chromedp.Flag("disable-features", unusedFeatures), chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
 		// No script runs long enough to repay an optimising compiler.

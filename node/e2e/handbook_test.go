@@ -166,6 +166,7 @@ func TestScreenshotsOfTheHandbook(t *testing.T) {
 	if os.Getenv("SCREENSHOTS") == "" {
 		t.Skip("make screenshots takes them")
 	}
+	needRoboto(t)
 	demo, texts, tabs := startDemo(t), catalogue(t, "id"), map[string]*tab{}
 	people := &world{ids: demo.Cases}
 	for _, r := range pictureRows {

@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -30,7 +31,12 @@ func TestAnImportAsksOnceInTheBrowser(t *testing.T) {
 		head.must(`(document.querySelector('input[type=radio][value="`+answer+`"]').checked = true)`, nil)
 	}
 	head.submit()
-	head.see("3 baris dapat dimasukkan", "lahir 18 Agustus 1991, dirahasiakan: HIV", "alamat KTP Jl. Satu 1")
+	head.see("3 baris dapat dimasukkan")
+	head.click("Semua baris")
+	head.see("Tanggal lahir", "Dirahasiakan", "Alamat KTP")
+	if row := strings.Join(strings.Fields(head.textOf("main tbody tr")), " "); !strings.Contains(row, "18 Agustus 1991 HIV Jl. Satu 1") {
+		t.Errorf("the first row reads %q", row)
+	}
 	upload()
 	head.see("Dijawab seperti pada impor sebelumnya", "lahir 18 Agustus 1991")
 	head.quiet()

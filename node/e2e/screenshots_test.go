@@ -23,6 +23,7 @@ func TestScreenshots(t *testing.T) {
 	if dir == "" {
 		t.Skip("make screenshots takes them")
 	}
+	needRoboto(t)
 	demo, anyBalai := startDemo(t, "--year"), nodetest.Start(t, nil, "SRK").Of("SRK")
 	paimin := "/kasus/" + demo.Cases["srk-paimin"]
 	for _, s := range []struct {
@@ -59,6 +60,28 @@ func TestScreenshots(t *testing.T) {
 		if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, s.name+".png"), png, 0o644)); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// pictureFont makes Roboto the browser's font while pictures are taken: Debian's own font is wider than any user's.
+func pictureFont() chromedp.ExecAllocatorOption {
+	if os.Getenv("SCREENSHOTS") == "" {
+		return chromedp.Flag("system-font-family", false)
+	}
+	return chromedp.Flag("system-font-family", "Roboto")
+}
+
+// needRoboto fails unless the browser draws the pages in Roboto.
+func needRoboto(t *testing.T) {
+	t.Helper()
+	var isRoboto bool
+	openAt(t, "").must(`(() => {
+		const pen = document.createElement('canvas').getContext('2d');
+		const width = family => { pen.font = '16px ' + family; return pen.measureText('Daftarkan orang baru').width; };
+		return width('system-ui') === width('Roboto, monospace');
+	})()`, &isRoboto)
+	if !isRoboto {
+		t.Fatal("the pictures need the font Roboto (Debian: apt-get install fonts-roboto-unhinted)")
 	}
 }
 

@@ -128,20 +128,28 @@ func (r *rowReader) understood() *Understood {
 }
 
 func (v ReadValue) phrase(label casework.Label, l casework.Language) string {
-	value := codeName(string(v.Target), v.Value, l)
+	value := v.text(l)
 	switch v.Target {
 	case "sex", "ppks":
 		return value
 	case "secrecy":
 		return casework.Label{ID: "dirahasiakan: ", EN: "kept secret: "}.In(l) + value
 	case "born":
-		return casework.Label{ID: "lahir ", EN: "born "}.In(l) + spellDay(value, l)
-	case "opened", "ended", "from", "until":
-		value = spellDay(value, l)
-	case "region":
-		value = casework.Place(value)
+		return casework.Label{ID: "lahir ", EN: "born "}.In(l) + value
 	}
 	return label.In(l) + " " + value
+}
+
+// text is the value in words, without its label.
+func (v ReadValue) text(l casework.Language) string {
+	value := codeName(string(v.Target), v.Value, l)
+	switch v.Target {
+	case "born", "opened", "ended", "from", "until":
+		return spellDay(value, l)
+	case "region":
+		return casework.Place(value)
+	}
+	return value
 }
 
 // spellDay writes the month as a word, so that nobody can mistake it for the day.

@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.3140bd68b2ea.css"
-	scriptFile = "/aset/app.e02621331c97.js"
+	scriptFile = "/aset/app.d55d055ab998.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -20,6 +20,7 @@ var PartFiles = map[string]string{
 	"doses.css":         "/aset/app-doses.77c71bce2c8d.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
 	"field.js":          "/aset/app-field.d29a3273ddb3.js",
+	"grid.css":          "/aset/app-grid.3d1e784079b9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",
@@ -31,11 +32,11 @@ var PartFiles = map[string]string{
 	"papers.css":        "/aset/app-papers.817a823154b6.css",
 	"person.css":        "/aset/app-person.dd410cb89b97.css",
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
-	"practice.css":      "/aset/app-practice.26cd88214516.css",
+	"practice.css":      "/aset/app-practice.d5c3e7c10e89.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
 	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
-	"selection.css":     "/aset/app-selection.0827c79d1a02.css",
+	"selection.css":     "/aset/app-selection.f7490c02d37b.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",

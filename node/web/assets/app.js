@@ -127,8 +127,9 @@ for (const button of document.querySelectorAll('[data-print]')) {
 }
 
 // The open menu covers the page, so it closes when the reader turns to something else.
-const menu = document.querySelector('.menu');
-if (menu) for (const type of ['click', 'focusin']) addEventListener(type, e => { if (!menu.contains(e.target)) menu.open = false; });
+for (const menu of document.querySelectorAll('.menu')) {
+  for (const type of ['click', 'focusin']) addEventListener(type, e => { if (!menu.contains(e.target)) menu.open = false; });
+}
 
 // Quick exit: Escape twice locks the session and leaves a neutral page.
 const quick = document.querySelector('[data-quick]');

@@ -29,7 +29,7 @@ func TestFind(t *testing.T) {
 	add("Siti Aminah", casework.Planning, casework.OnOffer, webtest.Supervisor.User)
 	w.OK(w.Cases.Rebuild(t.Context(), nil))
 	a := w.Get("/kasus?tahap=4&keadaan=on+offer&milik=1")
-	w.See(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang dirujuk", "Darurat", "perempuan")
+	w.See(a, "Wati &lt;b&gt;", "4 Perencanaan layanan", "Sedang dirujuk", "Darurat", ">P<")
 	w.See(a, `href="/kasus?semua=1&amp;status=on+offer&amp;worker=me"`)
 	found := func(a webtest.Answer) int { return strings.Count(a.HTML, "SRK-2026-") }
 	if rest := w.Next(a); found(a) != 25 || found(rest) != 1 || a.Has("Aminah") || rest.Has("Aminah") {

@@ -1,6 +1,7 @@
 package frontdesk
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -15,6 +16,7 @@ import (
 	"serasi/node/request"
 	"serasi/node/waits"
 	"serasi/node/web"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/ui"
 )
 
@@ -83,7 +85,7 @@ func (v *listVisit) readList(a listAddress) (listView, error) {
 	if list.Worklists != nil {
 		view.caption, view.empty = v.N("find.caption", list.Scope.Total), v.T("find.none")
 	}
-	view.saved, err = v.savedChips(a, list.Worklists)
+	view.saved, err = v.savedLists(a, list.Worklists)
 	return view, err
 }
 
@@ -98,13 +100,26 @@ func (v *listVisit) filterChips(a listAddress, scope caselist.ListScope) (chips 
 func (v *listVisit) headings(view listView) []ui.Column {
 	columns := []ui.Column{
 		view.heading(caselist.ByName, v.T("find.name")),
-		view.heading(caselist.Stage, v.T("find.stage")),
-		view.heading(caselist.Worker, v.T("find.worker")),
+		view.heading("age", v.T("find.column.age")),
+		{Label: v.T("find.column.number")},
 	}
+	if view.search != nil { // it tells people of one name apart
+		columns = append(columns, ui.Column{Label: v.T("find.column.origin")})
+	}
+	columns = append(columns, view.heading(caselist.Stage, v.T("find.stage")), view.heading(caselist.Worker, v.T("find.worker")))
 	for _, c := range view.Columns {
 		columns = append(columns, view.heading(c.Name, c.Label))
 	}
-	return append(columns, view.heading("", v.T("find.next")))
+	return append(columns, view.heading("", v.T("find.next")), ui.Column{Label: v.T("find.column.due")})
+}
+
+// briefAgeAndSex is as short as in a register: "34, P".
+func (v *listVisit) briefAgeAndSex(c casework.Card) string {
+	age := strings.Replace(cmp.Or(c.Age, c.AgeBand), "-", "–", 1)
+	if c.Sex != "L" && c.Sex != "P" {
+		return age
+	}
+	return format.JoinNonEmpty(age, v.T("find.sex."+c.Sex))
 }
 
 // heading sorts by an attribute, and in the other direction when it is pressed again.

@@ -1,31 +1,54 @@
 package frontdesk
 
 import (
+	"slices"
+
+	"serasi/node/casework"
 	"serasi/node/internal/caselist"
 	"serasi/node/waits"
 	"serasi/node/web/ui"
 )
 
-// savedChips are the built-in lists that have cases, then the saved ones. A filtered list has no worklists.
-func (v *listVisit) savedChips(a listAddress, worklists []waits.FilterCount) ([]ui.NavItem, error) {
-	var chips []ui.NavItem
+// savedLists are the built-in lists that have cases, then the saved ones. A filtered list has no worklists.
+func (v *listVisit) savedLists(a listAddress, worklists []waits.FilterCount) ([]ui.NavItem, error) {
+	if worklists == nil {
+		worklists = []waits.FilterCount{{Name: "all"}}
+	}
+	var items []ui.NavItem
 	start, current := listAddress{action: a.action, target: a.target}, a.query().String()
 	for i, list := range worklists {
 		to := start
 		if i > 0 {
 			to.Query = to.With(caselist.Worklist, list.Name)
 		}
-		chip := ui.NavItem{Href: to.on(listPath), Label: caselist.WorklistName(list.Name, v.Lang), Count: list.Count}
-		chip.Current = to.query().String() == current
-		if i == 0 || chip.Count > 0 || chip.Current {
-			chips = append(chips, chip)
+		item := ui.NavItem{Href: to.on(listPath), Label: caselist.WorklistName(list.Name, v.Lang), Count: list.Count}
+		item.Current = to.query().String() == current
+		if i == 0 || item.Count > 0 || item.Current {
+			items = append(items, item)
 		}
 	}
 	saved, err := v.lists.Saved(v.Ctx, v.By)
 	for _, list := range saved {
-		chips = append(chips, ui.NavItem{Href: start.ofSaved(list), Label: list.Name, Current: list.Filter == current})
+		items = append(items, ui.NavItem{Href: start.ofSaved(list), Label: list.Name, Current: list.Filter == current})
 	}
-	return chips, err
+	return items, err
+}
+
+// shownList names the list on the page, with its length.
+func (v *listVisit) shownList(view listView) ui.NavItem {
+	shown := ui.NavItem{Label: v.T("caselist.unnamed"), Count: view.Scope.Total}
+	if list, found := casework.First(view.saved, func(list ui.NavItem) bool { return list.Current }); found {
+		shown.Label = list.Label
+	}
+	return shown
+}
+
+func (v *listVisit) menuOfLists(view listView) []ui.NavItem {
+	a, menu := view.address, slices.Clone(view.saved)
+	if a.assumesOpen() {
+		menu = append(menu, ui.NavItem{Href: a.without(caselist.Worklist).on(listPath), Label: v.T("find.archive")})
+	}
+	return append(menu, ui.NavItem{Href: a.on(savedPath), Label: v.T("caselist.save")})
 }
 
 func (a listAddress) ofSaved(list caselist.SavedList) string {

@@ -17,7 +17,9 @@ func TestTheListBetraysNothingToWhoeverMayNotRead(t *testing.T) {
 	late := func(c *casework.Case) {
 		c.Need, c.Cluster, c.Opened = "kursi roda", "anak", webtest.Noon.AddDate(0, -1, 0)
 	}
-	w.Rewrite(w.OpenCase(casework.NotUrgent, webtest.Named("Siti Aminah")), late)
+	siti := w.OpenCase(casework.NotUrgent, webtest.Named("Siti Aminah"))
+	w.AddTask(siti, care.Task{What: "Antar kursi roda", Due: "2026-10-01"})
+	w.Rewrite(siti, late)
 	w.See(w.Get("/kasus"), "kursi roda", "Anak <b>1</b>", "Lewat tenggat <b>1</b>", "Ani Pekerja")
 
 	formNumber := regexp.MustCompile(`<input type="hidden" name="_[^>]*>`)

@@ -78,7 +78,7 @@ func (v *visit) importPage() error {
 	if u.State == exchange.ImportMapping {
 		return v.Redirect(importPath(u.ID, "kolom"))
 	}
-	first, err := v.exchange.Rows(v.Ctx, v.By, u.ID, "", "", 5)
+	rows, err := v.readPreview(u)
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func (v *visit) importPage() error {
 	if u.Working() && v.Query("diam") == "" {
 		page.Again = 3
 	}
-	return v.Show(page, importBody(u, first.Items, page.Again > 0))
+	return v.Show(page, importBody(u, rows, page.Again > 0))
 }
 
 // importReloadAct can stop the reloading, which would interrupt a screen reader.

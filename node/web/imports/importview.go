@@ -63,11 +63,19 @@ func importCounts(u exchange.Upload) []importCount {
 	}, func(c importCount) bool { return c.n <= 0 })
 }
 
-func (v *visit) importRowChips(u exchange.Upload) []ui.NavItem {
-	shown := v.Query("keadaan")
-	chips := []ui.NavItem{{Href: rowsPath(u, ""), Label: v.T("import.rows.all"), Current: shown == ""}}
+// importRowChips lead to all rows, and to those of each state.
+func importRowChips(ctx context.Context, u exchange.Upload) []ui.NavItem {
+	chips := []ui.NavItem{{Href: rowsPath(u, ""), Label: words.T(ctx, "import.rows.all")}}
 	for _, c := range importCounts(u) {
-		chips = append(chips, ui.NavItem{Href: rowsPath(u, c.state), Label: v.T("import.row." + c.state), Count: c.n, Current: shown == c.state})
+		chips = append(chips, ui.NavItem{Href: rowsPath(u, c.state), Label: words.T(ctx, "import.row."+c.state), Count: c.n})
+	}
+	return chips
+}
+
+func (v *visit) chosenRowChips(u exchange.Upload) []ui.NavItem {
+	chips := importRowChips(v.Ctx, u)
+	for i := range chips {
+		chips[i].Current = chips[i].Href == rowsPath(u, v.Query("keadaan"))
 	}
 	return chips
 }
@@ -85,12 +93,9 @@ func importProgress(u exchange.Upload) (done, all int) {
 
 // importLine shows what was understood of a row, or what became of it.
 func importLine(ctx context.Context, u exchange.Upload, r exchange.ImportRow) (title string, p ui.LineProps) {
-	title, p.Note = r.Number, words.T(ctx, "import.row.no", "row", u.RowName(r.No))
+	title, p.Note, p.Href = rowName(r), words.T(ctx, "import.row.no", "row", u.RowName(r.No)), rowCasePath(r)
 	if r.Understood != nil {
-		title, p.What = r.Understood.Name, r.Understood.In(words.Lang(ctx))
-	}
-	if id := cmp.Or(r.Case, r.For); id != "" && r.State != exchange.RowUndone {
-		p.Href = "/kasus/" + string(id)
+		p.What = r.Understood.In(words.Lang(ctx))
 	}
 	if title == "" {
 		title, p.Note = p.Note, ""
@@ -98,16 +103,12 @@ func importLine(ctx context.Context, u exchange.Upload, r exchange.ImportRow) (t
 	return title, p
 }
 
-func importRowState(ctx context.Context, r exchange.ImportRow) (kind, text string) {
-	switch {
-	case r.State == exchange.RowBad:
-		return ui.Bad, words.T(ctx, "import.row.bad")
-	case r.State == exchange.RowDouble:
-		return ui.Wait, words.T(ctx, "import.row.double")
-	case len(r.Doubts) > 0:
-		return ui.Wait, words.T(ctx, "import.row.marked")
+// rowCasePath is the address of the case that a row became or goes to, or "".
+func rowCasePath(r exchange.ImportRow) string {
+	if id := cmp.Or(r.Case, r.For); id != "" && r.State != exchange.RowUndone {
+		return "/kasus/" + string(id)
 	}
-	return ui.Plain, ""
+	return ""
 }
 
 func clip(cell string) string { return format.Excerpt(cell, 30) }

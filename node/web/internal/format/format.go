@@ -60,20 +60,6 @@ func DialNumber(phone string) string {
 	}, phone)
 }
 
-// FirstWords cuts a text to what fits into a column of a list.
-func FirstWords(text string) string {
-	const most = 30
-	letters := []rune(text)
-	if len(letters) <= most {
-		return text
-	}
-	text = string(letters[:most])
-	if i := strings.LastIndexByte(text, ' '); i > 0 {
-		text = text[:i]
-	}
-	return strings.TrimRight(text, ",;:.· ") + "…"
-}
-
 // Lines are the trimmed lines of s that are not empty.
 func Lines(s string) (out []string) {
 	for line := range strings.Lines(s) {
