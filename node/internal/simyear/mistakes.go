@@ -100,6 +100,7 @@ func (f *caseFile) mistypedEntries(event truth.Event) []entry {
 	}
 	correct := func(ctx context.Context) error {
 		in := serviceOf(event)
+		in.Why = "Kurang satu nol."
 		return errOf(f.worker().EditService(ctx, f.id, saved.ID, saved.Version, in))
 	}
 	return []entry{onTime("mistyped aid", event.Day, mistype), onTime("corrected aid", event.CorrectedOn, correct)}

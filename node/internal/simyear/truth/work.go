@@ -119,11 +119,20 @@ func (t *tally) countEvent(e *Episode, event Event) {
 		t.figures[component]++
 		t.isFirst(e.Person, component) // the national totals count people
 		t.addOnceIf(true, e.Person, baseCodes[event.Base])
-		t.figures["aid.rupiah"] += float64(event.Rupiah)
+		t.figures["aid.rupiah"] += float64(event.rupiahKnownOn(t.asOf))
 		t.addOnceIf(event.Rupiah > 0, e.Person, "aid.people")
 		t.addOnceIf(event.Activity == FamilyTracing, e.Person, "traced")
-		t.addIf(e.givesDevice(event), "devices.given")
+		for range max(event.Amount, 1) {
+			t.addIf(e.givesDevice(event), "devices.given")
+		}
 	}
+}
+
+func (event Event) rupiahKnownOn(day Day) int64 {
+	if day < event.CorrectedOn {
+		return event.MistypedRupiah
+	}
+	return event.Rupiah
 }
 
 // countFunctioning counts a person once, by their last reassessment in the period.
