@@ -3301,6 +3301,18 @@ func (c *Client) ListPeopleMetCSV(ctx context.Context, id string, q ListPeopleMe
 	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/trips/" + segment(id) + "/people.csv", Query: values(q)})
 }
 
+// GetUnitRule calls GET /api/v1/unit-rule.
+// What a supervisor without a unit may open.
+func (c *Client) GetUnitRule(ctx context.Context) (UnitRule, error) {
+	return call[UnitRule](ctx, c, Request{Method: "GET", Path: "/api/v1/unit-rule"})
+}
+
+// ConfirmOneUnit calls POST /api/v1/unit-rule/confirm.
+// Let supervisors without a unit supervise the cases without one; only a balai set up with release 0.5 or earlier needs this.
+func (c *Client) ConfirmOneUnit(ctx context.Context) (UnitRule, error) {
+	return call[UnitRule](ctx, c, Request{Method: "POST", Path: "/api/v1/unit-rule/confirm"})
+}
+
 // ListUsers calls GET /api/v1/users.
 // All accounts; admin IT.
 func (c *Client) ListUsers(ctx context.Context) (Page[User], error) {

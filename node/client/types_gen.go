@@ -626,6 +626,7 @@ type BatchInput struct {
 	Proposal *ProposalTerms `json:"proposal,omitempty"` // For propose
 	Course   string         `json:"course,omitempty"`   // For enrol
 	Closure  *Discharge     `json:"closure,omitempty"`  // For close
+	Meeting  *ReviewMeeting `json:"meeting,omitempty"`  // For review
 }
 
 // Bed is the schema Bed of the OpenAPI document.
@@ -917,43 +918,44 @@ type Carried struct {
 
 // Case is the schema Case of the OpenAPI document.
 type Case struct {
-	ID          string    `json:"id"`
-	Handle      string    `json:"handle"`
-	Number      string    `json:"number"`
-	Register    string    `json:"register,omitempty"`
-	NumberThere string    `json:"numberThere,omitempty"`
-	Person      string    `json:"person"`
-	Home        string    `json:"home,omitempty"`
-	State       string    `json:"state"`
-	Stage       uint8     `json:"stage"`
-	Mode        string    `json:"mode,omitempty"`
-	Cluster     string    `json:"cluster,omitempty"`
-	PPKS        []string  `json:"ppks,omitempty"`
-	Ragam       []string  `json:"ragam,omitempty"`
-	Secrecy     []string  `json:"secrecy,omitempty"`
-	Cleared     []string  `json:"cleared,omitempty"`
-	Hidden      bool      `json:"hidden,omitempty"` // It was handed over, and has become secret since. The reason is not known here, so it needs every grant
-	Urgency     string    `json:"urgency"`
-	Basis       string    `json:"basis"`
-	Source      string    `json:"source,omitempty"`
-	Need        string    `json:"need,omitempty"`
-	Alert       string    `json:"alert,omitempty"` // What whoever looks after the person must know at once, such as seizures or an allergy
-	Lead        string    `json:"lead,omitempty"`
-	Unit        string    `json:"unit,omitempty"`
-	By          string    `json:"by,omitempty"`
-	Opened      time.Time `json:"opened"`
-	Clock       bool      `json:"clock,omitempty"` // Opened is of a clock that was off: see whether the day is right
-	Ended       time.Time `json:"ended,omitzero"`
-	Reason      string    `json:"reason,omitempty"`
-	Died        string    `json:"died,omitempty"` // The day on which the person died, in whichever of their cases it was written down
-	Epoch       uint64    `json:"epoch"`
-	Handoff     string    `json:"handoff,omitempty"`
-	From        string    `json:"from,omitempty"`
-	To          string    `json:"to,omitempty"`
-	Arrived     time.Time `json:"arrived,omitzero"` // Only while it is arriving: since when the person is here, and can be cared for
-	Version     uint64    `json:"version"`
-	Revision    uint64    `json:"revision"`
-	Changed     time.Time `json:"changed"`
+	ID           string    `json:"id"`
+	Handle       string    `json:"handle"`
+	Number       string    `json:"number"`
+	Register     string    `json:"register,omitempty"`
+	NumberThere  string    `json:"numberThere,omitempty"`
+	Person       string    `json:"person"`
+	Home         string    `json:"home,omitempty"`
+	State        string    `json:"state"`
+	Stage        uint8     `json:"stage"`
+	Mode         string    `json:"mode,omitempty"`
+	Cluster      string    `json:"cluster,omitempty"`
+	PPKS         []string  `json:"ppks,omitempty"`
+	Ragam        []string  `json:"ragam,omitempty"`
+	Secrecy      []string  `json:"secrecy,omitempty"`
+	Cleared      []string  `json:"cleared,omitempty"`
+	Hidden       bool      `json:"hidden,omitempty"` // It was handed over, and has become secret since. The reason is not known here, so it needs every grant
+	Urgency      string    `json:"urgency"`
+	Basis        string    `json:"basis"`
+	Source       string    `json:"source,omitempty"`
+	Need         string    `json:"need,omitempty"`
+	Alert        string    `json:"alert,omitempty"` // What whoever looks after the person must know at once, such as seizures or an allergy
+	Lead         string    `json:"lead,omitempty"`
+	Unit         string    `json:"unit,omitempty"`
+	By           string    `json:"by,omitempty"`
+	Opened       time.Time `json:"opened"`
+	Clock        bool      `json:"clock,omitempty"` // Opened is of a clock that was off: see whether the day is right
+	Ended        time.Time `json:"ended,omitzero"`
+	Reason       string    `json:"reason,omitempty"`
+	Died         string    `json:"died,omitempty"` // The day on which the person died, in whichever of their cases it was written down
+	Epoch        uint64    `json:"epoch"`
+	Handoff      string    `json:"handoff,omitempty"`
+	From         string    `json:"from,omitempty"`
+	To           string    `json:"to,omitempty"`
+	Arrived      time.Time `json:"arrived,omitzero"` // Only while it is arriving: since when the person is here, and can be cared for
+	Version      uint64    `json:"version"`
+	Revision     uint64    `json:"revision"`
+	Changed      time.Time `json:"changed"`
+	FormerNumber string    `json:"formerNumber,omitempty"` // Its number in the register that it was imported from
 }
 
 // CaseAttribute is the schema CaseAttribute of the OpenAPI document.
@@ -1609,6 +1611,7 @@ type Counted struct {
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 	Value    *float64  `json:"value,omitempty"` // Hours to respond, working days of an assessment, or points of social functioning gained
+	Late     bool      `json:"late,omitempty"`  // The assessment was not completed by its deadline
 }
 
 // Country is the schema Country of the OpenAPI document.
@@ -1953,12 +1956,13 @@ type DaySection struct {
 
 // Deadlines is the schema Deadlines of the OpenAPI document.
 type Deadlines struct {
-	Access     int `json:"access"`
-	Agreement  int `json:"agreement"`
-	Assessment int `json:"assessment"`
-	Planning   int `json:"planning"`
-	Review     int `json:"review"`
-	Consent    int `json:"consent"`
+	Access          int `json:"access"`
+	Agreement       int `json:"agreement"`
+	Assessment      int `json:"assessment"`
+	Planning        int `json:"planning"`
+	Review          int `json:"review"`
+	Consent         int `json:"consent"`
+	ReviewIntensive int `json:"reviewIntensive,omitempty"` // Days between reviews for residents and people at risk. Left out: unchanged
 }
 
 // DeathReport is the schema DeathReport of the OpenAPI document.
@@ -4377,6 +4381,7 @@ type ListScope struct {
 	Total    int             `json:"total"`              // How many cases match
 	Unjudged int             `json:"unjudged,omitempty"` // Cases that might count, but in which you may not read what was asked
 	Partial  bool            `json:"partial,omitempty"`  // A part of what is stored could not be read
+	Drafts   int             `json:"drafts,omitempty"`   // Matches in which an answer or a score that was asked for is from an unsigned form
 }
 
 // ListSentQuery is the query of [Client.ListSent].
@@ -4777,6 +4782,7 @@ type MonthLine struct {
 	Signed      *ReportSignature `json:"signed,omitempty"`
 	Corrections int              `json:"corrections,omitempty"`
 	Over        bool             `json:"over"`
+	Before      bool             `json:"before,omitempty"` // It ended before the balai began with SERASI, so the four numbers are not known
 }
 
 // Motion is the schema Motion of the OpenAPI document.
@@ -4863,6 +4869,7 @@ type NewBatch struct {
 	Course   string         `json:"course,omitempty"`   // For enrol
 	Filter   *string        `json:"filter,omitempty"`   // In place of cases: all matches of this query string of the case list
 	From     string         `json:"from,omitempty"`     // In place of cases: those of an earlier batch. A preview is replaced
+	Meeting  *ReviewMeeting `json:"meeting,omitempty"`  // For review
 	Proposal *ProposalTerms `json:"proposal,omitempty"` // For propose
 	Service  *Service       `json:"service,omitempty"`  // For service. Amount and value are those of one person
 	Visit    *PlannedVisit  `json:"visit,omitempty"`    // For visit
@@ -5516,6 +5523,7 @@ type OwnMonth struct {
 	Correction map[string]CountryCount `json:"correction,omitempty"` // What would leave now; absent while the cases say what was sent
 	Flaw       string                  `json:"flaw,omitempty"`       // How the figures of today do not add up
 	Hash       string                  `json:"hash,omitempty"`       // What sending the correction is given; empty if there is none
+	Before     bool                    `json:"before,omitempty"`     // It ended before this balai began with SERASI, and cannot be signed
 }
 
 // OwnNote is the schema OwnNote of the OpenAPI document.
@@ -6698,6 +6706,8 @@ type Report struct {
 	Earlier     []ReportSignature `json:"earlier,omitempty"`     // Of the revisions that signed corrections replaced, from revision 1 on
 	CurrentHash string            `json:"currentHash,omitempty"` // Of today's count, if it differs from what was signed
 	Warnings    []FigureCheck     `json:"warnings,omitempty"`    // What looks wrong in figures that are yet to be signed
+	Began       string            `json:"began,omitempty"`       // When the balai began with SERASI, if after the first day. Cases count from that month on
+	Before      bool              `json:"before,omitempty"`      // The period ended before that day. Its figures are not known, and it cannot be signed
 }
 
 // ReportSignature is the schema ReportSignature of the OpenAPI document.
@@ -6874,6 +6884,12 @@ type ReviewLinks struct {
 type ReviewLinksInput struct {
 	PutBack bool   `json:"putBack,omitempty"` // Suspend access first: the whole machine was put back, which the node cannot notice
 	Token   string `json:"token"`             // From status.token in the data folder
+}
+
+// ReviewMeeting is the schema ReviewMeeting of the OpenAPI document.
+type ReviewMeeting struct {
+	Day   string   `json:"day"`
+	Staff []string `json:"staff"` // The colleagues who took part
 }
 
 // RiskFollowUp is the schema RiskFollowUp of the OpenAPI document.
@@ -7183,10 +7199,13 @@ type SetPasswordInput struct {
 
 // Settlement is the schema Settlement of the OpenAPI document.
 type Settlement struct {
+	Amount      int    `json:"amount,omitempty"`    // Its quantity
 	Component   string `json:"component,omitempty"` // Component of the service; left out: information only
 	Day         string `json:"day,omitempty"`       // When it was given; without it: today
 	Destination string `json:"destination"`         // Where the person goes now
 	Given       string `json:"given"`               // What was given, or what the person was told
+	Item        string `json:"item,omitempty"`      // What was handed over, such as a wheelchair. Item, amount and value need a component
+	Value       int64  `json:"value,omitempty"`     // Of the whole quantity, in whole rupiah
 }
 
 // SexCode is the schema SexCode of the OpenAPI document.
@@ -8035,6 +8054,12 @@ type Unhoused struct {
 	Bed    string `json:"bed,omitempty"`    // A free bed that is known to suit
 	Family int    `json:"family,omitempty"` // How many other members of their family are in this case
 	OldBed string `json:"oldBed,omitempty"` // House, room and bed at the balai that has merged into this one
+}
+
+// UnitRule is the schema UnitRule of the OpenAPI document.
+type UnitRule struct {
+	OneUnit     bool        `json:"oneUnit"`     // Accounts and cases without a unit form one unit
+	Supervisors []Colleague `json:"supervisors"` // Those without a unit. With oneUnit, they supervise the cases without one
 }
 
 // Unreached is the schema Unreached of the OpenAPI document.
