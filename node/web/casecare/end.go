@@ -42,7 +42,7 @@ func endRoutes(r router) {
 	r.Page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", casework.ReadCase)
 	r.Page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase requestClosure", casework.WriteCase)
 	r.Page("GET /kasus/{id}/selesai", (*visit).settlePage, web.OnlyForm, casework.WriteCase)
-	r.Page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase", casework.WriteCase)
+	r.Page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase listEarlierAid", casework.WriteCase)
 }
 
 // endingPlace is where a case shows how it ended, and the visits after that.
@@ -120,7 +120,38 @@ func (v *visit) settlePage() error {
 }
 
 func (v *visit) showSettle(f *ui.Form) error {
-	return v.Show(ui.PageProps{Title: v.T("care.settle"), Form: f}, settleBody(v, f))
+	earlier, err := v.aidBeforeSettling(f)
+	return v.Present(err, ui.PageProps{Title: v.T("care.settle"), Form: f}, settleBody(v, f, earlier))
+}
+
+func readSettlement(f *ui.Form) (care.Settlement, error) {
+	return careparts.Read[care.Settlement](f, slices.Concat(settleInputs, settleAidInputs))
+}
+
+// aidBeforeSettling returns when the person already got the item that the form names.
+func (v *visit) aidBeforeSettling(f *ui.Form) ([]care.ReceivedAid, error) {
+	typed, _ := readSettlement(f) // saving reports its faults
+	item := typed.Service(typed.Day).AidItem()
+	if item == "" || len(typed.Check()) > 0 {
+		return nil, nil
+	}
+	return v.care.EarlierAid(v.Ctx, v.By, v.CaseID(), item)
+}
+
+func (v *visit) saveSettlement(f *ui.Form) error {
+	in, err := readSettlement(f)
+	if err != nil {
+		return err
+	}
+	earlier, err := v.aidBeforeSettling(f)
+	if err != nil {
+		return err
+	}
+	if len(earlier) > 0 && f.Value(fieldRepeat) == "" {
+		return casework.Faulty(casework.Fault{Field: fieldRepeat, Words: "this person already got this item"})
+	}
+	_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
+	return err
 }
 
 func (v *visit) settle() error {
@@ -133,11 +164,7 @@ func (v *visit) settle() error {
 		f.Words = v.T("closure.needed")
 		return v.showSettle(f)
 	}
-	in, err := careparts.Read[care.Settlement](f, slices.Concat(settleInputs, settleAidInputs))
-	if err == nil {
-		_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
-	}
-	return v.Finish(f, err, v.showSettle, v.CasePath(), v.T("care.settle.done"))
+	return v.Finish(f, v.saveSettlement(f), v.showSettle, v.CasePath(), v.T("care.settle.done"))
 }
 
 // dischargeOf is the record of how the case ended, the last one, or nil.
