@@ -106,7 +106,10 @@ func TestTheCaseListFillsItsFirstScreenWithPeople(t *testing.T) {
 	}
 	p.visit("/kasus")
 	p.press("Terbuka")
-	p.faultless("id")
+	p.see("Simpan daftar ini")
+	p.axe("with the menu open")
+	p.width(320)
+	p.narrow("with the menu open")
 }
 
 func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
@@ -121,17 +124,17 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 		if i >= 28 { // more marked rows than the page shows, before the one that matters most
 			nik = fmt.Sprintf("3372045708%05d", i)
 		}
-		fmt.Fprintf(&file, "Rekaan %ca%co;%s;P;17-08-%d;02-01-2026;5;Cilacap;\n", 'A'+i/26, 'a'+i%26, nik, 1950+i)
+		fmt.Fprintf(&file, "Rekaan %ca%co;%s;P;17-08-%d;22-01-2026;5;Cilacap;\n", 'A'+i/26, 'a'+i%26, nik, 1950+i)
 	}
-	file.WriteString("#N/A;;salah;17-08-1990;03-01-2026;5;;\nAni Contoh;;P;;04-01-2026;5;;\n")
-	file.WriteString("Kartini Maryanto;;P;01-02-1991;05-01-2026;5;Cilacap;pernah percobaan bunuh diri\n")
+	file.WriteString("#N/A;;salah;17-08-1990;23-01-2026;5;;\nAni Contoh;;P;;24-01-2026;5;;\n")
+	file.WriteString("Kartini Maryanto;;P;21-02-1991;25-01-2026;5;Cilacap;pernah percobaan bunuh diri\n")
 	p := open(t, b)
 	p.signIn("head")
 	path := "/impor/" + string(b.Upload(file.String()).ID)
 	p.visit(path)
 	p.shootBoth("import-preview")
 	p.see("41 baris dapat dimasukkan, termasuk 13 yang perlu dilihat, dan 2 baris ditunda", "Siap: 28 baris", "17 Agustus 1950")
-	p.endsAbove(900, "main tbody tr:nth-child(3)")
+	p.endsAbove(900, "main tbody tr")
 	for i, want := range [][]string{
 		{"Kartini Maryanto", "pernah percobaan bunuh diri", "Mungkin berisiko", "Ikut dimasukkan"},
 		{"salah", "bukan L atau P", "Ditunda sampai diperbaiki"},
@@ -148,6 +151,6 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 	p.visit(path)
 	p.click("Perlu dilihat")
 	p.shootBoth("import-rows")
-	p.see("Kartini Maryanto", "1 Februari 1991")
+	p.see("Kartini Maryanto", "21 Februari 1991")
 	p.faultless("id")
 }

@@ -36,7 +36,7 @@ var PartFiles = map[string]string{
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
 	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
-	"selection.css":     "/aset/app-selection.f7490c02d37b.css",
+	"selection.css":     "/aset/app-selection.0ab5cecfc0c5.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
