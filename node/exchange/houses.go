@@ -50,7 +50,7 @@ func (d *dryRun) loadHouses(tx casework.Tx) error {
 
 // findHouse returns the house that a row's own cell or its group names, if the person can get a bed there.
 func (d *dryRun) findHouse(r *rowReader, reserve bool) *RowHouse {
-	if len(d.houses) == 0 || r.gone || r.seek("ended")+r.seek("reason") != "" {
+	if len(d.houses) == 0 || !r.isStillHere() {
 		return nil
 	}
 	label := clean(cellAt(r.row.Cells, d.houseColumn))

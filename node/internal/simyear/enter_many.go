@@ -92,7 +92,7 @@ func (c *Clerk) runBatch(ctx context.Context, by *client.Client, in client.NewBa
 	if _, err := by.StartBatch(ctx, batch.ID); err != nil {
 		return "", err
 	}
-	return batch.ID, c.awaitBatch(ctx, by, batch.ID, "done")
+	return batch.ID, c.awaitBatch(ctx, by, batch.ID, "finished")
 }
 
 func (c *Clerk) awaitBatch(ctx context.Context, by *client.Client, id, state string) error {
