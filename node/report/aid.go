@@ -158,7 +158,8 @@ func (s *session) auditAid(month Period, onlyAfterSigning bool) (audit AidAudit,
 		c := loggedChange{AidChange: row, of: casework.CaseID(owner), difference: p.rupiahOf(row.After) - p.rupiahOf(row.Before)}
 		c.afterSigning = was != nil && !row.At.Before(was.firstSigned())
 		if audit.Signed != nil && !row.At.Before(was.Signature.At) {
-			audit.Unexplained -= c.difference
+			counted := p.since(now.report.Began)
+			audit.Unexplained -= counted.rupiahOf(row.After) - counted.rupiahOf(row.Before)
 		}
 		if c.afterSigning || !onlyAfterSigning {
 			list = append(list, c)

@@ -24,10 +24,14 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		act, out.Name = access.ReportOwnWork, by.Name
 	}
 	err := svc.cfg.Read(ctx, by, act, "companion "+string(month), func(tx *casework.Reader) error {
-		var did map[string]float64
+		var did map[string]float64 // nil before the balai began with SERASI
 		err := svc.counting(ctx, tx, month, func(s *session) error {
-			did = s.period(month).workOf(s.cases, user)
-			return nil
+			p := s.period(month)
+			began, err := s.beganAfter(p)
+			if !p.endsBefore(began) {
+				did = p.workOf(s.cases, user)
+			}
+			return err
 		})
 		if err != nil {
 			return err
@@ -39,7 +43,7 @@ func (svc *Service) Companion(ctx context.Context, by casework.Actor, month Mont
 		for _, code := range companionCodes {
 			f := Figure{Code: code, ByHand: code == "obstacles", Text: words, Known: words != ""}
 			if code != "obstacles" {
-				f = Figure{Code: code, Known: true, Value: did[code]}
+				f = Figure{Code: code, Known: did != nil, Value: did[code]}
 			}
 			out.Figures = append(out.Figures, f)
 		}

@@ -61,6 +61,10 @@ func TestTheTimeBeforeSERASIHasNoFigures(t *testing.T) {
 			t.Errorf("the file of %s is not marked", period)
 		}
 	}
+	own, err := w.desk.Companion(t.Context(), worker, "2026-10", worker.User)
+	if err != nil || slices.ContainsFunc(own.Figures, func(f report.Figure) bool { return f.Known }) {
+		t.Errorf("a worker's own report: %+v, %v", own, err)
+	}
 	months, err := w.desk.Months(t.Context(), head, "")
 	w.must(err)
 	compared, err := w.desk.Compare(t.Context(), head, "2026-12")
