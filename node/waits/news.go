@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
@@ -66,8 +67,14 @@ func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
 	if !r.isRecent(c.Changed) {
 		return nil, nil
 	}
+	leadSince, err := caseload.LeadSince(r.tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
 	tell := func(user casework.UserID, may casework.Action, e Errand) {
-		if e.Case = c.ID; user != "" && r.isRecent(e.Since) {
+		// Whoever takes over many cases would otherwise get the news of each.
+		isBeforeLead := e.Kind != NewsRegistered && e.Since.Before(leadSince)
+		if e.Case = c.ID; user != "" && r.isRecent(e.Since) && !isBeforeLead {
 			list = append(list, Wait{Errand: e, For: For{Users: []casework.UserID{user}, May: may}})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -64,6 +65,7 @@ func TestNoActionOrUndoFloodsAnybody(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		ids, ayu := b.openMany(crowd), b.Hire("ayu", casework.Worker, "read")
 		b.approvePlans(ids...)
+		b.SetClock(time.Second) // the approvals are news from before the batches
 		b.Must("head", http.MethodPost, "/partners", object{"name": "Dinsos Contoh", "kind": "dinsos"}, nil)
 		var course workshop.CourseView
 		details := object{"name": "Menjahit", "trade": care.Trades[0], "from": today(), "until": today().Plus(30), "places": crowd}
