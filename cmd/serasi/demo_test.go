@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/nodetest/wait"
 )
 
 // screen is what a demo writes to its terminal.
@@ -53,6 +54,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	}
 	lookAround(t, at)
 	readStories(t, at)
+	findTheOneFault(t, dir)
 	seeTheExchange(t, at, out.String())
 	openPrintedAddresses(t, startPage, at.Password)
 	enterByTheFirstPage(t, out.String())
@@ -94,6 +96,16 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
 	}
+}
+
+// findTheOneFault waits until every balai has heard that the others are ready.
+func findTheOneFault(t *testing.T, dir string) {
+	t.Helper()
+	wait.For(t, "four healthy balai, and one to fix", func() bool {
+		var said screen
+		run(t.Context(), []string{"--dir", filepath.Join(dir, "SRK"), "--lang", "en", "watch"}, strings.NewReader(""), &said, &said)
+		return strings.Count(said.String(), " healthy ") == 4 && strings.Count(said.String(), " needs fixing ") == 1
+	})
 }
 
 // checkEndedDemo looks at what a demo has printed and left in its folder.

@@ -45,7 +45,7 @@ func (t *tableReader) workerNamed(name string) casework.Colleague {
 
 // unclearWorker leaves out former clients, whose workers have often left too.
 func (r *rowReader) unclearWorker() string {
-	left := r.seek("ended") != ""
+	left := !r.dayIsYetToCome()
 	name := r.seek("lead")
 	if left || name == "" || r.workerNamed(name).ID != "" {
 		return ""

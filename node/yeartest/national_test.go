@@ -1,10 +1,12 @@
 package yeartest
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
 	"serasi/node/client"
+	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
 )
 
@@ -69,6 +71,9 @@ func (r *run) compareCounts(whose string, got map[string]client.CountryCount, wa
 }
 
 func (r *run) correctNational(b *truth.Balai, month truth.Period) {
+	if maps.Equal(r.year.National(b, month, month.Last+simyear.SigningDay), r.year.National(b, month, r.today)) {
+		return // rupiah do not leave the balai
+	}
 	own, err := r.head(b).GetOwnMonth(r.Context(), month.MonthName())
 	r.must(err)
 	own, err = r.head(b).CorrectOwnMonth(r.Context(), own.Month, client.CorrectOwnMonthInput{Hash: own.Hash})

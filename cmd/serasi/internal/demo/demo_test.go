@@ -145,7 +145,7 @@ func TestChronicle(t *testing.T) {
 }
 
 func TestTheStoriesNameTextsOfThePages(t *testing.T) {
-	for _, tour := range demoTours {
+	for _, tour := range (&Cluster{State: &State{Year: true}}).tours() {
 		for _, step := range tour.Steps {
 			ids := onScreen.FindAllString(step.Do[0], -1)
 			if other := onScreen.FindAllString(step.Do[1], -1); strings.Join(ids, "") != strings.Join(other, "") {

@@ -111,7 +111,7 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	page, err := l.page.Clone()
 	if err == nil {
 		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
-			"Balai": l.State.Nodes, "Roles": roles, "Professions": professions, "Tours": demoTours,
+			"Balai": l.State.Nodes, "Roles": roles, "Professions": professions, "Tours": l.tours(),
 			"Password": l.State.Password, "Code": l.State.HomeCode, "Partner": PartnerLogin,
 			"Relayed": l.relayed, "Token": l.State.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})

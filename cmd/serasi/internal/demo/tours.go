@@ -1,5 +1,7 @@
 package demo
 
+import "slices"
+
 // A demoTour is a story that a visitor plays in the browser. Texts are Indonesian, then English;
 // {id} is a text of the pages.
 type demoTour struct {
@@ -56,4 +58,23 @@ var demoTours = []demoTour{
 		}},
 	}},
 	countryTour,
+}
+
+// lateTour needs the simulated year, whose last worker has reviewed no plan for four weeks.
+var lateTour = demoTour{[2]string{"Prasetya sebulan di lapangan", "Prasetya is in the field for a month"}, []tourStep{
+	{"SRK supervisor /kasus", [2]string{"Jadilah supervisor", "Be the supervisor"}, [2]string{
+		"Prasetya Utama sudah empat pekan melayani di desa-desa. Buka daftar Lewat tenggat: sebagian besar adalah kasusnya.",
+		"Prasetya Utama has worked in the villages for four weeks. Open the list Overdue: most of its cases are his.",
+	}},
+	{"SRK supervisor /kasus", [2]string{"Bantu dia", "Help him"}, [2]string{
+		"Centang kasusnya dan tekan {batch.action.review}. Satu pertemuan meninjau semuanya.",
+		"Tick his cases and press {batch.action.review}. One meeting reviews them all.",
+	}},
+}}
+
+func (d *Cluster) tours() []demoTour {
+	if d.State.Year {
+		return append(slices.Clone(demoTours), lateTour)
+	}
+	return demoTours
 }
