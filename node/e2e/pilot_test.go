@@ -108,7 +108,7 @@ func (b *firstBalai) setUpHead() {
 	b.head.fill("password", nodetest.Password)
 	b.head.fill("again", nodetest.Password)
 	b.head.submit()
-	b.head.see("Akun siap, dan Anda sudah masuk")
+	b.head.see("Hari ini", "Uji head")
 
 	recipient, _, err := node.NewRecoveryKey()
 	b.must(err)
@@ -278,7 +278,7 @@ func (b *firstBalai) leaveWithData() {
 	book, err := sheet.Read(workbook)
 	b.must(err)
 	cells := fmt.Sprint(book.Sheets)
-	for _, want := range []string{"Yanti Rekaan", "018/PM/2025", "Kelompok rentan", "Kasur", "650000"} {
+	for _, want := range []string{"Yanti Rekaan", "018/PM/2025", "Vulnerable groups", "Kasur", "650000"} {
 		if !strings.Contains(cells, want) {
 			b.t.Errorf("the export lacks %q: %s", want, cells)
 		}
