@@ -143,7 +143,7 @@ func (l aidLog) edited(was, next serviceRecord) (err error) {
 	}
 	// The line has no typed word, because it stays if the service is retracted.
 	line := fmt.Sprintf("Bantuan diralat: %s menjadi %s", aidInWords(change.Before.AidFacts), aidInWords(change.After.AidFacts))
-	return l.f.step(casework.Step{What: casework.WasEdited, Words: line})
+	return l.f.writeHistory(line)
 }
 
 func aidInWords(facts care.AidFacts) string {

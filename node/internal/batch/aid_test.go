@@ -35,6 +35,7 @@ func TestAnUndoKeepsAidOfASignedMonth(t *testing.T) {
 		in := aid(b.Open("Darmi", object{"at": b.Now().AddDate(0, 0, -50)}).ID)
 		in.Service.Day = day
 		done := b.press("worker", "start", b.preview("worker", in, counts{batch.Ready: 1}), counts{batch.Done: 1})
+		b.CountFrom(string(day[:7]))
 		var month report.Report
 		at := "/reports/" + string(day[:7])
 		b.Must("head", http.MethodGet, at, nil, &month)
