@@ -20,9 +20,9 @@ type Question struct {
 	givers  []string
 	Answers []string // if a "no" is kept too; without them, whoever is named has said yes
 
-	refusalPath          string // the form that records a "no", if this one cannot
-	optional             bool   // the form may be sent without a consent
-	giverField, wayField string // if the page has other forms that ask; else givenBy and how
+	refusal              ui.NavItem // leads to the form that records a "no", if this one cannot
+	optional             bool       // the form may be sent without a consent
+	giverField, wayField string     // if the page has other forms that ask; else givenBy and how
 }
 
 // ToBeServed asks for the consent to processing.
@@ -61,7 +61,8 @@ func (q Question) OrLater() Question {
 
 // OrRefusal adds a link to the form on which the case of the page gets a refusal of a scope.
 func (q Question) OrRefusal(v *web.Visit, scope string) Question {
-	q.refusalPath = v.CasePath("persetujuan") + "?hal=" + scope + "&jawab=" + caseload.Refuses
+	q.refusal.Href = v.CasePath("persetujuan") + "?hal=" + scope + "&jawab=" + caseload.Refuses
+	q.refusal.Label = v.T("consent.refusal.record")
 	return q
 }
 

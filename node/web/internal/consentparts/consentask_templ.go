@@ -73,19 +73,9 @@ func Ask(v *web.Visit, f *ui.Form, q Question) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, " ")
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			if q.refusalPath != "" {
-				templ_7745c5c3_Err = ui.More(q.refusalPath, v.T("consent.refusal.record")).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Consent(q.words, ui.ConsentProps{Ask: whomToAsk(v, q.Person), Hint: q.Hint}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Consent(q.words, ui.ConsentProps{Ask: whomToAsk(v, q.Person), Hint: q.Hint, Link: q.refusal}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
