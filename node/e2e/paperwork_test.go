@@ -17,7 +17,8 @@ func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
 	p := open(t, tmg).withoutScript()
 	p.signIn("worker")
 	p.clicks = 0
-	p.followLink(`a[href="/loket"]`)
+	p.followLink(`nav a[href="/kasus"]`)
+	p.followLink(`main a[href="/loket"]`)
 	p.fill("name", "Sarni Contoh")
 	p.pick("sex", "P")
 	p.fill("age", "58")
@@ -45,34 +46,22 @@ func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
 	}
 }
 
-func TestAReviewIsOneEntryAndAMeetingCoversMany(t *testing.T) {
+func TestOneMeetingIsRecordedFromTheCaseList(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "TMG")
 	tmg := c.Of("TMG")
 	for _, name := range []string{"Darmi", "Paimin"} {
-		id := tmg.Open(name, nil).ID
-		at := "/cases/" + string(id) + "/plan"
+		at := "/cases/" + string(tmg.Open(name, nil).ID) + "/plan"
 		goal := care.Goal{Problem: "sulit berjalan", Aim: "berjalan", Component: "K4a", Activity: "terapi", Base: "keluarga"}
 		goal.From, goal.Until = "2026-01-01", "2099-01-01"
 		tmg.Must("worker", http.MethodPost, at+"/goals", nodetest.At{Body: goal}, nil)
 		tmg.Must("worker", http.MethodPut, at, nodetest.At{Version: 1, Body: care.PlanHead{WithPerson: true}}, nil)
 		tmg.Must("head", http.MethodPost, at+"/approve", nodetest.At{Version: 2, Body: map[string]any{}}, nil)
-		for stage := casework.Agreement; stage <= casework.Implementation; stage++ {
-			tmg.MoveStage(id, stage, "sudah dikerjakan di atas kertas")
-		}
-	}
-	var reviews casework.Page[care.Due]
-	tmg.Must("worker", http.MethodGet, "/tasks?kind=review", nil, &reviews)
-	if len(reviews.Items) != 2 {
-		t.Fatalf("the reviews are %+v", reviews.Items)
 	}
 	p := open(t, tmg).withoutScript()
 	p.signIn("worker")
-	p.visit(waits.FormOfDue(reviews.Items[0]))
-	p.click("Lanjutkan rencana tanpa perubahan")
-	p.visit(waits.FormOfDue(reviews.Items[1]))
-	p.click("Catat satu rapat untuk banyak kasus")
+	p.visit("/kasus?aksi=review")
 	p.pick("semua", "1")
 	p.act("review")
 	p.submit()
