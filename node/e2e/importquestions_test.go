@@ -34,7 +34,7 @@ func TestAnImportAsksOnceInTheBrowser(t *testing.T) {
 	head.see("3 baris dapat dimasukkan")
 	head.click("Semua baris")
 	head.see("Tanggal lahir", "Dirahasiakan", "Alamat KTP")
-	if row := strings.Join(strings.Fields(head.textOf("main tbody tr")), " "); !strings.Contains(row, "18 Agustus 1991 HIV Jl. Satu 1") {
+	if row := strings.Join(strings.Fields(head.textOf("main tbody tr")), " "); !strings.Contains(row, "18 Agustus 1991 HIV Solo Jl. Satu 1") {
 		t.Errorf("the first row reads %q", row)
 	}
 	upload()
