@@ -165,9 +165,8 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 }
 
 // duesIn returns a function that lists the tasks of a case in tx, for the index of waits.
-func (cs *Cases) duesIn(tx casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
-	cal, err := CalendarOf(tx)
-	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }, err
+func (cs *Cases) duesIn(tx casework.Tx, cal care.Calendar) func(casework.Case) ([]care.Due, error) {
+	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }
 }
 
 // maySeeDue reports whether by, who may read the case of d, may know of d: a task about a double

@@ -26,7 +26,7 @@ type Waits interface {
 // A WaitSource is what the index reads cases with.
 type WaitSource struct {
 	Config
-	Dues   func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
+	Dues   func(casework.Tx, care.Calendar) func(casework.Case) ([]care.Due, error)
 	Shows  func(casework.Tx, casework.Actor, care.Due) (bool, error)
 	Shares func(func(tx casework.Tx, mine func(owner string) bool) error) error
 }

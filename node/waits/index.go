@@ -24,7 +24,7 @@ type Config struct {
 	Log   func(words string, args ...any) // nil: nobody hears of a row that does not open
 
 	// Dues returns a function that lists the tasks of a case in a transaction.
-	Dues func(casework.Tx) (func(casework.Case) ([]care.Due, error), error)
+	Dues func(casework.Tx, care.Calendar) func(casework.Case) ([]care.Due, error)
 	// Shows reports whether by may know of a task in a case they may read.
 	Shows func(tx casework.Tx, by casework.Actor, d care.Due) (bool, error)
 	// Cards returns the cards of cases as by may see them, and records that by listed cases.

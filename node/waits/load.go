@@ -77,10 +77,10 @@ func (x *Index) CheckpointPart() *derived.Part { return x.loaderForPass().Part()
 func (l *Loader) Part() *derived.Part {
 	now := l.index.Now()
 	return derived.Source[ownerTasks]{
-		Inputs: []any{l.index.cfg.Balai, l.staff},
+		// The calendar is an input, because reading it may read the case counters, which each new case changes.
+		Inputs: []any{l.index.cfg.Balai, l.staff, l.calendar},
 		Reader: func(tx casework.Tx) (func(derived.Owner) (*ownerTasks, error), error) {
-			r, err := l.index.reader(tx, l.staff)
-			return r.ofOwner, cmp.Or(l.err, err)
+			return l.index.readerWith(tx, l.staff, l.calendar).ofOwner, l.err
 		},
 		Add:    func(owner string, t *ownerTasks) { l.add(owner, t, now) },
 		Failed: func(owner string, _ error) { l.later = append(l.later, owner) },

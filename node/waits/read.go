@@ -25,8 +25,12 @@ type reader struct {
 }
 
 func (x *Index) reader(tx casework.Tx, staff Staff) (*reader, error) {
-	dues, err := x.cfg.Dues(tx)
-	return &reader{x, tx, staff, dues}, err
+	calendar, err := caseload.CalendarOf(tx)
+	return x.readerWith(tx, staff, calendar), err
+}
+
+func (x *Index) readerWith(tx casework.Tx, staff Staff, calendar care.Calendar) *reader {
+	return &reader{x, tx, staff, x.cfg.Dues(tx, calendar)}
 }
 
 // readSome reads rows again that were written, and those that rest on them.

@@ -20,7 +20,7 @@ func TestStaleDuringAReadIsNotLost(t *testing.T) {
 		Guard: casework.Guard{Store: &caseworktest.Store{}},
 		Clock: func() time.Time { return now },
 		Zone:  time.UTC,
-		Dues:  func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) { return nil, nil },
+		Dues:  func(casework.Tx, care.Calendar) func(casework.Case) ([]care.Due, error) { return nil },
 		Shares: func(func(casework.Tx, func(string) bool) error) error {
 			if reads++; reads == 1 {
 				index.Stale()
@@ -44,9 +44,9 @@ func TestWhoeverLeavesMakesNobodyReadAllAgain(t *testing.T) {
 		Guard: casework.Guard{Store: &caseworktest.Store{}},
 		Clock: func() time.Time { return now },
 		Zone:  time.UTC,
-		Dues: func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
+		Dues: func(casework.Tx, care.Calendar) func(casework.Case) ([]care.Due, error) {
 			leave()
-			return nil, nil
+			return nil
 		},
 		Shares: func(func(casework.Tx, func(string) bool) error) error {
 			reads++

@@ -48,8 +48,8 @@ func newBalai(t *testing.T) *balai {
 		Cards: func(_ context.Context, _ casework.Actor, ids []casework.CaseID) ([]casework.Card, error) {
 			return cardsOf(ids), nil
 		},
-		Dues: func(casework.Tx) (func(casework.Case) ([]care.Due, error), error) {
-			return func(casework.Case) ([]care.Due, error) { return slices.Clone(b.dues), nil }, nil
+		Dues: func(casework.Tx, care.Calendar) func(casework.Case) ([]care.Due, error) {
+			return func(casework.Case) ([]care.Due, error) { return slices.Clone(b.dues), nil }
 		},
 	})
 	b.store.Wrote = b.Wrote
