@@ -76,7 +76,8 @@ func (r *run) checkCareless(b *truth.Balai) {
 	me, err := r.head(b).Me(r.Context())
 	r.must(err)
 	for _, group := range []string{"ABH", "NAPZA", "HIV", "TPPO"} {
-		_, err := r.head(b).CreateGrant(r.Context(), client.NewGrant{User: me.User, Group: group, Until: (r.today + 30).At(0), Why: "Memeriksa laporan."})
+		grant := client.NewGrant{User: me.User, Group: group, Until: (r.today + 30).At(0), Why: "Memeriksa laporan."}
+		_, err := r.head(b).CreateGrant(r.Context(), grant)
 		r.must(err)
 	}
 	exported := r.exportedRupiah(b)
