@@ -106,8 +106,9 @@ func (r *run) exportedRupiah(b *truth.Balai) counts {
 	file, err := r.head(b).ExportCases(r.Context(), client.CaseExportInput{Filter: "service-day=last-year"})
 	sums := counts{}
 	for _, row := range r.rowsOf(servicesSheet, file, err) {
-		month := row[dayColumn][:min(len(row[dayColumn]), len("2006-01"))]
-		sums[month] += numberAt(row, valueColumn)
+		day, err := excelize.ExcelDateToTime(numberAt(row, dayColumn), false)
+		r.must(err)
+		sums[day.Format("2006-01")] += numberAt(row, valueColumn)
 	}
 	return sums
 }
