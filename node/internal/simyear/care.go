@@ -99,6 +99,10 @@ func (g *generator) addAssessments(e *truth.Episode, day, last truth.Day) {
 		return
 	}
 	e.Events = append(e.Events, truth.Event{Kind: truth.Assessment, Day: day, Score: 2})
+	adult := truth.DayOf(e.Person.Born.At(0).AddDate(18, 0, 1))
+	if g.sizes[e.Balai].Diligent && adult > g.start(e) && adult <= last { // the guardian's consent ends
+		addEvent(e, truth.LateConsent, adult)
+	}
 	if e.Arrival != truth.InRegister { // for the others it was held before SERASI
 		addEvent(e, truth.Conference, day)
 	}

@@ -116,7 +116,7 @@ const (
 	ProgrammeProposal
 	ProgrammeGrant
 	AftercareVisit
-	LateConsent // of a client from the register
+	LateConsent // of a client from the register, or of one who has come of age
 )
 
 // FamilyTracing is the activity that the report also counts by itself.
