@@ -92,7 +92,9 @@ func (g *generator) addThoroughCare(ownBusiness bool) {
 	g.addAssessments(e, e.Admitted+5, last)
 	g.addNIK(e, last)
 	g.addProgramme(e, last)
-	addEvent(e, truth.Violence, last)
+	if !g.sizes[e.Balai].Diligent { // the clerk makes no safety plan, and diligent staff would
+		addEvent(e, truth.Violence, last)
+	}
 	e.Device = &truth.Device{Asked: month.First, Made: month.Last + 5, Delivered: last}
 	e.Training = &truth.Training{Began: month.First, Passed: month.Last + 20, Employed: last, OwnBusiness: ownBusiness}
 	if len(g.Balai) > 1 {
