@@ -41,7 +41,8 @@ const (
 		`<xf numFmtId="0" fontId="0" fillId="0" borderId="0" xfId="0"/>` +
 		`<xf numFmtId="49" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>` +
 		`<xf numFmtId="49" fontId="1" fillId="0" borderId="0" xfId="0" applyNumberFormat="1" applyFont="1"/>` +
-		`<xf numFmtId="164" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/></cellXfs></styleSheet>`
+		`<xf numFmtId="164" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/></cellXfs>` +
+		`<cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/></cellStyles></styleSheet>`
 )
 
 // An xlsxBook is a workbook whose tables grow side by side.
@@ -85,8 +86,8 @@ func (b *xlsxBook) fail(err error) {
 
 func (t *xlsxTable) beginSheet() {
 	s := &xlsxSheet{table: t, name: t.title}
-	if n := len(t.book.sheets); n > 0 {
-		s.name += " " + strconv.Itoa(n+1)
+	if t.sheet != nil { // names must differ, so a further sheet has its position in the book
+		s.name += " " + strconv.Itoa(len(t.book.sheets)+1)
 	}
 	s.packer, _ = flate.NewWriter(&s.packed, flate.DefaultCompression) // fails only for an unknown level
 	t.sheet, t.book.sheets = s, append(t.book.sheets, s)

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"testing"
 
+	"github.com/xuri/excelize/v2"
+
 	"serasi/node/exchange"
 	"serasi/node/report"
 )
@@ -30,6 +32,13 @@ func TestAFullSheetGoesOnInAFurtherOne(t *testing.T) {
 	}
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("the book has %q, %v", got, err)
+	}
+	file, err := excelize.OpenReader(&content)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if names := file.GetSheetList(); !reflect.DeepEqual(names, []string{"Orang", "Keterangan", "Orang 3"}) {
+		t.Errorf("the sheets are called %q", names)
 	}
 }
 
