@@ -80,6 +80,9 @@ func newWorld(t *testing.T) *world {
 			return tx.Put(table.Users, casework.NodeOwner, string(a.User), casework.User{ID: a.User, Name: a.Name, Roles: a.Roles})
 		}))
 	}
+	w.is(nil, w.store.Update(w.ctx, func(tx casework.Tx) error { // as the first account of a balai does
+		return tx.Put(table.Settings, casework.NodeOwner, access.OneUnitRow, map[string]time.Time{"since": w.now})
+	}))
 	return w
 }
 
