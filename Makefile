@@ -31,15 +31,15 @@ SUM     := gotestsum
 SUM_VER := v1.13.0
 SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json --packages
 UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sed "s/'$$//" | sort -u
-## A test that fails gets no second try. node/e2e starts a browser again that crashed, and says so.
+## A test that fails gets no second try. node/tests/browser starts a browser again that crashed, and says so.
 CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the browser crashed, and was started again' bin/$@.json)"
 ## To cache a result, go would log and examine each file that hundreds of nodes open.
 ## The time-out only ends a test that hangs: a busy machine can need several times the usual time.
 TESTFLAGS := -vet=off -count=1 -timeout 60m
-DOORS   := serasi/cmd/serasi serasi/node/e2e serasi/deploy
-LEAKS   := serasi/node/leaktest
-YEAR    := serasi/node/yeartest
-LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/wholetest $(LEAKS) $(YEAR) $(DOORS))
+DOORS   := serasi/cmd/serasi serasi/node/tests/browser serasi/deploy
+LEAKS   := serasi/node/tests/leaks
+YEAR    := serasi/node/tests/simulatedyear
+LIST_QUICK = $(GO) list ./... | grep -vxF $(addprefix -e ,serasi/node/tests/integration $(LEAKS) $(YEAR) $(DOORS))
 QUICK    = $$($(LIST_QUICK))
 ## The nodes of the tests call fsync very often, so their folders are in memory if 4 GiB are free there.
 ## The crash tests of `make gate` use the disk.
@@ -60,7 +60,7 @@ LONG       := $(LONG_DOORS)|$(LONG_LEAKS)|TestWeeksOfOffices
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.
 test: bin/$(SUM)-$(SUM_VER)
-	@$(IN_MEMORY) $(SUMMED) "serasi/node/wholetest serasi/replication $(LEAKS) $(YEAR) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
+	@$(IN_MEMORY) $(SUMMED) "serasi/node/tests/integration serasi/replication $(LEAKS) $(YEAR) $$($(LIST_QUICK) | grep -v /cmd/)" -- \
 	  $(TESTFLAGS) $(KEEP_LINKED) -skip '^($(LONG))$$' -p 2 -parallel 8; rooms=$$?; mv bin/test.json bin/test-rooms.json; \
 	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -skip '^($(LONG))$$' -p 3; \
 	awk -v code=$$((rooms + $$?)) -v long='$(LONG)' -f .ci/test-summary.awk bin/test-rooms.json bin/test.json
@@ -82,7 +82,7 @@ GATE_DOORS := ^(TestReleasesSideBySide|TestWordsOutliveANodeOfTheFirstRelease|Te
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff/...
 gate: SEEDS = 980024787
 gate: prove-deaths prove-histories prove-guide
-	$(IN_MEMORY) $(SUMMED) 'serasi/node/e2e serasi/deploy' -- $(TESTFLAGS) -run '^($(LONG_DOORS))$$'
+	$(IN_MEMORY) $(SUMMED) 'serasi/node/tests/browser serasi/deploy' -- $(TESTFLAGS) -run '^($(LONG_DOORS))$$'
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
@@ -92,19 +92,19 @@ prove-year prove-races prove-deaths prove-histories prove-doors prove-days: bin/
 prove-races: export PROOF = 1
 prove-races:
 	CGO_ENABLED=1 $(SUMMED) "$(QUICK)" -- -race $(TESTFLAGS) -p 3 -skip '^TestPromisedNamesStay$$'
-	CGO_ENABLED=1 $(SUMMED) serasi/node/wholetest -- -race $(TESTFLAGS) -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
+	CGO_ENABLED=1 $(SUMMED) serasi/node/tests/integration -- -race $(TESTFLAGS) -parallel 6 -skip '$(SWEEPS)|^TestHistories$$'
 
 ## prove-deaths: kill whole nodes at every crash point, and search for leaks. Too slow for -race;
 ## node/handoff's own crash tests run with it.
 prove-deaths: export PROOF = 1
 prove-deaths:
-	$(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
+	$(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -parallel 4 -run '$(SWEEPS)'
 	$(SUMMED) $(LEAKS) -- $(TESTFLAGS)
 
 ## prove-histories: whole random histories with five, three and one voter, side by side
 SEEDS ?= 980024787 4 5
 prove-histories:
-	SEED='$(SEEDS)' $(SUMMED) serasi/node/wholetest -- $(TESTFLAGS) -run '^TestHistories$$'
+	SEED='$(SEEDS)' $(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -run '^TestHistories$$'
 
 ## prove-year: compare every report of a simulated year with what happened, for each of YEAR_SEEDS at
 ## the small size and for each of FULL_SEEDS at the size of the largest balai
@@ -124,7 +124,7 @@ prove-doors:
 ## It needs root, and a folder from debootstrap in DEBIAN_TREE. PROOF=1 loses every machine and person.
 prove-guide: bin/$(SUM)-$(SUM_VER)
 	$(MAKE) -s dist ARCHES=amd64 LAPTOPS=
-	@DIST=$(CURDIR)/bin/dist $(SUMMED) serasi/node/e2e -- $(TESTFLAGS) -run '^TestTheGuideOnThePackage$$'; code=$$?; $(UNTRIED); exit $$code
+	@DIST=$(CURDIR)/bin/dist $(SUMMED) serasi/node/tests/browser -- $(TESTFLAGS) -run '^TestTheGuideOnThePackage$$'; code=$$?; $(UNTRIED); exit $$code
 
 DAYS ?= 2026-12-31T23:50+07:00 2028-02-29
 prove-days:
@@ -142,7 +142,7 @@ prove-packages: bin/nfpm-$(NFPM_VER)
 
 ## screenshots: the pictures of the README's tour and of the handbook, made by the pages themselves; needs fonts-roboto-unhinted
 screenshots: build
-	PROGRAM=$(abspath $(PROGRAM)) SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/e2e
+	PROGRAM=$(abspath $(PROGRAM)) SCREENSHOTS=$(CURDIR)/deploy/screenshots $(GO) test -count 1 -timeout 10m -run TestScreenshots serasi/node/tests/browser
 
 ## parts: every component of the pages with an example, in bin/parts/index.html
 parts:
@@ -151,7 +151,7 @@ parts:
 
 ## axe: every page and state, in each language, theme and width, by axe-core
 axe:
-	AXE=1 $(GO) test -count 1 -timeout 60m -parallel 4 -run 'TestEveryPage' serasi/node/e2e
+	AXE=1 $(GO) test -count 1 -timeout 60m -parallel 4 -run 'TestEveryPage' serasi/node/tests/browser
 
 ## bench: the headline figures of deploy/guide/reference/performance.md, with real fsync
 bench: build
@@ -188,7 +188,7 @@ bin/$(LINT)-$(LINT_VER):
 ## one plan, and REPLAY=FILE one that was printed
 HISTORY ?= 1h
 histories:
-	HISTORY=$(HISTORY) REPLAY=$(abspath $(REPLAY)) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/wholetest
+	HISTORY=$(HISTORY) REPLAY=$(abspath $(REPLAY)) $(GO) test -count 1 -timeout 25h -v -run '^TestHistories$$' ./node/tests/integration
 
 ## mutants: disable each guard in turn, and list those that no test of their package misses.
 ## MUTANTS='-sample 100' draws a sample; go doc ./cmd/mutants says what a guard is.

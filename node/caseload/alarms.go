@@ -14,7 +14,7 @@ import (
 )
 
 // A sign of danger marks its person in the transaction that first stores it, whatever becomes of the paperwork.
-// A doubt is a task for today. floortest/testdata/waysin.txt lists the ways by which either can come.
+// A doubt is a task for today. node/tests/architecture/testdata/waysin.txt lists the ways by which either can come.
 
 // Alarms holds the use cases that report a danger outside a form and an incident.
 type Alarms struct{ cs *Cases }

@@ -48,7 +48,7 @@ var (
 	toCallNow = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: atOnce}
 )
 
-// kinds is the registry of tasks. Package tasktest fails unless each has a scenario.
+// kinds is the registry of tasks. The test in node/tests/tasks fails unless each has a scenario.
 var kinds = map[string]Kind{
 	// Danger and health.
 	ToApproveClosure: {Harm: HarmSafety},

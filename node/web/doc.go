@@ -14,7 +14,7 @@
 //     frame, the heading, the summary of faults and the flash message.
 //  4. Put every text into words/catalogue, in both languages.
 //  5. Run go generate ./node/web/... and commit what it writes.
-//  6. Test it with package internal/webtest, and add a row to node/e2e/pages_test.go.
+//  6. Test it with package internal/webtest, and add a row to node/tests/browser/pages_test.go.
 //
 // A handler that stores a form looks like this:
 //

@@ -15,7 +15,7 @@ import (
 	"serasi/node/waits"
 )
 
-// These tests are here because the phone is half of the ways in. floortest/testdata/waysin.txt names their rows.
+// These tests are here because the phone is half of the ways in. node/tests/architecture/testdata/waysin.txt names their rows.
 
 const (
 	alarming = "Dua hari ini bilang ingin mati"

@@ -12,7 +12,6 @@ import (
 )
 
 // Check renders testdata/FILE.tmpl and compares the result with deploy/guide/FOLDER/FILE. With update it writes the page.
-// The calling test's package must be directly below node.
 func Check(t *testing.T, name string, funcs template.FuncMap, data any, update bool) {
 	t.Helper()
 	source := filepath.Base(name) + ".tmpl"
@@ -24,7 +23,7 @@ func Check(t *testing.T, name string, funcs template.FuncMap, data any, update b
 	if err := page.Execute(&want, data); err != nil {
 		t.Fatal(err)
 	}
-	path := filepath.Join("..", "..", "deploy", "guide", name)
+	path := filepath.Join(moduleRoot(t), "deploy", "guide", name)
 	if update {
 		if err := os.WriteFile(path, []byte(want.String()), 0o600); err != nil {
 			t.Fatal(err)
@@ -37,6 +36,21 @@ func Check(t *testing.T, name string, funcs template.FuncMap, data any, update b
 	if string(got) != want.String() {
 		t.Errorf("deploy/guide/%s differs from the code and testdata/%s: run make generate", name, source)
 	}
+}
+
+func moduleRoot(t *testing.T) string {
+	t.Helper()
+	dir, err := os.Getwd()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			return dir
+		}
+	}
+	t.Fatal("the test runs outside the module")
+	return ""
 }
 
 // Duration writes d in the largest unit that needs no rounding.

@@ -7,7 +7,7 @@
 // the repository. The node always serves what the catalogue says today.
 //
 // A new task needs both files and a place in Readers; a new page needs a row in tasksOfPages,
-// unless it lies below a page that has one. Pictures are rows in node/e2e/handbook_test.go,
+// unless it lies below a page that has one. Pictures are rows in node/tests/browser/handbook_test.go,
 // and make screenshots takes them.
 package handbook
 

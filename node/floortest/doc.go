@@ -1,5 +1,0 @@
-// Package floortest holds the architecture tests: which package may import which, and what no package may do.
-// Its tests only read the source, so they run without building the program.
-package floortest
-
-//go:generate go test -run ^TestLimitsPageIsCurrent$ . -update

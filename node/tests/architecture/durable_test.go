@@ -1,0 +1,45 @@
+package architecture_test
+
+import (
+	"go/types"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// plainRenames are the files that call os.Rename themselves, each with its reason.
+var plainRenames = map[string]string{
+	"node/internal/durable/durable.go": "the one function",
+	"node/keeping/shelf.go":            "many pieces share one flush of their folder",
+	"node/store/restorefile.go":        "many documents share one flush of their folder",
+	"node/store/cachefile.go":          "flushes after it has released the lock that an erasure waits for",
+	"node/store/compact.go":            "must switch to the new file even if the flush fails",
+	"node/store/replay.go":             "moves documents that can be fetched again",
+	"replication/book.go":              "lies below package node, and has the same three steps in moveInto",
+	"replication/start.go":             "sets a damaged file aside; its replacement flushes the folder",
+}
+
+func TestFilesAreRenamedDurably(t *testing.T) {
+	t.Parallel()
+	s := typed(t)
+	root, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	seen := map[string]bool{}
+	for name, used := range s.info.Uses {
+		if f, ok := used.(*types.Func); !ok || f.FullName() != "os.Rename" {
+			continue
+		}
+		file := strings.TrimPrefix(s.fset.Position(name.Pos()).Filename, root+"/")
+		seen[file] = true
+		if plainRenames[file] == "" {
+			t.Errorf("%s calls os.Rename: use package durable", file)
+		}
+	}
+	for file := range plainRenames {
+		if !seen[file] {
+			t.Errorf("%s no longer calls os.Rename: remove it from the list", file)
+		}
+	}
+}

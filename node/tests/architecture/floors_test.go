@@ -1,0 +1,303 @@
+package architecture_test
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// top is the folder of the module.
+const top = "../../.."
+
+// cliDir holds the packages of the command line.
+const cliDir = "cmd/serasi/internal/"
+
+// caseworkParts are the ground floor beside node/casework itself.
+var caseworkParts = []string{
+	"node/internal/copies",
+	"node/internal/medchart",
+	"node/internal/namematch",
+	"node/internal/writehook",
+	"node/casework/auditbatch",
+	"node/casework/listing",
+	"node/casework/danger",
+	"node/casework/follow",
+	"node/casework/photo",
+	"node/casework/revocation",
+	"node/casework/standing",
+	"node/casework/stored",
+	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
+}
+
+// fences gives a library the only rooms it may be used in, so that replacing it
+// touches those rooms only. A path stands for itself and all below it.
+var fences = map[string][]string{
+	"github.com/go-json-experiment/json":  {"node/store"},
+	"go.etcd.io/bbolt":                    {"node/store", "replication"},
+	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
+	"github.com/hashicorp/raft-wal":       {"replication"},
+	"github.com/hashicorp/memberlist":     {"federation"},
+	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace"}, // its exporter takes roots in no other form
+	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb"},
+	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
+	"github.com/prometheus/client_golang": {"node/health"},
+	"github.com/hashicorp/go-metrics":     {"node/health"},
+	"github.com/pquerna/otp":              {}, // tests use it as the app
+	"golang.org/x/crypto/argon2":          {"node/access", "node/vault"},
+	"github.com/RoaringBitmap/roaring/v2": {"node/search", "node/internal/caselist"},
+	"github.com/a-h/templ":                {"node/web/..."},
+	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
+	"github.com/yuin/goldmark":            {"node/web/handbook"},
+	"github.com/evanw/esbuild":            {"node/web/gen"},
+	"github.com/andybalholm/brotli":       {"node/web/gen"},
+	"filippo.io/edwards25519":             {"replication"},
+	"filippo.io/age":                      {"node/store"},
+	"github.com/xuri/excelize/v2":         {"node/exchange"},
+	"rsc.io/qr":                           {"node/web/ui", cliDir + "terminal"},
+	"github.com/alexedwards/scs/v2":       {"node/access"},
+	"go.opentelemetry.io/otel":            {"node/trace"},
+	"golang.org/x/crypto/acme":            {"node/port"},
+	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
+	"github.com/cloudflare/circl":         {"node/tracing/blind"},
+	"crypto/hpke":                         {"node/handoff", "node/handoff/internal/envelope", "node/handoff/internal/sealkeys"},
+	"github.com/google/uuid":              {"node/hsds"},
+	"github.com/standard-webhooks":        {"node/webhook"},
+	"github.com/spf13/cobra":              {"cmd/..."},
+	"golang.org/x/term":                   {cliDir + "terminal", "cmd/serasi-officer"},
+	"go.yaml.in/yaml/v3":                  {"node/settings"},
+	"go.etcd.io/etcd":                     {},
+	"github.com/hashicorp/raft-autopilot": {},
+	"github.com/hashicorp/raft-boltdb":    {},
+}
+
+// pure rooms run the same everywhere, so they may not touch the world.
+var pure = append([]string{"node/casework", "node/membership", "node/waits", "replication/ledger"}, caseworkParts...)
+
+var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
+
+// It reads the files itself: `go list` in a child process would be invisible to
+// the test cache, and a broken plan would pass from cache.
+func TestFloors(t *testing.T) {
+	for _, part := range []string{"cmd", "node", "federation", "replication"} {
+		err := filepath.WalkDir(filepath.Join(top, part), func(path string, _ fs.DirEntry, err error) error {
+			if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
+				return err
+			}
+			room, err := filepath.Rel(top, filepath.Dir(path))
+			if err != nil {
+				return err
+			}
+			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution|parser.ParseComments)
+			if err != nil {
+				return err
+			}
+			for _, fault := range faults(filepath.ToSlash(room), file) {
+				t.Errorf("%s: %s", path, fault)
+			}
+			return nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// A rule that never fails may not be looking.
+func TestFloorsNoticeFaults(t *testing.T) {
+	tests := map[string]struct{ room, src string }{
+		"an arrow up":             {"replication", `package p; import _ "serasi/node/store"`},
+		"an arrow sideways":       {"node/api", `package p; import _ "serasi/node/store"`},
+		"pages of another area":   {"node/web/letters", `package p; import _ "serasi/node/web/reports"`},
+		"a library out":           {"node/api", `package p; import _ "go.etcd.io/bbolt"`},
+		"a part of a library out": {"node/api", `package p; import _ "google.golang.org/grpc/codes"`},
+		"a pure room's dice":      {"replication/ledger", `package p; import _ "crypto/rand"`},
+		"a pure room's clock":     {"node/casework", `package p; import "time"; var now = time.Now()`},
+		"a pure room's goroutine": {"replication/ledger", `package p; func f() { go f() }`},
+		"an exit inside":          {"node/store", `package p; import "os"; func f() { os.Exit(1) }`},
+		"an init":                 {"node/store", `package p; func init() {}`},
+		"a second name for Node":  {"node", `package p; type door struct{ n *Node }`},
+		"a Node among others":     {"node", `package p; type machine struct{ *Node; version string }`},
+		"a type made of Member":   {"node/member", `package p; type own Member`},
+		"a wrapped Member":        {"node", `package p; type own struct{ m *member.Member }`},
+		"a wrapped Connection":    {"node/member", `package p; type gate struct{ c *Connection }`},
+		"a second opener":         {"node/member", `package p; var db, _ = store.Open(c)`},
+	}
+	for name, tt := range tests {
+		t.Run(name, func(t *testing.T) {
+			file, err := parser.ParseFile(token.NewFileSet(), "p.go", tt.src, parser.SkipObjectResolution)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(faults(tt.room, file)) == 0 {
+				t.Errorf("not noticed: %s", tt.src)
+			}
+		})
+	}
+}
+
+// TestEveryRoomSaysItsJob asks each package for a comment that says what it is
+// for.
+func TestEveryRoomSaysItsJob(t *testing.T) {
+	for room := range importGraph(t) {
+		said := false
+		files, err := filepath.Glob(filepath.Join(top, filepath.FromSlash(room), "*.go"))
+		if err != nil || len(files) == 0 {
+			t.Errorf("%s: no such room", room)
+			continue
+		}
+		for _, path := range files {
+			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.PackageClauseOnly|parser.ParseComments)
+			if err != nil {
+				t.Fatal(err)
+			}
+			said = said || file.Doc != nil && len(file.Doc.Text()) > 40
+		}
+		if !said {
+			t.Errorf("%s: no package comment says its job", room)
+		}
+	}
+}
+
+// What the documents say is held up by tests, and the tests exist.
+func TestNamedTestsExist(t *testing.T) {
+	have, named := map[string]bool{}, 0
+	var pages []string
+	err := filepath.WalkDir(top, func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(path, "_test.go") {
+			if filepath.Ext(path) == ".md" {
+				pages = append(pages, path)
+			}
+			return err
+		}
+		src, err := os.ReadFile(path)
+		for _, m := range regexp.MustCompile(`(?m)^func (Test\w+)\(`).FindAllSubmatch(src, -1) {
+			have[string(m[1])] = true
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range pages {
+		page, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range regexp.MustCompile("`(Test\\w+)`").FindAllSubmatch(page, -1) {
+			if named++; !have[string(name[1])] {
+				t.Errorf("%s names %s, which does not exist", path, name[1])
+			}
+		}
+	}
+	if named < 40 {
+		t.Errorf("only %d tests are named: the search does not look where they are", named)
+	}
+}
+
+func faults(room string, file *ast.File) (all []string) {
+	for _, spec := range file.Imports {
+		imp, err := strconv.Unquote(spec.Path.Value)
+		if err != nil {
+			all = append(all, err.Error())
+			continue
+		}
+		all = append(all, importFaults(room, imp)...)
+	}
+	if slices.Contains(pure, room) {
+		all = append(all, impurities(room, file)...)
+	}
+	return slices.Concat(all, habits(room, file), secondNames(room, file))
+}
+
+func importFaults(room, imp string) (all []string) {
+	if ours, is := strings.CutPrefix(imp, "serasi/"); is {
+		return layerFaults(room, ours)
+	}
+	for lib, rooms := range fences {
+		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !matchesAny(rooms, room) {
+			all = append(all, fmt.Sprintf("%s is only for %v", imp, rooms))
+		}
+	}
+	if slices.Contains(pure, room) && slices.Contains(world, imp) {
+		all = append(all, fmt.Sprintf("%s is pure and must not import %s", room, imp))
+	}
+	return all
+}
+
+// impurities finds what would make a pure room differ from run to run.
+func impurities(room string, file *ast.File) (all []string) {
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			pkg, ok := n.X.(*ast.Ident)
+			if ok && pkg.Name == "time" && slices.Contains([]string{"Now", "Since", "Until", "After", "Sleep", "Tick", "NewTimer"}, n.Sel.Name) {
+				all = append(all, room+" is pure and must not read a clock")
+			}
+		case *ast.GoStmt:
+			all = append(all, room+" is pure and must not start a goroutine")
+		}
+		return true
+	})
+	return all
+}
+
+// habits finds what no room may do: end the process (only cmd does), open the
+// database (only node/folder does), or run code by being imported.
+func habits(room string, file *ast.File) (all []string) {
+	generated := ast.IsGenerated(file)
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			pkg, ok := n.X.(*ast.Ident)
+			if ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal")) && !strings.HasPrefix(room, "cmd/") {
+				all = append(all, room+" must not end the process: return the error")
+			}
+			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") &&
+				room != "node/folder" && room != "node/nodetest" {
+				all = append(all, room+" must not open the database: take a *folder.Folder")
+			}
+		case *ast.FuncDecl:
+			if n.Recv == nil && n.Name.Name == "init" && !generated {
+				all = append(all, room+" must not have an init function: a list in the room that wires")
+			}
+		}
+		return true
+	})
+	return all
+}
+
+// secondNames finds a type that holds the whole Node or Member of its own room, or
+// that only wraps a Member or a Connection. Such a type reaches everything, so a
+// reader cannot tell what it needs.
+func secondNames(room string, file *ast.File) (all []string) {
+	whole, checked := map[string]string{"node": "Node", "node/member": "Member"}[room]
+	ast.Inspect(file, func(n ast.Node) bool {
+		spec, ok := n.(*ast.TypeSpec)
+		if !ok {
+			return checked
+		}
+		parts := []*ast.Field{{Type: spec.Type}}
+		if s, ok := spec.Type.(*ast.StructType); ok {
+			parts = s.Fields.List
+		}
+		for _, part := range parts {
+			name := strings.TrimPrefix(types.ExprString(part.Type), "*")
+			wraps := len(parts) == 1 && slices.Contains([]string{"member.Member", "member.Connection", "Connection"}, name)
+			if name == whole || wraps {
+				all = append(all, fmt.Sprintf("%s is a second name for %s: give it only what it needs", spec.Name, name))
+			}
+		}
+		return true
+	})
+	return all
+}

@@ -1,0 +1,70 @@
+package architecture_test
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A file that no keeper names is swept away after a day.
+func TestWhoeverStoresAFileNamesIt(t *testing.T) {
+	stores, names := map[string]bool{}, map[string]bool{}
+	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
+		room := typed(t).featureOf(in)
+		switch {
+		case used.Name() == "PutBlob":
+			stores[room] = true
+		case used.Name() == "Files" && used.Pkg().Path() == "serasi/node/room":
+			names[room] = true
+		}
+	})
+	for room := range stores {
+		if !names[room] {
+			t.Errorf("%s stores files, and has no keeper with Files", room)
+		}
+	}
+	if len(stores) < 3 {
+		t.Errorf("only %v store files", stores)
+	}
+}
+
+// Whoever adds a table must say whether somebody can wait in it, or they would wait unseen.
+func TestEachTableWaitsOrIsQuiet(t *testing.T) {
+	quiet := linesOf(t, "testdata/quiet*.txt")
+	src, read := typed(t), map[string]bool{}
+	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
+		if in == "waits" && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
+			read[used.Name()] = true
+		}
+	})
+	for name := range src.tableNames() {
+		if read[name] == slices.Contains(quiet, name) {
+			t.Errorf("table.%s must be either in a list of node/waits, or in a file testdata/quiet*.txt", name)
+		}
+	}
+}
+
+// A room that the node does not tell of a death would go on asking for the dead.
+func TestEveryRoomAnswersTheFacts(t *testing.T) {
+	rooms, told := map[string]bool{}, map[string]bool{}
+	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
+		room := typed(t).featureOf(in)
+		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/room" && room != "folder" && !strings.HasPrefix(room, "room") {
+			rooms[room] = true
+		}
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
+			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
+			told[strings.TrimPrefix(name, "internal/")] = true
+		}
+	})
+	for room := range rooms {
+		if !told[room] {
+			t.Errorf("%s has a room.Base, and is missing from rooms.all in node/rooms.go", room)
+		}
+	}
+	if len(rooms) < 10 {
+		t.Errorf("only %v are rooms", rooms)
+	}
+}

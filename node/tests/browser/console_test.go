@@ -1,0 +1,55 @@
+package browser_test
+
+import (
+	"testing"
+	"time"
+
+	"serasi/node"
+	"serasi/node/nodetest"
+)
+
+// The page of all balai says when it is outdated, and is not painted anew under its reader.
+func TestTheConsoleIsLive(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second }, "SRK", "MGL")
+	srk, mgl := c.Of("SRK"), c.Of("MGL")
+	p := open(t, srk)
+	p.signIn("admin")
+	p.visit("/pantau")
+	p.must("(window.stays = 1)", nil)
+	mgl.Stop()
+	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Status jaringan berubah')")
+	var stays bool
+	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('mengalami gangguan'))", &stays); !stays {
+		t.Error("the page was loaded or painted again")
+	}
+	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
+	p.click("Muat ulang halaman")
+	p.see("Servernya tidak menjawab")
+	mgl.Start()
+	p.quiet()
+}
+
+// networkPages are the pages about the node and the network. That the first
+// reloads itself for who asks is looked at in node/web: axe takes it for a page
+// that reloads unasked.
+var networkPages = []pageRow{
+	{name: "watch", as: "admin", path: "/pantau", says: "Rujukan terlambat"},
+	{name: "watch, forbidden", as: "worker", path: "/pantau", says: "Tidak diizinkan"},
+	{name: "watch, a balai", as: "admin", path: "/pantau/MGL", says: "Terakhir terhubung"},
+	{name: "watch, this node", as: "admin", path: "/pantau/SRK", says: "Bisa bekerja sendiri"},
+	{name: "watch, history", as: "admin", path: "/pantau/riwayat", says: "Riwayat gangguan"},
+	{name: "watch, hours", as: "admin", path: "/pantau/jam", says: "Kapan server ini menyala?"},
+	{name: "watch, maintenance", as: "admin", path: "/pantau/pemeliharaan", says: "Umumkan pemeliharaan"},
+	{name: "watch, messages", as: "admin", path: "/pantau/kabar", says: "Balai mana yang Anda pantau?"},
+	{name: "console, members", as: "admin", path: "/anggota", says: "Undang balai"},
+	{name: "console, wrong code", as: "admin", path: "/anggota", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
+	{name: "console, invitation", as: "admin", path: "/anggota", says: "Teks hanya tampil sekali", do: func(p *tab) { p.fill("code", "LMP"); p.submit() }},
+	{name: "console, verdict", as: "admin", path: "/anggota/MGL", says: "Tangguhkan"},
+	{name: "console, time", as: "admin", path: "/konsensus/waktu", says: "Jam server ini"},
+	{name: "console, consensus", as: "admin", path: "/konsensus", says: "server inti harus aktif"},
+	{name: "console, trail", as: "admin", path: "/jejak", says: "Verifikasi rantai"},
+	{name: "console, trail verified", as: "admin", path: "/jejak", says: "Rantai jejak utuh", do: (*tab).submit},
+	{name: "console, backups", as: "admin", path: "/cadangan", says: "Belum ada kunci pemulihan"},
+}

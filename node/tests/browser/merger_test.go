@@ -1,0 +1,23 @@
+package browser_test
+
+import "testing"
+
+func TestBothHeadsApproveAMerger(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	c := startChecked(t, "TMG", "KPG")
+	successor, merged := c.Of("TMG"), c.Of("KPG")
+	merged.Close(merged.Open("Darmi", nil))
+	c.Merge(merged, successor)
+	var head *tab
+	for _, b := range c.Balai {
+		head = open(t, b)
+		head.signIn("head")
+		head.visit("/penggabungan")
+		head.see(merged.Name(), successor.Name(), "Menunggu persetujuan kepala balai")
+		head.click("Setujui pemindahan semua kasus")
+		head.proveAgain()
+		head.see("Disetujui")
+	}
+	head.reads(c, "/penggabungan", "serasi leave")
+}

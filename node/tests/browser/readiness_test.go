@@ -1,0 +1,21 @@
+package browser_test
+
+import (
+	"testing"
+
+	"serasi/node/nodetest"
+)
+
+func TestTheAdminSeesWhatANewBalaiLacks(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	p := open(t, nodetest.Start(t, nil, "SRK").Of("SRK"))
+	p.signIn("admin")
+	for name, path := range map[string]string{"readiness-today": "/", "readiness-balai": "/pantau/SRK"} {
+		p.visit(path)
+		p.see("Belum ada kunci pemulihan")
+		p.see("serasi setup")
+		p.shootBoth(name)
+		p.faultless("id")
+	}
+}

@@ -1,0 +1,131 @@
+package browser_test
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"serasi/node/nodetest"
+)
+
+// TestScreenshots takes the pictures of the README from the demo of PROGRAM, into SCREENSHOTS.
+func TestScreenshots(t *testing.T) {
+	dir := os.Getenv("SCREENSHOTS")
+	if dir == "" {
+		t.Skip("make screenshots takes them")
+	}
+	needRoboto(t)
+	demo, anyBalai := startDemo(t, "--year"), nodetest.Start(t, nil, "SRK").Of("SRK")
+	paimin := "/kasus/" + demo.Cases["srk-paimin"]
+	for _, s := range []struct {
+		name, as, path, link string
+		width                int64
+		theme                string
+	}{
+		{"01-masuk", "", "/masuk", "", 900, "light"},
+		{"02-hari-ini", "peksos", "/", "", 1280, "light"},
+		{"03-kasus", "kepala", "/kasus", "", 1280, "light"},
+		{"04-satu-kasus", "peksos", paimin, "", 1280, "light"},
+		{"05-rujuk", "peksos", paimin + "/rujuk", "", 1280, "light"},
+		{"06-rujukan", "kepala", "/", "Jawab rujukan", 1280, "light"},
+		{"07-asesmen-telepon", "peksos", paimin + "/asesmen", "", 360, "light"},
+		{"08-kontras", "peksos", paimin, "", 1280, "kontras"},
+		{"09-riwayat", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
+	} {
+		p := open(t, anyBalai)
+		if p.origin = demo.Nodes[0].URL; s.as != "" {
+			p.visit("/masuk")
+			p.fill("login", s.as)
+			p.fill("password", demo.Password)
+			p.submit()
+		}
+		p.width(s.width)
+		if p.visit(s.path); s.link != "" {
+			p.click(s.link)
+		}
+		p.theme(s.theme)
+		png := p.picture()
+		if len(png) < 2000 {
+			t.Errorf("%s is an empty picture", s.name)
+		}
+		if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, s.name+".png"), png, 0o644)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// pictureFont makes Roboto the browser's font while pictures are taken: Debian's own font is wider than any user's.
+func pictureFont() chromedp.ExecAllocatorOption {
+	if os.Getenv("SCREENSHOTS") == "" {
+		return chromedp.Flag("system-font-family", false)
+	}
+	return chromedp.Flag("system-font-family", "Roboto")
+}
+
+// needRoboto fails unless the browser draws the pages in Roboto.
+func needRoboto(t *testing.T) {
+	t.Helper()
+	var isRoboto bool
+	openAt(t, "").must(`(() => {
+		const pen = document.createElement('canvas').getContext('2d');
+		const width = family => { pen.font = '16px ' + family; return pen.measureText('Daftarkan orang baru').width; };
+		return width('system-ui') === width('Roboto, monospace');
+	})()`, &isRoboto)
+	if !isRoboto {
+		t.Fatal("the pictures need the font Roboto (Debian: apt-get install fonts-roboto-unhinted)")
+	}
+}
+
+type runningDemo struct {
+	Password string
+	Nodes    []struct{ URL, Public string }
+	Cases    map[string]string
+}
+
+// startDemo runs the demo until the test ends.
+func startDemo(t *testing.T, flags ...string) (demo runningDemo) {
+	dir := filepath.Join(t.TempDir(), "demo")
+	cmd := exec.CommandContext(t.Context(), os.Getenv("PROGRAM"), "demo", "--dir", dir, "--port", "0", "--lang", "en")
+	cmd.Args = append(cmd.Args, flags...)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	out, err := cmd.StdoutPipe()
+	cmd.Stderr = cmd.Stdout
+	if err := errors.Join(err, cmd.Start()); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_, _ = io.Copy(io.Discard, out)
+		_ = cmd.Wait() // it was interrupted
+	})
+	for lines := bufio.NewScanner(out); lines.Scan() && !strings.Contains(lines.Text(), "Start at"); {
+		t.Log(lines.Text())
+	}
+	for _, name := range []string{"state.json", "demo.json"} {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		if err := errors.Join(err, json.Unmarshal(text, &demo)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return demo
+}
+
+// picture is the page as a PNG, no higher than a screen and a half.
+func (p *tab) picture() []byte {
+	p.t.Helper()
+	ctx, cancel := context.WithTimeout(p.ctx, patience)
+	defer cancel()
+	png, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
+	if err != nil {
+		p.t.Fatalf("picture of %s: %v", p.where(), err)
+	}
+	return png
+}

@@ -1,0 +1,96 @@
+package integration_test
+
+import (
+	"net/http"
+	"slices"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+	"serasi/node/membership"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
+)
+
+// These actions need five seats. The voters go down to three and back up, and a fault comes in the middle of each change.
+var (
+	allowFewerVoters = action{"the officers activate ledger version 5", (*history).activateVersion5}
+	declareHours     = action{"three balai declare hours", (*history).declareHours}
+	closeForTheNight = action{"the three are off, and the other two go on", (*history).closeForTheNight}
+	withdrawHours    = action{"the three stay on again", (*history).withdrawHours}
+	awaitNewVoters   = action{"the voters follow the hours", (*history).awaitNewVoters}
+
+	byHours = []action{allowFewerVoters, declareHours, closeForTheNight, withdrawHours, awaitNewVoters}
+)
+
+var faultsWhileVotersChange = []string{
+	"the leader is killed", "the leader is cut off", "the leader's network drops all packets", "the power fails everywhere",
+	"two nodes are killed at once", "one balai cannot dial another",
+}
+
+func (h *history) activateVersion5() func() {
+	h.awaitRecovery()
+	h.DecideMatter(h.leader(), membership.Matter{Act: "switch", Terms: &membership.MotionTerms{Version: 5}})
+	return nil
+}
+
+func (h *history) declareHours() func() {
+	h.skipDays(1) // voters are reduced at most once an hour
+	for _, i := range h.dice.Perm(len(h.Balai))[:3] {
+		h.partTime = append(h.partTime, h.Balai[i])
+		h.logf("  at %s", h.Balai[i].Code)
+	}
+	h.setHours(earlyHours)
+	return nil
+}
+
+func (h *history) withdrawHours() func() {
+	h.awaitRecovery()
+	h.setHours(health.ServerHours{})
+	h.partTime = nil
+	return nil
+}
+
+// setHours returns when the ledger has named other voters, while raft moves their votes one by one.
+func (h *history) setHours(hours health.ServerHours) {
+	leader := h.leader()
+	before := status(h.t, leader).Raft.Voters
+	for _, b := range h.partTime {
+		b.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
+	}
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); virtual.Sleep(10 * time.Millisecond) {
+		if now := status(h.t, leader).Raft.Voters; now != before {
+			h.logf("  %d voters have become %d", before, now)
+			virtual.Sleep(time.Duration(h.dice.IntN(150)) * time.Millisecond)
+			return
+		}
+	}
+}
+
+func (h *history) awaitNewVoters() func() {
+	want := h.voters
+	if h.partTime != nil {
+		want = 3
+	}
+	h.await("the voters to follow the hours", func() bool {
+		leader := h.leader()
+		voters := watchAt(leader).Voters()
+		leftOut := slices.ContainsFunc(h.Balai, func(b *nodetest.Balai) bool {
+			return !slices.Contains(h.partTime, b) && !slices.Contains(voters, casework.BalaiCode(b.Code))
+		})
+		return !leftOut && len(voters) == want && status(h.t, leader).Raft.Voters == want
+	})
+	return nil
+}
+
+func (h *history) closeForTheNight() func() {
+	h.awaitRecovery()
+	restart := h.stop(h.partTime...)
+	stayOn := slices.DeleteFunc(slices.Clone(h.Balai), func(b *nodetest.Balai) bool { return !b.Alive() })
+	h.await("the two that stay on to have a majority", func() bool {
+		return status(h.t, stayOn[0]).Raft.Quorum && status(h.t, stayOn[1]).Raft.Quorum
+	})
+	before := len(stayOn[0].Events())
+	h.await("the ledger to grow at night", func() bool { return len(stayOn[0].Events()) > before })
+	return restart
+}

@@ -1,0 +1,55 @@
+package integration_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"serasi/node"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
+)
+
+func TestADamagedOldMachineDoesNotTakeItsPlaceBack(t *testing.T) {
+	virtual.Test(t, testDamagedOldMachine)
+}
+
+func testDamagedOldMachine(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nil, "SRK", "MGL")
+	mgl := c.Of("MGL")
+	loseLedger := func(b *nodetest.Balai) {
+		if err := os.RemoveAll(filepath.Join(b.Dir, "raft")); err != nil {
+			t.Fatal(err)
+		}
+		if err := b.TryStart(); !errors.Is(err, node.ErrRejoin) {
+			t.Fatalf("without its raft files the node says: %v", err)
+		}
+		b.RejoinUnattended()
+	}
+
+	t.Log("the only machine rejoins, also if the first try never reached the ledger")
+	mgl.Stop()
+	loseLedger(mgl)
+	mgl.RejoinUnattended()
+	mgl.Start()
+	mgl.WaitLevel()
+
+	t.Log("a machine that was replaced does not")
+	how := nodetest.Comeback{Key: mgl.Backup(), WithFile: true}
+	mgl.Stop()
+	old := mgl.OldMachine()
+	if _, err := mgl.ComeBack(how); err != nil {
+		t.Fatal(err)
+	}
+	mgl.Start()
+	mgl.WaitLevel()
+	loseLedger(old)
+	old.Start()
+	virtual.Sleep(time.Minute)
+	if !old.Checkup().Has("ledger.replaced") || mgl.Checkup().Has("ledger.replaced") {
+		t.Fatalf("the old machine finds %v, and the working one %v", old.Checkup().Codes(), mgl.Checkup().Codes())
+	}
+	given(c, mgl, c.Of("SRK"), mgl.Open("Sesudahnya", nil).ID)
+}

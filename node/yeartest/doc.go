@@ -1,2 +1,0 @@
-// Package yeartest enters a simulated year at three balai, and compares every report with what happened.
-package yeartest
