@@ -7,7 +7,7 @@ import (
 	"serasi/node/bench"
 )
 
-// BenchmarkHotPaths runs `serasi bench ledger` and `serasi bench cases` where go test can profile them.
+// BenchmarkHotPaths runs `serasi bench ledger`, `cases` and `list` where go test can profile them.
 func BenchmarkHotPaths(b *testing.B) {
 	in := func(b *testing.B) bench.Bench {
 		return bench.Bench{Dir: b.TempDir(), Each: 4 * time.Second, Out: func(f bench.Figure) {
@@ -21,6 +21,11 @@ func BenchmarkHotPaths(b *testing.B) {
 	})
 	b.Run("cases", func(b *testing.B) {
 		if err := in(b).Cases(b.Context(), []int{1, 16}); err != nil {
+			b.Fatal(err)
+		}
+	})
+	b.Run("list", func(b *testing.B) {
+		if err := in(b).List(b.Context(), 20_000, ""); err != nil {
 			b.Fatal(err)
 		}
 	})
