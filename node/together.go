@@ -88,7 +88,7 @@ func (n *Node) openCirculars() error {
 	n.circulars = circular.New(circular.Config{
 		Base:    n.folder.Base(),
 		Members: n.member,
-		Care:    n.cases,
+		Care:    n.cases.CareLists(),
 		Tell:    n.accounts.Tell,
 		Fresh:   n.member.Ledger().Fresh,
 		Every:   n.folder.Config.Tuning.GossipInterval,

@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +15,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/lostdocs"
 )
 
 // additionMode says whether an addition to a case is an addendum, and to which transfer.
@@ -156,7 +156,7 @@ func (cs *Cases) addDocument(ctx context.Context, by casework.Actor, id casework
 			return err
 		}
 		if same, found := casework.First(lost, func(l casework.Document) bool { return l.Digest == d.Digest }); found {
-			err := f.recoverDocument(&same, d.Blob)
+			err := lostdocs.Recover(f.file(), &same, d.Blob)
 			d = same
 			return errors.Join(err, f.save(true))
 		}
@@ -368,7 +368,10 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		case !c.Withdrawn.IsZero():
 			return nil
 		}
-		return cmp.Or(f.withdraw(&c), f.save(true))
+		if err := f.withdrawals().Withdraw(&c); err != nil {
+			return err
+		}
+		return f.save(true)
 	})
 	if closed {
 		c = casework.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}

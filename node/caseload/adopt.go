@@ -134,7 +134,7 @@ func (cs *Cases) caseForBundle(tx casework.Tx, b Bundle, a Arrival) (*caseTx, bo
 		Opened: f.now,
 		Source: casework.FromBalai,
 	}
-	if err := f.number(); err != nil {
+	if err := f.numbers.Number(f.file()); err != nil {
 		return nil, false, err
 	}
 	return f, true, nil

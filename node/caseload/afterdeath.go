@@ -9,6 +9,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/dependants"
+	"serasi/node/internal/leadtasks"
 	"serasi/node/room"
 )
 
@@ -28,9 +30,15 @@ func (cs *Cases) answerDeath(tx casework.Tx, d room.Death) error {
 		return f.undoDeath()
 	}
 	if f.c.State == casework.HandedOver {
-		return f.askForDependants()
+		return f.dependants().AskAfterDeath()
 	}
-	return errors.Join(f.endTasks(d.Noted), f.endStay(f.c.Died, care.LeftByDeath), f.askForDependants())
+	if err := f.endTasks(d.Noted); err != nil {
+		return err
+	}
+	if err := f.endStay(f.c.Died, care.LeftByDeath); err != nil {
+		return err
+	}
+	return f.dependants().AskAfterDeath()
 }
 
 // endTasks spares what was written down after the death, such as the burial.
@@ -46,7 +54,7 @@ func (f *caseTx) endTasks(noted time.Time) error {
 }
 
 func followsDeath(r care.Record[care.Task]) bool {
-	return r.By == "" && (r.Data.What == askForThoseLeft || r.Data.What == askToTellBalai)
+	return r.By == "" && (r.Data.What == dependants.AskForThoseLeft || r.Data.What == askToTellBalai)
 }
 
 // endStay frees the bed of the case, if it has one, on a day or as soon after it as it was taken.
@@ -74,10 +82,19 @@ func (f *caseTx) undoDeath() error {
 	if err := f.resumeStay(func(s care.Stay) bool { return s.Left == care.LeftByDeath }); err != nil {
 		return err
 	}
-	if err := errors.Join(f.reviveTasks(), f.strikeDeathFromRecords(), f.dropAsksForDependants()); err != nil || f.c.State == casework.HandedOver {
+	if err := f.reviveTasks(); err != nil {
 		return err
 	}
-	return errors.Join(f.dropAsk(f.c, askAfterMistake), f.ask(askAfterMistake, askAfterMistake))
+	if err := f.strikeDeathFromRecords(); err != nil {
+		return err
+	}
+	if err := f.dependants().UndoDeath(); err != nil || f.c.State == casework.HandedOver {
+		return err
+	}
+	if err := leadtasks.Of(f.file()).Drop(f.c, askAfterMistake); err != nil {
+		return err
+	}
+	return leadtasks.Of(f.file()).Ask(askAfterMistake, askAfterMistake)
 }
 
 func (f *caseTx) reviveTasks() error {

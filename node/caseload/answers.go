@@ -22,7 +22,16 @@ func (cs *Cases) Answers() room.Answers {
 
 func (cs *Cases) answerHandover(tx casework.Tx, h room.Handover) error {
 	f := cs.caseIn(tx, h.Case, "")
-	return errors.Join(f.dropAsksWhichGoesOn(), f.askForThoseWhoStay(), f.askToPassOn(f.c, askToPassOnThere), f.endReview())
+	if err := f.dropAsksWhichGoesOn(); err != nil {
+		return err
+	}
+	if err := f.dependants().AskAfterHandover(); err != nil {
+		return err
+	}
+	if err := f.askToPassOn(f.c, askToPassOnThere); err != nil {
+		return err
+	}
+	return f.endReview()
 }
 
 // answerClosedCase has no bed to free: vacate has done that.

@@ -222,7 +222,7 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		}
 		tabs.Wait()
 	}
-	if notes, drafts := len(w.notes()), len(surely(w.Drafts(ctx, by))); notes != 1 || drafts != 4 {
+	if notes, drafts := len(w.notes()), len(surely(w.Drafts().List(ctx, by))); notes != 1 || drafts != 4 {
 		t.Errorf("%d notes and %d drafts, want 1 and 4", notes, drafts)
 	}
 }
@@ -241,10 +241,10 @@ func TestALateVisitIsNotLost(t *testing.T) {
 		t.Error("a closed case must take the visit from before its end, and no other")
 	}
 	w.at(start.AddDate(0, 2, 0))
-	surely(w.SweepDrafts(ctx))
+	surely(w.Drafts().Sweep(ctx))
 	ok(t, a.PassVisit(ctx, teamHead, surely(a.OverdueVisits(ctx, teamHead))[0].ID, lead.User))
-	kept, passed := surely(w.Drafts(ctx, by)), surely(w.Drafts(ctx, lead))
-	if len(kept) != 2 || len(passed) != 1 || surely(w.Draft(ctx, by, kept[0].Form, "")).Fields == nil {
+	kept, passed := surely(w.Drafts().List(ctx, by)), surely(w.Drafts().List(ctx, lead))
+	if len(kept) != 2 || len(passed) != 1 || surely(w.Drafts().Get(ctx, by, kept[0].Form, "")).Fields == nil {
 		t.Errorf("after two months the writer has %v, and the worker %v", kept, passed)
 	}
 	surely(room.KeepersOf(w.Cases).Erase(ctx, w.store, []casework.CaseID{w.c.ID}, nil))

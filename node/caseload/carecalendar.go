@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -12,36 +11,13 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/carelists"
 	"serasi/node/room"
 )
 
-// calendarRow is where the balai's calendar lies in Settings.
-const calendarRow = "calendar"
-
 // CalendarOf returns the calendar of this balai, or the one each begins with.
 // It says nothing of any case, so rooms may ask freely.
-func CalendarOf(tx casework.Tx) (care.Calendar, error) {
-	var c care.Calendar
-	found, err := tx.Get(table.Settings, casework.NodeOwner, calendarRow, &c)
-	if err != nil {
-		return c, fmt.Errorf("read the calendar: %w", err)
-	}
-	if !found {
-		return firstCalendar(tx)
-	}
-	return c, nil
-}
-
-// firstCalendar is the calendar of a balai that has never saved one. Releases up to 0.5 reviewed every plan
-// after 30 days, and a balai that has worked by that rule keeps it.
-func firstCalendar(tx casework.Tx) (care.Calendar, error) {
-	c := care.DefaultCalendar().Sorted()
-	n, err := readCounters(tx)
-	if !n.QuarterlyReviews {
-		c.Deadlines.Review, c.Deadlines.ReviewIntensive = 30, 0
-	}
-	return c, err
-}
+func CalendarOf(tx casework.Tx) (care.Calendar, error) { return carelists.CalendarOf(tx) }
 
 // AnswerIn returns how long another balai has to answer an offer made now with urgency u, unless
 // the letter sets a term.
@@ -95,17 +71,9 @@ func (k *Care) SetCalendar(ctx context.Context, by casework.Actor, version uint6
 		if c.Deadlines.ReviewIntensive == 0 { // older clients do not know it
 			c.Deadlines.ReviewIntensive = was.Deadlines.ReviewIntensive
 		}
-		return k.cs.putCalendar(tx, was, c)
+		return k.cs.CareLists().PutCalendar(tx, was, c)
 	})
 	return stored.UnlessFailed(k.withExpected(c), err)
-}
-
-func (cs *Cases) putCalendar(tx casework.Tx, was, now care.Calendar) error {
-	if err := put(tx, table.Settings, casework.NodeOwner, calendarRow, now); err != nil {
-		return err
-	}
-	tx.After(cs.waits.Stale)
-	return room.Raise(cs.cfg.Facts, tx, room.ChangedCalendar{Was: was, Now: now})
 }
 
 // tellOfClosedDays tells those whose task has a time on a day that is closed now, and the lead of its case.

@@ -10,6 +10,8 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/internal/caseindex"
+	"serasi/node/internal/hiddencases"
 	"serasi/node/room"
 )
 
@@ -90,11 +92,8 @@ type Cases struct {
 	cfg  Config
 	gate Gate
 
-	rebuildMu sync.Mutex // held by the one Rebuild that runs
-
-	freshMu sync.Mutex                   // guards the two below
-	ready   bool                         // Rebuild has been through
-	fresh   map[casework.CaseID]struct{} // changed while Rebuild runs; nil otherwise
+	indexer *caseindex.Keeper
+	hidden  hiddencases.Finder
 
 	waits Waits
 	doors sync.Map // of Door, by ByRequest and ByReferral
@@ -113,6 +112,14 @@ func New(c Config) (*Cases, error) {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	cs := &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}
+	cs.indexer = &caseindex.Keeper{Store: c.Store, Index: c.Index, Log: c.Log}
+	cs.hidden = hiddencases.Finder{
+		Guard: c.Guard, NewID: c.NewID, Tell: c.Tell,
+		Doubles: func(p casework.Person) []casework.CaseID { return perhapsHidden(c.Index.Doubles(p, 4*maxDoubles)) },
+		Find: func(text string) []casework.CaseID {
+			return c.Index.Find(casework.Query{Text: text, Limit: 4 * maxDoubles})
+		},
+	}
 	if c.Facts != nil {
 		return cs, nil
 	}

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,13 +12,13 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/casenumbers"
 )
 
 // Words of the audit trail for what is read or written of a case. They are
 // stored: add, never rename.
 const (
 	ofCase      = "case"
-	ofSearch    = "search"
 	ofList      = "list"
 	ofClaims    = "claims"
 	ofStage     = "stage"
@@ -45,8 +44,9 @@ type caseTx struct {
 	c   casework.Case   // as it shall be
 	now time.Time
 	at  time.Time        // when the recorded event happened; zero: now
-	n   *counters        // as they shall be; nil: not looked at
 	own *casework.Person // the row under the case as written in this transaction; nil: as stored
+
+	numbers casenumbers.Counter // save writes it
 
 	newConsent casework.ConsentID // written in this transaction: its row has only the time when it was given
 
@@ -170,7 +170,7 @@ func (f *caseTx) save(touched bool) error {
 	if err := f.endStaysElsewhere(); err != nil {
 		return err
 	}
-	if err := f.countStates(f.was.State, f.c.State); err != nil {
+	if err := f.numbers.CountStates(f.tx, f.was.State, f.c.State); err != nil {
 		return err
 	}
 	if f.was.State != 0 && f.was.State != f.c.State {
@@ -178,7 +178,7 @@ func (f *caseTx) save(touched bool) error {
 			return err
 		}
 	}
-	if err := f.writeCounters(); err != nil {
+	if err := f.numbers.Write(f.tx); err != nil {
 		return err
 	}
 	if f.cfg.NoCases {
@@ -202,7 +202,7 @@ func (f *caseTx) save(touched bool) error {
 // indexAfterCommit tells the index, once the transaction is durable.
 func (f *caseTx) indexAfterCommit(e casework.Entry) {
 	f.tx.After(func() {
-		f.reindex(e)
+		f.indexer.Put(e)
 		f.waits.Changed(e.ID)
 	})
 }
@@ -216,8 +216,11 @@ func (f *caseTx) step(s casework.Step) error {
 		s.Written = f.now
 	}
 	if s.Dated() && !f.at.IsZero() {
-		rows, err := f.datedSteps()
-		if err := cmp.Or(err, f.giveWay(rows, f.at, nil)); err != nil {
+		rows, err := f.timeline().DatedSteps()
+		if err != nil {
+			return err
+		}
+		if err := f.timeline().GiveWay(rows, f.at, nil); err != nil {
 			return err
 		}
 	}

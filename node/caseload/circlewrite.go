@@ -169,7 +169,7 @@ func (f *caseTx) withdrawAll(consents []casework.Consent) error {
 		if slices.ContainsFunc(consents[:i], c.Concerns) { // it has ended with that one
 			continue
 		}
-		if err := f.withdraw(&c); err != nil {
+		if err := f.withdrawals().Withdraw(&c); err != nil {
 			return err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/internal/lostdocs"
 )
 
 // What a transfer has done to a case here. The words are stored. Each transfer
@@ -279,7 +280,7 @@ func (cs *Cases) TakeOver(tx casework.Tx, id casework.CaseID, h casework.Handoff
 	case l.Stage != linkArriving:
 		return f.c, cs.mustHaveBeen(tx, f.c, h, linkReceived)
 	}
-	if err := f.register(); err != nil {
+	if err := f.numbers.Register(f.file()); err != nil {
 		return f.c, err
 	}
 	t := custodyMove{
@@ -320,7 +321,7 @@ func (cs *Cases) TakeBack(tx casework.Tx, id casework.CaseID, h casework.Handoff
 	if err != nil {
 		return casework.Case{}, err
 	}
-	if err := f.register(); err != nil {
+	if err := f.numbers.Register(f.file()); err != nil {
 		return f.c, err
 	}
 	t := custodyMove{
@@ -357,7 +358,7 @@ func (cs *Cases) Release(tx casework.Tx, id casework.CaseID, h casework.HandoffI
 	if err != nil || !done {
 		return c, err
 	}
-	if err := stopAwaiting(tx, id, h, cs.now()); err != nil {
+	if err := lostdocs.StopAwaiting(tx, id, h, cs.now()); err != nil {
 		return c, err
 	}
 	return c, put(tx, table.Stubs, id, string(id), Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed})

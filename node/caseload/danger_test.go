@@ -237,13 +237,13 @@ func TestATypedAnswerRaisesTheMarkOnce(t *testing.T) {
 	w := newWard(t, "SRK")
 	name := caseload.SectionDraft(forms.Rapid, "keselamatan") // no sheet is begun yet
 	typed := func(field, value string) {
-		ok(t, w.SaveDraft(ctx, w.lead, name, w.c.ID, map[string][]string{field: {value}}))
+		ok(t, w.Drafts().Save(ctx, w.lead, name, w.c.ID, map[string][]string{field: {value}}))
 	}
 	typed("bunuh_diri", "tidak")
 	w.asked(nobodyAsked)
 	typed("bunuh_diri", "rencana")
 	typed("bunuh_diri", "rencana")
-	ok(t, w.DropDraft(ctx, w.lead, name, w.c.ID))
+	ok(t, w.Drafts().Drop(ctx, w.lead, name, w.c.ID))
 	w.asked(allAsked)
 	ok(t, w.KnowDanger(ctx, w.duty, w.c.ID, w.signs(w.duty)))
 	w.answer(forms.Rapid, "keselamatan", "bunuh_diri", "rencana")

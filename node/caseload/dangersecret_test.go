@@ -59,7 +59,7 @@ func TestTheTrailTellsNothingOfAHiddenMark(t *testing.T) {
 		"a secret section": func(w *ward) {
 			w.ownForm(casework.Secret, casework.SecretHIV)
 			s := surely(w.Forms().Begin(ctx, w.lead, w.c.ID, "X"))
-			ok(t, w.SaveDraft(ctx, w.lead, caseload.SectionDraft(string(s.ID), "s"), w.c.ID, map[string][]string{"q": {forms.Yes}}))
+			ok(t, w.Drafts().Save(ctx, w.lead, caseload.SectionDraft(string(s.ID), "s"), w.c.ID, map[string][]string{"q": {forms.Yes}}))
 		},
 	} {
 		w := newWard(t, "SRK")
@@ -119,8 +119,8 @@ func TestTheDraftOfAColleagueWhoWasAskedRaisesTheMark(t *testing.T) {
 	s := surely(w.Forms().Begin(ctx, w.lead, w.c.ID, "X"))
 	surely(w.Forms().AskForSection(ctx, w.lead, w.c.ID, s.ID, caseload.NewSectionRequest{Section: "s", To: w.nurse.User}))
 	typed := map[string][]string{"q": {forms.Yes}}
-	ok(t, w.SaveDraft(ctx, w.nurse, caseload.SectionDraft(string(s.ID), "t"), w.c.ID, typed))
+	ok(t, w.Drafts().Save(ctx, w.nurse, caseload.SectionDraft(string(s.ID), "t"), w.c.ID, typed))
 	w.fears(w.lead)
-	ok(t, w.SaveDraft(ctx, w.nurse, caseload.SectionDraft(string(s.ID), "s"), w.c.ID, typed))
+	ok(t, w.Drafts().Save(ctx, w.nurse, caseload.SectionDraft(string(s.ID), "s"), w.c.ID, typed))
 	w.fears(w.lead, danger.Threat)
 }

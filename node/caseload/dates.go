@@ -3,13 +3,12 @@ package caseload
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/timeline"
 )
 
 const ofDay = "day"
@@ -58,23 +57,15 @@ func (f *caseTx) tryEventDay(day casework.Day) ([]casework.Fault, error) {
 	if faults := dayFaults(f, "day", day); len(faults) > 0 {
 		return faults, nil
 	}
-	last, err := f.lastStepTime(f.c.Opened)
+	last, err := f.timeline().LastStepTime(f.c.Opened)
 	if err == nil && day < f.day(last) {
 		return []casework.Fault{{
 			Field: "day",
 			Words: "is before what was written down of the case until then; correct the day of that first",
 		}}, nil
 	}
-	f.at = f.onDay(day, last)
+	f.at = f.file().OnDay(day, last)
 	return nil, err
-}
-
-// onDay is a moment of day after last: noon, so that it is the same day at every balai.
-func (f *caseTx) onDay(day casework.Day, last time.Time) time.Time {
-	if at := day.In(f.cfg.Zone).Add(12 * time.Hour); at.After(last) {
-		return at.UTC()
-	}
-	return last.Add(time.Nanosecond).UTC()
 }
 
 // eventTime returns the time of the event that f records.
@@ -90,22 +81,11 @@ func (f *caseTx) setLedgerTime(at time.Time) error {
 	if at.IsZero() || f.day(at) >= f.day(f.now) {
 		return nil
 	}
-	last, err := f.lastStepTime(time.Time{}) // a person may come before their file
+	last, err := f.timeline().LastStepTime(time.Time{}) // a person may come before their file
 	if f.at = at.UTC(); !at.After(last) {
 		f.at = last.Add(time.Nanosecond)
 	}
 	return err
-}
-
-// lastStepTime is when the case came to the point at which it stands, if that was after from.
-// What a clock that ran ahead has written does not count, nor does a move that followed the work.
-func (f *caseTx) lastStepTime(from time.Time) (time.Time, error) {
-	last := from
-	if last.After(f.now) {
-		last = time.Time{}
-	}
-	rows, err := f.datedSteps()
-	return lastByHand(rows, last, f.now), err
 }
 
 // clockIsWrong reports whether the node's clock is known to be wrong.
@@ -142,103 +122,8 @@ func (cs *Cases) Redate(ctx context.Context, by casework.Actor, id casework.Case
 		if err := casework.Faulty(faults...); err != nil {
 			return err
 		}
-		if err := f.giveWayToDay(step, day); err != nil {
-			return err
-		}
-		all, err := stored.Rows[casework.Step](f.tx, table.Steps, id)
-		if err != nil {
-			return err
-		}
-		mine := slices.DeleteFunc(all, func(s casework.Step) bool { return !s.Dated() || s.Balai != cs.cfg.Balai })
-		if step == "" {
-			return f.redateOpening(day, mine)
-		}
-		return f.redate(mine, step, day)
+		return f.timeline().Redate(step, day)
 	})
-}
-
-// redateOpening corrects when the person came.
-func (f *caseTx) redateOpening(day casework.Day, steps []casework.Step) error {
-	at := f.onDay(day, time.Time{})
-	if at.After(f.now) {
-		at = f.now
-	}
-	for _, s := range steps {
-		switch {
-		case s.What == casework.WasOpened || s.At.After(f.now): // the opening moves too; a future step is itself wrong
-		case f.day(s.At) < day:
-			return outOfOrder
-		case s.At.Before(at):
-			at = s.At
-		}
-	}
-	f.c.Opened, f.c.Clock = at, false
-	for _, s := range steps {
-		if s.What == casework.WasOpened {
-			return f.moveStep(s, at)
-		}
-	}
-	return nil
-}
-
-var outOfOrder = casework.Faulty(casework.Fault{
-	Field: "day",
-	Words: "does not fit between what happened before it and after it",
-})
-
-// redate moves one of steps to a day: to noon, else to where it fits among the others
-// of that day.
-func (f *caseTx) redate(steps []casework.Step, step string, day casework.Day) error {
-	i := slices.IndexFunc(steps, func(s casework.Step) bool { return s.ID == step })
-	if i < 0 {
-		return casework.NotFound.Because("there is no such step whose day can be corrected here")
-	}
-	s, zone := steps[i], f.cfg.Zone
-	came := f.day(f.c.Opened)
-	if day < came && !f.c.Opened.After(f.now) && s.What != casework.WasReceived { // a file may come after its person
-		return outOfOrder
-	}
-	places := []time.Time{f.onDay(day, time.Time{}), day.In(zone)}
-	for _, other := range steps {
-		if other.ID != s.ID && f.day(other.At) == day {
-			places = append(places, other.At.Add(time.Nanosecond))
-		}
-	}
-	for _, at := range places {
-		steps[i].At = at.UTC()
-		if !at.After(f.now) && f.c.ReachedBy(steps) {
-			return f.moveStep(s, steps[i].At)
-		}
-	}
-	return outOfOrder
-}
-
-// moveStep writes when a step happened, and what follows from it.
-func (f *caseTx) moveStep(s casework.Step, at time.Time) error {
-	was := s.At
-	if s.Written.IsZero() {
-		s.Written = was
-	}
-	s.At, s.Clock = at, false
-	if f.day(s.Arrived) != f.day(at) {
-		s.Arrived = time.Time{}
-	}
-	var row stepRow // its Changes stay: they may have to follow the case
-	if _, err := f.tx.Get(table.Steps, string(f.c.ID), s.ID, &row); err != nil {
-		return err
-	}
-	row.Step = s
-	if err := put(f.tx, table.Steps, f.c.ID, s.ID, row); err != nil {
-		return err
-	}
-	if s.What == casework.WasReceived && at.Before(f.c.Opened) {
-		f.c.Opened = at
-	}
-	if s.What != casework.WasClosed || !f.c.Ended.Equal(was) {
-		return nil
-	}
-	f.c.Ended = at
-	return f.redateEnding(f.day(was), f.day(at))
 }
 
 // redateEnding corrects the bed and the record of a case that ended on another day.
@@ -265,4 +150,11 @@ func (f *caseTx) redateEnding(was, day casework.Day) error {
 	last := ends[len(ends)-1]
 	last.Data.Day = day
 	return put(f.tx, table.Discharges, f.c.ID, string(last.ID), last)
+}
+
+// stepRow is a row of table.Steps.
+type stepRow = timeline.Row
+
+func (f *caseTx) timeline() timeline.Timeline {
+	return timeline.Timeline{File: f.file(), EndMoved: f.redateEnding}
 }

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
 	"serasi/node/room"
 )
 
@@ -170,7 +171,7 @@ func (f *caseTx) askToConfirmDeath(report string) error {
 	if f.c.Died != "" {
 		return nil
 	}
-	return f.ask(askToConfirm+report, askToConfirm)
+	return leadtasks.Of(f.file()).Ask(askToConfirm+report, askToConfirm)
 }
 
 // spreadDeath brings the day of death of one case into all others of the person.

@@ -9,5 +9,6 @@
 //
 // Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go) and
 // Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
-// serve node/handoff.
+// serve node/handoff. Subjects such as drafts, numbers and withdrawals have packages of
+// their own under node/internal; casewriter.go is how they write to a case.
 package caseload

@@ -44,12 +44,12 @@ func (cs *Cases) Suspects(ctx context.Context, by casework.Actor, claims []casew
 		return nil, err
 	}
 	var out []Double
-	err := cs.search(ctx, by, ofDoubles, "", func(r *casework.Reader) (_ []casework.Case, err error) {
+	err := cs.hidden.Search(ctx, by, ofDoubles, "", func(r *casework.Reader) (_ []casework.Case, err error) {
 		matches := cs.cfg.Index.Doubles(casework.Person{Claims: claims}, 4*maxDoubles)
 		if out, err = cs.visibleDoubles(r, by, matches); err != nil {
 			return nil, err
 		}
-		return cs.hiddenMatches(r, by, matches)
+		return cs.hidden.Among(r, by, perhapsHidden(matches))
 	})
 	return stored.UnlessFailed(out[:min(len(out), maxDoubles)], err)
 }

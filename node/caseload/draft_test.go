@@ -14,24 +14,24 @@ func TestDraftsAreOnesOwn(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	text := map[string][]string{"text": {"Ibu datang"}, "kind": {"visit"}}
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, text))
-	ok(t, d.SaveDraft(ctx, worker, "intake", "", map[string][]string{"name": {"Ani"}}))
-	got, err := d.Draft(ctx, worker, "note", c.ID)
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, text))
+	ok(t, d.Drafts().Save(ctx, worker, "intake", "", map[string][]string{"name": {"Ani"}}))
+	got, err := d.Drafts().Get(ctx, worker, "note", c.ID)
 	ok(t, err)
 	if got.Fields["text"][0] != "Ibu datang" || got.By != worker.User || got.At.IsZero() {
 		t.Errorf("kept %+v", got)
 	}
-	if got, err = d.Draft(ctx, casework.Actor{User: id[casework.UserID]("2")}, "note", c.ID); err == nil && len(got.Fields) > 0 {
+	if got, err = d.Drafts().Get(ctx, casework.Actor{User: id[casework.UserID]("2")}, "note", c.ID); err == nil && len(got.Fields) > 0 {
 		t.Errorf("another reads %+v", got)
 	}
-	mine, err := d.Drafts(ctx, worker)
+	mine, err := d.Drafts().List(ctx, worker)
 	ok(t, err)
 	if len(mine) != 2 || mine[0].Fields != nil {
 		t.Errorf("the list is %+v", mine)
 	}
-	ok(t, d.DropDraft(ctx, worker, "note", c.ID))
-	ok(t, d.DropDraft(ctx, worker, "note", c.ID))
-	if got, err = d.Draft(ctx, worker, "note", c.ID); err != nil || len(got.Fields) > 0 {
+	ok(t, d.Drafts().Drop(ctx, worker, "note", c.ID))
+	ok(t, d.Drafts().Drop(ctx, worker, "note", c.ID))
+	if got, err = d.Drafts().Get(ctx, worker, "note", c.ID); err != nil || len(got.Fields) > 0 {
 		t.Errorf("dropped, and still %+v, %v", got, err)
 	}
 }
@@ -40,33 +40,33 @@ func TestDraftsAreOnesOwn(t *testing.T) {
 func TestADraftOutlastsTheRightToTheCase(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang"}}))
 	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang pagi"}}))
-	got, err := d.Draft(ctx, worker, "note", c.ID)
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang pagi"}}))
+	got, err := d.Drafts().Get(ctx, worker, "note", c.ID)
 	ok(t, err)
 	if len(got.Fields["text"]) != 1 || got.Fields["text"][0] != "Ibu datang pagi" {
 		t.Errorf("kept %+v", got)
 	}
-	kind(t, d.SaveDraft(ctx, worker, "plan", c.ID, nil), casework.Forbidden)
+	kind(t, d.Drafts().Save(ctx, worker, "plan", c.ID, nil), casework.Forbidden)
 }
 
 func TestDraftsHaveLimits(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	for name, err := range map[string]error{
-		"too large": d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {strings.Repeat("x", 300<<10)}}),
-		"odd name":  d.SaveDraft(ctx, worker, "note\n<b>", c.ID, nil),
-		"no name":   d.SaveDraft(ctx, worker, "", c.ID, nil),
-		"nobody":    d.SaveDraft(ctx, casework.Actor{}, "note", c.ID, nil),
-		"no case":   d.SaveDraft(ctx, worker, "note", "0000", nil),
+		"too large": d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {strings.Repeat("x", 300<<10)}}),
+		"odd name":  d.Drafts().Save(ctx, worker, "note\n<b>", c.ID, nil),
+		"no name":   d.Drafts().Save(ctx, worker, "", c.ID, nil),
+		"nobody":    d.Drafts().Save(ctx, casework.Actor{}, "note", c.ID, nil),
+		"no case":   d.Drafts().Save(ctx, worker, "note", "0000", nil),
 	} {
 		if err == nil {
 			t.Errorf("%s: kept", name)
 		}
 	}
 	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
-	kind(t, d.SaveDraft(ctx, worker, "note", c.ID, nil), casework.Forbidden)
+	kind(t, d.Drafts().Save(ctx, worker, "note", c.ID, nil), casework.Forbidden)
 	if lines := d.trail.lines(); lines[len(lines)-1].Outcome != "denied" {
 		t.Error("a refusal leaves no line")
 	}
@@ -75,16 +75,16 @@ func TestDraftsHaveLimits(t *testing.T) {
 func TestOldDraftsGo(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {"lama"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"lama"}}))
 	d.at(start.Add(29 * 24 * time.Hour))
-	ok(t, d.SaveDraft(ctx, worker, "plan", c.ID, map[string][]string{"text": {"baru"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "plan", c.ID, map[string][]string{"text": {"baru"}}))
 	d.at(start.Add(31 * 24 * time.Hour))
-	if got, err := d.Draft(ctx, worker, "note", c.ID); err != nil || len(got.Fields) > 0 {
+	if got, err := d.Drafts().Get(ctx, worker, "note", c.ID); err != nil || len(got.Fields) > 0 {
 		t.Errorf("after 31 days: %+v, %v", got, err)
 	}
-	n, err := d.SweepDrafts(ctx)
+	n, err := d.Drafts().Sweep(ctx)
 	ok(t, err)
-	if mine, err := d.Drafts(ctx, worker); err != nil || n != 1 || len(mine) != 1 || mine[0].Form != "plan" {
+	if mine, err := d.Drafts().List(ctx, worker); err != nil || n != 1 || len(mine) != 1 || mine[0].Form != "plan" {
 		t.Errorf("swept %d, and %+v stay (%v)", n, mine, err)
 	}
 }
@@ -95,15 +95,15 @@ func TestADraftFromTheFuture(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	d.at(start.Add(365 * 24 * time.Hour))
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {"x"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"x"}}))
 	d.at(start)
-	n, err := d.SweepDrafts(ctx)
+	n, err := d.Drafts().Sweep(ctx)
 	ok(t, err)
-	if mine, err := d.Drafts(ctx, worker); err != nil || n != 0 || len(mine) != 1 {
+	if mine, err := d.Drafts().List(ctx, worker); err != nil || n != 0 || len(mine) != 1 {
 		t.Errorf("%d drafts went when the clock was put right, %v", n, err)
 	}
 	d.at(start.Add(31 * 24 * time.Hour))
-	if n, err = d.SweepDrafts(ctx); err != nil || n != 1 {
+	if n, err = d.Drafts().Sweep(ctx); err != nil || n != 1 {
 		t.Errorf("%d drafts went after their time, %v", n, err)
 	}
 }
@@ -112,7 +112,7 @@ func TestADraftFromTheFuture(t *testing.T) {
 func TestDraftsDoNotTravel(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
-	ok(t, d.SaveDraft(ctx, worker, "note", c.ID, map[string][]string{"text": {"rahasia sementara"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"rahasia sementara"}}))
 	o, err := d.Get(ctx, worker, c.ID)
 	ok(t, err)
 	if o.Case.Revision != c.Revision {
@@ -137,12 +137,12 @@ func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
 		{other.ID, "Siti Aminah ikut datang", true},
 	}
 	for i, draft := range drafts {
-		ok(t, d.SaveDraft(ctx, worker, fmt.Sprint("form", i), draft.of, map[string][]string{"text": {draft.text}}))
+		ok(t, d.Drafts().Save(ctx, worker, fmt.Sprint("form", i), draft.of, map[string][]string{"text": {draft.text}}))
 	}
 	_, err := room.Keepers(d.Keepers()).Erase(ctx, d.store, []casework.CaseID{erased.ID}, nil)
 	ok(t, err)
 	for i, draft := range drafts {
-		if got, err := d.Draft(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
+		if got, err := d.Drafts().Get(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
 			t.Errorf("%q: left is %v, %v", draft.text, got.Fields, err)
 		}
 	}

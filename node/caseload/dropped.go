@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -185,12 +184,6 @@ func valuesAt(v any, path string) (all []any) {
 		return valuesAt(object[first], rest)
 	}
 	return all
-}
-
-// idOfWords is the same whenever c, as it stands, says the same.
-func idOfWords(c casework.Case, at time.Time, words string) string {
-	id := sha256.Sum256(fmt.Append(nil, c.Handle, at.UnixNano(), words))
-	return fmt.Sprintf("%x", id[:16])
 }
 
 // droppedAsNotes is for addenda, which have no history: it says what 0.1.0 drops of their care.

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/lostdocs"
 	"serasi/node/letter"
 )
 
@@ -50,7 +51,7 @@ func noteEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 
 func documentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	return entriesOf(f, t, func(d casework.Document, e *FileEntry) bool {
-		e.Text, e.Movable = d.Title, !isLost(d)
+		e.Text, e.Movable = d.Title, !lostdocs.IsLost(d)
 		return true
 	})
 }

@@ -32,7 +32,7 @@ func (f *caseTx) raiseFacts(was casework.Case) error {
 	case was.State == casework.Closed && f.by != "":
 		return f.noticeOtherCases(true)
 	case f.c.State == casework.OnOffer:
-		return f.noteWhoStays()
+		return f.dependants().NoteWhoStays()
 	case f.c.State == casework.HandedOver && was.State == casework.OnOffer:
 		return raise(f, room.Handover{Case: f.c})
 	case f.c.State == casework.Closed:

@@ -24,7 +24,7 @@ func (cs *Cases) TakeWithdrawal(
 	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || c.Refused || !at.After(c.Withdrawn) {
 		return c, err
 	}
-	if err := f.endConsent(&c, at); err != nil {
+	if err := f.withdrawals().EndConsent(&c, at); err != nil {
 		return c, err
 	}
 	return c, cmp.Or(f.save(true), f.recordAsNode(ofConsents))

@@ -220,7 +220,7 @@ func TestASecretCaseIsAnsweredAsAnUnknownOne(t *testing.T) {
 	calls := map[string]func(casework.Case) error{
 		"GiveWorker": func(c casework.Case) error { return d.GiveWorker(ctx, worker, c.ID, worker.User) },
 		"TellWorker": func(c casework.Case) error { _, err := d.TellWorker(ctx, worker, c.ID, caseload.Message{}); return err },
-		"SaveDraft":  func(c casework.Case) error { return d.SaveDraft(ctx, worker, "note", c.ID, nil) },
+		"SaveDraft":  func(c casework.Case) error { return d.Drafts().Save(ctx, worker, "note", c.ID, nil) },
 		"Relate": func(c casework.Case) error {
 			return d.Relate(ctx, worker, own.ID, caseload.Relation{Other: c.ID, Kind: "parent"})
 		},

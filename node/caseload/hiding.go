@@ -26,5 +26,9 @@ func (cs *Cases) AskLeadToCall(tx casework.Tx, id casework.CaseID, balai casewor
 	if err != nil || f.c.State == casework.HandedOver { // whoever has the case tells that balai too
 		return err
 	}
-	return errors.Join(f.addWithdrawalTask("Telepon "+string(balai)+": minta agar tidak memberi tahu siapa pun ke mana orang ini pindah"), f.save(true))
+	what := "Telepon " + string(balai) + ": minta agar tidak memberi tahu siapa pun ke mana orang ini pindah"
+	if err := f.withdrawals().AddTask(what); err != nil {
+		return err
+	}
+	return f.save(true)
 }

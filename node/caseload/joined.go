@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
 	"serasi/node/room"
 )
 
@@ -65,7 +66,13 @@ func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
 		return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(a.c.Number, b.c.Number))
 	})
 	return room.Doubles(tx, list, func(s sleeper) casework.Case { return s.c }, func(_, _ sleeper) bool { return true }, func(s, kept sleeper) error {
-		return errors.Join(s.endStay(kept.from, "pindah kamar"), s.ask("second bed "+s.cfg.NewID(), askWhereSleeps), s.recordAsNode(ofStay))
+		if err := s.endStay(kept.from, "pindah kamar"); err != nil {
+			return err
+		}
+		if err := leadtasks.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps); err != nil {
+			return err
+		}
+		return s.recordAsNode(ofStay)
 	})
 }
 
@@ -75,19 +82,24 @@ func (f *caseTx) askWhichGoesOn(all []casework.Case, reopened bool) error {
 	slices.SortFunc(open, func(a, b casework.Case) int { return cmp.Compare(a.Number, b.Number) })
 	compete := func(a, b casework.Case) bool { return reopened || a.Person != b.Person }
 	return room.Doubles(f.tx, open, func(c casework.Case) casework.Case { return c }, compete, func(c, first casework.Case) error {
-		return f.askIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
+		return leadtasks.Of(f.file()).AskIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
 	})
 }
 
 func twoCases(other casework.Case) string { return "also " + other.Handle }
 
-func (f *caseTx) dropAsksBetween(these, those []casework.Case) (err error) {
+func (f *caseTx) dropAsksBetween(these, those []casework.Case) error {
 	for _, a := range these {
 		for _, b := range those {
-			err = errors.Join(err, f.dropAsk(a, twoCases(b)), f.dropAsk(b, twoCases(a)))
+			if err := leadtasks.Of(f.file()).Drop(a, twoCases(b)); err != nil {
+				return err
+			}
+			if err := leadtasks.Of(f.file()).Drop(b, twoCases(a)); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // dropAsksWhichGoesOn is for a case that has ended here: that answers the question.
@@ -119,7 +131,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 	switch {
 	case err != nil || len(housed) == 0:
 		return err
-	case slices.ContainsFunc(housed, func(c casework.Case) bool { return f.knows(f.c, c) }):
+	case slices.ContainsFunc(housed, func(c casework.Case) bool { return f.file().Knows(f.c, c) }):
 		return casework.Conflict.Because("this person has a bed already, in another of their cases")
 	}
 	return raise(f, room.Joined{Cases: [2]casework.Case{f.c, housed[0]}})

@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/oldfacts"
 	"serasi/node/room"
 )
 
@@ -20,10 +22,10 @@ func (cs *Cases) Keepers() []room.Keeper {
 			Table:  table.Drafts,
 			Label:  casework.Label{ID: "Isian yang belum disimpan", EN: "A form that was not saved"},
 			Search: room.Each(table.Drafts, aboutDraft),
-			Sweep:  func(ctx context.Context) error { _, err := cs.SweepDrafts(ctx); return err },
+			Sweep:  func(ctx context.Context) error { _, err := cs.Drafts().Sweep(ctx); return err },
 		},
 		{Table: table.BedNights, Mend: cs.noteEarlierNights},
-		{Table: table.Deaths, Mend: cs.raiseOldFacts},
+		{Table: table.Deaths, Mend: cs.oldFacts().Run},
 		{Table: table.Documents, Files: documentFiles},
 		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted, Mend: cs.clearEarlierMoves},
 		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
@@ -50,4 +52,15 @@ func documentFiles(tx casework.Tx, keep func(string)) error {
 		keep(d.Blob)
 		return nil
 	})
+}
+
+func (cs *Cases) oldFacts() oldfacts.Upgrade {
+	noteDeath := func(tx casework.Tx, c casework.Case, day casework.Day, noted time.Time) error {
+		return cs.caseIn(tx, c, "").noteDeath(day, noted)
+	}
+	return oldfacts.Upgrade{
+		Store: cs.cfg.Store, Balai: cs.cfg.Balai, Facts: cs.cfg.Facts, Load: cs.loadFile,
+		AskToConfirm: askToConfirm, WhyNewEpisode: whyNewEpisode,
+		IsClosedByDeath: isClosedByDeath, NoteDeath: noteDeath, LeaveOneBed: cs.leaveOneBed,
+	}
 }

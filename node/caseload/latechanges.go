@@ -7,11 +7,9 @@ import (
 	"strings"
 
 	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/room"
 )
 
 // A node whose whole disk was set back cannot know it before it hears the ledger, and lets
@@ -20,16 +18,6 @@ import (
 //
 // The addendum has the id of its step. A balai that has this step got the edit with the
 // file and drops the addendum. So no clock, which may be set back too, decides what is new.
-
-// stepRow is a row of Steps. Only the Step travels with the file.
-type stepRow struct {
-	casework.Step
-	room.StepChanges
-	ByWork  bool `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
-	NewLead bool `json:"newLead,omitempty"` // an edit that gave the case to somebody
-
-	Imported care.Imported `json:"imported,omitzero"` // of the step with which an import opened the case
-}
 
 // How the lines begin that an edit leaves in the history.
 const (
@@ -90,8 +78,8 @@ func (f *caseTx) withChanges(s casework.Step) stepRow {
 	return row
 }
 
-// changed names what an edit was about. Of an edit at another balai only its words tell.
-func (r stepRow) changed() (names []string) {
+// changedNames names what an edit was about. Of an edit at another balai only its words tell.
+func changedNames(r stepRow) (names []string) {
 	if r.What != casework.WasEdited {
 		return nil
 	}

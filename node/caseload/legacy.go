@@ -202,16 +202,7 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err := f.freeImportedBed(); err != nil {
 		return "", err
 	}
-	row := registerRow{Number: c.Register, At: f.now, Cancelled: "impor dibatalkan"}
-	if err := put(tx, table.Numbers, casework.NodeOwner, row.Number, row); err != nil {
-		return "", err
-	}
-	n, err := f.counters()
-	if err != nil {
-		return "", err
-	}
-	n.States[c.State.String()]--
-	if err := f.writeCounters(); err != nil {
+	if err := f.numbers.Cancel(f.file(), "impor dibatalkan"); err != nil {
 		return "", err
 	}
 	for t, row := range map[table.Name]string{table.Cases: string(id), table.Persons: string(c.Person)} {

@@ -67,7 +67,7 @@ func (cs *Cases) EarlierImports(ctx context.Context, by casework.Actor) ([]Earli
 }
 
 func (cs *Cases) allIDs(tx casework.Tx) (all []casework.CaseID, _ error) {
-	if !cs.isReady() {
+	if !cs.indexer.IsReady() {
 		return nil, casework.Conflict.Because("the node is still reading its cases; try again in a moment")
 	}
 	for q := (casework.Query{Limit: 100}); ; {
@@ -134,8 +134,8 @@ func (cs *Cases) importedEarlier(r *casework.Reader, by casework.Actor, id casew
 	}
 	opening.Imported = care.Imported{At: at}
 	old := &earlierCase{caseTx: cs.caseIn(r, c, by.User), opening: opening, imported: cs.day(at)}
-	w, err := old.work()
-	if !w.has(casework.ToBeServed) {
+	w, err := old.stageWork().All()
+	if !w.Has(casework.ToBeServed) {
 		return nil, err
 	}
 	old.person, err = casework.PersonOf(r, c)
@@ -225,7 +225,7 @@ func (f *earlierCase) skipIntake() error {
 		return nil
 	}
 	f.c.Stage = casework.Implementation
-	rows, err := f.datedSteps()
+	rows, err := f.timeline().DatedSteps()
 	for _, row := range rows {
 		row.Stage, row.ByWork = max(row.Stage, f.c.Stage), false
 		if row.What == casework.WasMoved {

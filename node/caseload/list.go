@@ -2,16 +2,11 @@ package caseload
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
-	"fmt"
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 )
 
 // List returns a page of cards: those q.Text finds, best first, or all, newest
@@ -20,11 +15,11 @@ import (
 //
 // The search terms go to the audit trail as a keyed digest only.
 func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) (page casework.Page[casework.Card], err error) {
-	err = cs.search(ctx, by, ofList, q.Text, func(r *casework.Reader) ([]casework.Case, error) {
+	err = cs.hidden.Search(ctx, by, ofList, q.Text, func(r *casework.Reader) ([]casework.Case, error) {
 		if !cs.readsCases(r, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
-		page.Partial = !cs.isReady()
+		page.Partial = !cs.indexer.IsReady()
 		ids, next, err := cs.ids(r, q)
 		if err != nil {
 			return nil, err
@@ -33,7 +28,7 @@ func (cs *Cases) List(ctx context.Context, by casework.Actor, q casework.Query) 
 			return nil, err
 		}
 		page.Next = next
-		return cs.hiddenSearchHits(r, by, q.Text)
+		return cs.hidden.MeantBy(r, by, q.Text)
 	})
 	return stored.UnlessFailed(page, err)
 }
@@ -89,25 +84,4 @@ func (cs *Cases) cards(r *casework.Reader, by casework.Actor, q casework.Query, 
 		}
 	}
 	return out, nil
-}
-
-// searchKeyID is the row of Settings with the key that search terms are
-// digested with: a digest without a key can be guessed, a NIK in an hour.
-const searchKeyID = "caseload search key"
-
-// searchDigest returns what the trail keeps of a search: enough to see that the
-// same words were looked for again, and not the words.
-func (cs *Cases) searchDigest(tx casework.Tx, text string) (string, error) {
-	var key string
-	found, err := tx.Get(table.Settings, casework.NodeOwner, searchKeyID, &key)
-	if err == nil && !found {
-		key = cs.cfg.NewID() + cs.cfg.NewID()
-		err = put(tx, table.Settings, casework.NodeOwner, searchKeyID, key)
-	}
-	if err != nil {
-		return "", fmt.Errorf("digest the search terms: %w", err)
-	}
-	mac := hmac.New(sha256.New, []byte(key))
-	mac.Write([]byte(text))
-	return ofSearch + " " + hex.EncodeToString(mac.Sum(nil))[:16], nil
 }

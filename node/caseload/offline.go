@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/formdrafts"
 	"serasi/node/internal/phoneseal"
 )
 
@@ -132,7 +133,10 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by casework.Actor, sealed 
 			"day":  {string(casework.DayOf(visit.At.In(a.cs.cfg.Zone)))},
 			"text": {visit.Text},
 		}}
-		return cmp.Or(assists(r, by), put(r, table.Drafts, "", draftRow(by.User, d.Form), d))
+		if err := assists(r, by); err != nil {
+			return err
+		}
+		return put(r, table.Drafts, "", formdrafts.RowID(by.User, d.Form), d)
 	})
 }
 
@@ -206,7 +210,7 @@ func (a Assistance) fileVisit(r *casework.Reader, by casework.Actor, id casework
 // unsealVisit opens a visit and returns the id that it is received under.
 func unsealVisit(private []byte, writer casework.UserID, text string) (visit fieldVisit, id string, err error) {
 	sealed, err := base64.StdEncoding.DecodeString(text)
-	if err != nil || len(sealed) > draftSize {
+	if err != nil || len(sealed) > formdrafts.MaxSize {
 		return visit, "", casework.Invalid
 	}
 	plain, err := phoneseal.Open(private, sealPurpose, string(writer), sealed)

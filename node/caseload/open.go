@@ -69,7 +69,7 @@ func (cs *Cases) openCase(
 	if err := f.checkIntake(); err != nil {
 		return f, p, err
 	}
-	return f, p, cs.notifyOfSearch(tx, by, unseen, f.c.ID)
+	return f, p, cs.hidden.NotifyLeads(tx, by, unseen, f.c.ID)
 }
 
 // stampClaims says who wrote the claims down, when and where. What is typed at the
@@ -286,10 +286,10 @@ func (f *caseTx) saveNew() error {
 	if err := f.checkNewLead(); err != nil {
 		return err
 	}
-	if err := f.number(); err != nil {
+	if err := f.numbers.Number(f.file()); err != nil {
 		return err
 	}
-	if err := f.register(); err != nil {
+	if err := f.numbers.Register(f.file()); err != nil {
 		return err
 	}
 	return f.save(true)
@@ -299,7 +299,7 @@ func (f *caseTx) saveNew() error {
 // whom by may find, and returns the cases of the others. The error is only Forbidden: doubles that
 // cannot be read keep nobody out.
 func (cs *Cases) doubleWarnings(ctx context.Context, by casework.Actor, in casework.Intake) (told []casework.Warning, unseen []casework.Case, err error) {
-	if !cs.isReady() {
+	if !cs.indexer.IsReady() {
 		if in.Again == "" {
 			told = []casework.Warning{{Code: "double", Words: "the search index is still being built; look for an earlier registration later"}}
 		}
@@ -316,7 +316,7 @@ func (cs *Cases) doubleWarnings(ctx context.Context, by casework.Actor, in casew
 			return err
 		}
 		if may, err = cs.findableMatches(r, by, matches, maxDoubles); err == nil {
-			unseen, err = cs.hiddenMatches(r, by, matches)
+			unseen, err = cs.hidden.Among(r, by, perhapsHidden(matches))
 		}
 		return err
 	})

@@ -72,6 +72,7 @@ type Progress struct {
 // Progress, without an error, if the case is secret, restricted, erased or unknown, if the outsider is
 // barred, or if no consent for them holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
 func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (Progress, error) {
+	tx = casework.AsNode(tx)
 	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" { // spares the search for doubles
 		return Progress{}, err
 	}
@@ -79,7 +80,6 @@ func (cs *Cases) ProgressFor(tx casework.Tx, id casework.CaseID, to Outsider) (P
 	if !may {
 		return Progress{}, err
 	}
-	tx = casework.AsNode(tx)
 	if barred, err := cs.isBarred(tx, r.Case(), to); barred || err != nil {
 		return Progress{}, err
 	}
@@ -112,14 +112,14 @@ func (cs *Cases) MayRead(tx casework.Tx, id casework.CaseID, named func(casework
 
 // ProgressKnown is false while a node that has just started reads its cases into the index. ProgressFor
 // then says nothing even with a consent, so callers must not send or delete anything because of that.
-func (cs *Cases) ProgressKnown() bool { return cs.isReady() }
+func (cs *Cases) ProgressKnown() bool { return cs.indexer.IsReady() }
 
 // ProgressConsent returns the consent under which an outsider may hear of a case now, or "".
+// If tx is a Reader, it must have opened the case.
 func (cs *Cases) ProgressConsent(tx casework.Tx, id casework.CaseID, to Outsider) (casework.ConsentID, error) {
 	if id == "" {
 		return "", nil
 	}
-	tx = casework.AsNode(tx)
 	c, err := casework.CaseOf(tx, id)
 	if errors.Is(err, casework.NotFound) {
 		return "", nil
@@ -146,7 +146,7 @@ func (cs *Cases) strongDoubles(tx casework.Tx, c casework.Case) (ids []casework.
 	if err := cmp.Or(err1, err2); err != nil || len(p.Claims) == 0 {
 		return nil, true, err
 	}
-	if !cs.isReady() {
+	if !cs.indexer.IsReady() {
 		return nil, false, nil
 	}
 	for _, m := range cs.cfg.Index.Doubles(p, 4*maxDoubles) {

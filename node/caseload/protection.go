@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
 )
 
 // ofWarningEnded is stored in the audit trail.
@@ -218,12 +219,12 @@ func (f *caseTx) askToPassOn(c casework.Case, what string) error {
 		return err
 	}
 	for _, other := range p.Hidden() {
-		if other.State == casework.HandedOver || !f.knows(other.Case, c) {
+		if other.State == casework.HandedOver || !f.file().Knows(other.Case, c) {
 			continue
 		}
 		holds, err := p.only(other.Case).holdsProtection()
 		if err == nil && holds {
-			err = f.askIn(other.ID, "pass on "+c.Handle+string(c.Handoff), what)
+			err = leadtasks.Of(f.file()).AskIn(other.ID, "pass on "+c.Handle+string(c.Handoff), what)
 		}
 		if err != nil {
 			return err

@@ -78,7 +78,7 @@ func TestPublishedServicesAreProposedOnTheirDays(t *testing.T) {
 		t.Fatalf("%d services come with the program: %v", len(lines), err)
 	}
 	published := []care.CatalogueLine{{Component: "K7", Name: "tongkat", Until: "2026-03-02"}, {Component: "K7", Name: "skuter", From: "2026-03-03"}}
-	ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return d.TakeCatalogue(tx, published) }))
+	ok(t, d.store.Update(ctx, func(tx casework.Tx) error { return d.CareLists().TakeCatalogue(tx, published) }))
 	for day, want := range published {
 		d.at(start.AddDate(0, 0, day))
 		if lines, err := d.Care().Catalogue(ctx, worker); err != nil || len(lines) != 1 || lines[0] != want {

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/stagework"
 )
 
 // maxLimit is the most cases that the index gives at once.
@@ -81,7 +82,7 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 		return o, err
 	}
 	o.Beneficiary = casework.Beneficiary(steps)
-	o.Agreed, err = agreed(tx, c, cs.now())
+	o.Agreed, err = stagework.Agreed(tx, c, cs.now())
 	return o, err
 }
 
@@ -243,7 +244,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
 	steps, err1 := stored.Rows[stepRow](tx, table.Steps, id)
 	for _, s := range steps {
-		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: s.changed()})
+		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: changedNames(s)})
 	}
 	notes, err2 := cs.notesFor(tx, by, c)
 	for _, n := range notes {

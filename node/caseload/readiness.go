@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/table"
+	"serasi/node/internal/stagework"
 )
 
 // A Course says how far the work of a case has come.
@@ -27,16 +28,16 @@ type Course struct {
 
 func (cs *Cases) courseOf(tx casework.Tx, c casework.Case) (Course, error) {
 	f := cs.caseIn(tx, c, "")
-	w, err := f.work()
+	w, err := f.stageWork().All()
 	if err != nil {
 		return Course{}, err
 	}
 	course := Course{Reached: map[casework.Milestone]bool{}, Days: map[casework.Milestone]time.Time{}}
 	for m := range w {
-		first, found := w.first(time.Time{}, m)
-		course.Reached[m], course.Days[m] = found, first.at
+		first, found := w.First(time.Time{}, m)
+		course.Reached[m], course.Days[m] = found, first.At
 	}
-	course.Days[casework.Served] = course.Days[servedByPlan]
+	course.Days[casework.Served] = course.Days[stagework.ServedByPlan]
 	plans, err := records[care.Plan](tx, table.Plans, c.ID)
 	if err != nil {
 		return Course{}, err
@@ -44,7 +45,7 @@ func (cs *Cases) courseOf(tx casework.Tx, c casework.Case) (Course, error) {
 	if plan := care.PlanOf(plans).Current; plan != nil {
 		course.OpenGoals = slices.DeleteFunc(slices.Clone(plan.Data.Goals), func(g care.Goal) bool { return g.Outcome != "" })
 	}
-	ends, lacks, err := f.stagesAhead(w)
+	ends, lacks, err := f.stageWork().StagesAhead(w)
 	course.Next, course.NextOf = lacks, c.Stage+casework.Stage(len(ends))
 	return course, err
 }

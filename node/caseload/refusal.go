@@ -41,10 +41,10 @@ func asRefusal(c casework.Consent) casework.Consent {
 func addRefusal(ctx context.Context, cs *Cases, by casework.Actor, refusal casework.Consent) (casework.Consent, error) {
 	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, refusal.Case, func(f *caseTx) error {
-		if err := f.endConsent(&refusal, refusal.At); err != nil {
+		if err := f.withdrawals().EndConsent(&refusal, refusal.At); err != nil {
 			return err
 		}
-		ended, err := followAnswer(f, refusal)
+		ended, err := f.withdrawals().FollowAnswer(refusal)
 		if err != nil {
 			return err
 		}
@@ -72,5 +72,5 @@ func askWhomRefusalMeans(f *caseTx, refusal casework.Consent) error {
 	if err != nil || !slices.ContainsFunc(onFile, mayBeMeant) {
 		return err
 	}
-	return f.addWithdrawalTask("PM menolak berbagi data. Periksa apakah ada persetujuan lain yang harus ditarik")
+	return f.withdrawals().AddTask("PM menolak berbagi data. Periksa apakah ada persetujuan lain yang harus ditarik")
 }

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
 	"serasi/node/letter"
 )
 
@@ -151,7 +152,10 @@ func (r *removal) incident(id string) error {
 			err = cmp.Or(err, r.remove(table.Dangers, string(e.ID)), r.remove(table.Tasks, data.Handled.Task))
 		}
 	}
-	return cmp.Or(err, r.remove(table.Tasks, idAbout(r.c, askToConfirm+id)))
+	if err != nil {
+		return err
+	}
+	return r.remove(table.Tasks, leadtasks.IDAbout(r.c, askToConfirm+id))
 }
 
 // signsOfAnswers takes out the signs of danger that the sheets gave before, and give no more.
@@ -206,7 +210,7 @@ func (r *removal) consent(id string) error {
 	}
 	if c.Withdrawn.IsZero() {
 		c.InError = true
-		err = r.endConsent(&c, r.now)
+		err = r.withdrawals().EndConsent(&c, r.now)
 		r.withdrawn = append(r.withdrawn, c)
 	}
 	after := c.Outline()

@@ -51,7 +51,7 @@ func (f *caseTx) openAgain(s casework.Step) error {
 
 // changeClosingStep changes the last step that closed the case, and returns the stage before it.
 func (f *caseTx) changeClosingStep(change func(*casework.Step)) (before casework.Stage, _ error) {
-	rows, err := f.datedSteps()
+	rows, err := f.timeline().DatedSteps()
 	for i, row := range slices.Backward(rows) {
 		if row.What != casework.WasClosed {
 			continue

@@ -1,8 +1,6 @@
 package caseload
 
 import (
-	"errors"
-
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 )
@@ -20,10 +18,16 @@ func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent ca
 	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
 		return err
 	}
-	if err := f.endConsent(&c, f.now); err != nil {
+	if err := f.withdrawals().EndConsent(&c, f.now); err != nil {
 		return err
 	}
-	return errors.Join(f.noteWithdrawal(c), f.save(true), f.recordAsNode(ofConsents))
+	if err := f.withdrawals().NoteInHistory(c); err != nil {
+		return err
+	}
+	if err := f.save(true); err != nil {
+		return err
+	}
+	return f.recordAsNode(ofConsents)
 }
 
 // CloseForErasure closes an open case that was erased in the lost time, so that its bed and its places

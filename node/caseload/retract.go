@@ -14,6 +14,8 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
+	"serasi/node/internal/stagework"
 	"serasi/node/letter"
 	"serasi/node/room"
 )
@@ -185,7 +187,7 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 
 // applyRetraction carries out a retraction that is new to the case, and saves the case. It completes and raises fact.
 func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error {
-	before, err := f.work()
+	before, err := f.stageWork().All()
 	if err != nil {
 		return err
 	}
@@ -307,20 +309,20 @@ func quotes(l letter.Letter, text string) bool {
 
 // rollStageBack deletes the latest moves that followed the work, back to the first that has lost its ground.
 // A move that somebody made by hand stays, and so do all before it.
-func (f *caseTx) rollStageBack(before work) error {
+func (f *caseTx) rollStageBack(before stagework.Work) error {
 	if f.c.State != casework.Open && f.c.State != casework.OnOffer {
 		return nil
 	}
-	after, err1 := f.work()
-	moves, err2 := f.datedSteps()
+	after, err1 := f.stageWork().All()
+	moves, err2 := f.timeline().DatedSteps()
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
 	keep := len(moves)
 	for i := len(moves) - 1; i >= 0 && moves[i].ByWork; i-- {
 		left := moves[i].Stage - 1
-		_, lackedBefore := before.ending(left, time.Time{})
-		_, lacksNow := after.ending(left, time.Time{})
+		_, lackedBefore := before.Ending(left, time.Time{})
+		_, lacksNow := after.Ending(left, time.Time{})
 		if lacksNow != "" && lacksNow != lackedBefore {
 			keep, f.c.Stage = i, left
 		}
@@ -342,5 +344,5 @@ func (r *removal) askAboutEnding() error {
 	if !toldOfEnding || r.c.State == casework.HandedOver {
 		return nil
 	}
-	return r.ask(askAfterEnding+r.of.ID, askAfterEnding)
+	return leadtasks.Of(r.file()).Ask(askAfterEnding+r.of.ID, askAfterEnding)
 }

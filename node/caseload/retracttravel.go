@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/leadtasks"
 	"serasi/node/room"
 )
 
@@ -202,7 +203,7 @@ func (r *removal) askAboutMergedAllergies() error {
 	if !slices.ContainsFunc(lists, func(list json.RawMessage) bool { return len(textsAt(list, "data.replaces")) > 0 }) {
 		return err
 	}
-	return r.ask(askAfterAllergy+r.of.ID, askAfterAllergy)
+	return leadtasks.Of(r.file()).Ask(askAfterAllergy+r.of.ID, askAfterAllergy)
 }
 
 func (f *caseTx) shareRetraction(fact room.Retracted) error {

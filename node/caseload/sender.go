@@ -122,13 +122,17 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 		return casework.Case{}, err
 	}
 	form, _ := forms.Current(all, forms.Intake, in.At.In(cs.cfg.Zone))
-	unseen, err := cs.hiddenMatches(tx, by, cs.cfg.Index.Doubles(casework.Person{Claims: in.Claims}, 4*maxDoubles))
-	return f.c, errors.Join(
-		err,
-		f.intake(form, answers),
-		cs.record(tx, by, casework.Register, ofCase, f.c),
-		cs.notifyOfSearch(tx, by, unseen, f.c.ID),
-	)
+	unseen, err := cs.hidden.Among(tx, by, cs.hidden.Doubles(casework.Person{Claims: in.Claims}))
+	if err != nil {
+		return f.c, err
+	}
+	if err := f.intake(form, answers); err != nil {
+		return f.c, err
+	}
+	if err := cs.record(tx, by, casework.Register, ofCase, f.c); err != nil {
+		return f.c, err
+	}
+	return f.c, cs.hidden.NotifyLeads(tx, by, unseen, f.c.ID)
 }
 
 // AddSenderNote files what was written to or by a sender, so that the file has it when it travels

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/lostdocs"
 )
 
 // A picture may come from anybody, and a few bytes can describe a huge one.
@@ -25,7 +26,7 @@ const (
 
 // HasThumbnail reports whether Thumbnail can read documents like d.
 func HasThumbnail(d casework.Document) bool {
-	return !lacksContent(d) && (d.Media == "image/jpeg" || d.Media == "image/png")
+	return !lostdocs.LacksContent(d) && (d.Media == "image/jpeg" || d.Media == "image/png")
 }
 
 // Thumbnail returns a small JPEG of a document, or nil if that is no picture, is damaged or is too

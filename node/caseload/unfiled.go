@@ -13,20 +13,11 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/formdrafts"
 )
-
-// UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
-// Its fields are "who", "day" and "text". It is the only copy, so it never expires.
-const UnfiledVisit = "kunjungan/"
 
 // UnfiledDays is how long such a visit waits for its holder alone. Then the head is told.
 const UnfiledDays = 7
-
-// IsVisit reports whether d is an unfiled visit.
-func (d Draft) IsVisit() bool {
-	id, found := strings.CutPrefix(d.Form, UnfiledVisit)
-	return found && d.Case == "" && casework.IsID(id)
-}
 
 // An OverdueVisit is an unfiled visit as the head sees it. It may be about a secret case, so it
 // says neither whom it is about nor what was written.
@@ -72,7 +63,7 @@ func (a Assistance) Match(claims []casework.Claim) (p standing.Protection) {
 	if len(claims) == 0 {
 		return p
 	}
-	if !a.cs.isReady() {
+	if !a.cs.indexer.IsReady() {
 		return standing.Protection{Groups: slices.Clone(casework.Secrecies)}
 	}
 	claims, _ = casework.ResolveRegions(claims)
@@ -126,13 +117,17 @@ func (a Assistance) PassVisit(ctx context.Context, by casework.Actor, id string,
 			return err
 		}
 		holder, err := accountOf(tx, was.By)
+		if err != nil {
+			return err
+		}
 		passed := Draft{Form: was.Form, By: to, At: a.cs.now(), Fields: map[string][]string{
 			"who":  was.Fields["who"],
 			"day":  was.Fields["day"],
 			"text": {"Dari " + holder.Name + ": " + strings.Join(was.Fields["text"], "\n")},
 		}}
-		return errors.Join(err,
-			tx.Delete(table.Drafts, casework.NodeOwner, draftRow(was.By, was.Form)),
-			put(tx, table.Drafts, "", draftRow(to, was.Form), passed))
+		if err := tx.Delete(table.Drafts, casework.NodeOwner, formdrafts.RowID(was.By, was.Form)); err != nil {
+			return err
+		}
+		return put(tx, table.Drafts, "", formdrafts.RowID(to, was.Form), passed)
 	})
 }

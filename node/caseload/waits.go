@@ -34,7 +34,7 @@ type WaitSource struct {
 // UseWaits connects the index. Call it before any use case runs.
 func (cs *Cases) UseWaits(w Waits) WaitSource {
 	cs.waits = w
-	return WaitSource{Config: cs.cfg, Dues: cs.duesIn, Shows: cs.maySeeDue, Shares: cs.inShares}
+	return WaitSource{Config: cs.cfg, Dues: cs.duesIn, Shows: cs.maySeeDue, Shares: cs.indexer.InShares}
 }
 
 // noWaits serves commands that change cases while the node is off. It refuses

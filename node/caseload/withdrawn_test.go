@@ -1,7 +1,6 @@
 package caseload_test
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
@@ -32,7 +31,8 @@ func TestWithdrawnHolidaysGiveWayToThoseOfTheProgram(t *testing.T) {
 	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
 		for _, year := range []string{"2026", "2040"} {
 			wrong := []care.Holiday{{Day: casework.Day(year + "-07-07"), Name: "Salah", Kind: "libur nasional"}}
-			ok(t, errors.Join(d.TakeDecree(tx, wrong), d.DropDecree(tx, year)))
+			ok(t, d.CareLists().TakeDecree(tx, wrong))
+			ok(t, d.CareLists().DropDecree(tx, year))
 		}
 		calendar, err := caseload.CalendarOf(tx)
 		if !slices.Equal(calendar.Holidays, care.DefaultCalendar().Sorted().Holidays) {

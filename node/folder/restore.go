@@ -103,7 +103,7 @@ func (f *Folder) markLostDocuments(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = cases.MarkLostDocuments(ctx, f.DB.HasBlob)
+	_, err = cases.LostDocuments().MarkLostDocuments(ctx, f.DB.HasBlob)
 	return err
 }
 

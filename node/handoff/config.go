@@ -2,7 +2,6 @@ package handoff
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 	"serasi/node/handoff/internal/outbox"
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/replica"
+	"serasi/node/internal/lostdocs"
 	"serasi/node/internal/schedule"
 	"serasi/node/room"
 	"serasi/replication/ledger"
@@ -83,24 +83,12 @@ type Moves interface {
 	SawEpoch(tx casework.Tx, id casework.CaseID, epoch uint64) error
 }
 
-// Contents completes the documents that follow the record of their case.
-type Contents interface {
-	// StoreAwaited gives an awaited document its content, and reports false if that is not needed any more.
-	StoreAwaited(tx casework.Tx, id casework.CaseID, doc casework.DocumentID, blob string) (bool, error)
-	// GiveUpAwaited marks as lost those of docs that are still awaited from a balai.
-	GiveUpAwaited(tx casework.Tx, from casework.BalaiCode, docs []caseload.LostDocument) error
-	// AskForLostDocuments makes their tasks, and calls askOtherBalai with their cases.
-	AskForLostDocuments(
-		ctx context.Context, lost []caseload.LostDocument, uploaders map[casework.UserID]casework.Actor,
-		askOtherBalai func(casework.Tx, []casework.Case) error,
-	) error
-}
-
 // Cases are the use cases on local cases. caseload.Cases is one.
 type Cases interface {
 	Packing
 	Moves
-	Contents
+	// LostDocuments completes the documents that follow the record of their case.
+	LostDocuments() lostdocs.Service
 	// Link notes a referral of a case for its timeline.
 	Link(tx casework.Tx, id casework.CaseID, h casework.HandoffID) error
 	// Entrust gives a case that is here or on its way to a worker.

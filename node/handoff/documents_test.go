@@ -404,9 +404,9 @@ func TestDocumentsThatARestoreLostAreFetchedAgain(t *testing.T) {
 		s.reconnect()
 		s.allReach(s.kpg)
 		s.kpg.loseFiles()
-		missing := must(s.kpg.cases.MarkLostDocuments(s.t.Context(), func(string) bool { return false }))
-		s.wantEqual("documents that staff must bring", len(must(s.kpg.cases.StillWanted(missing))), 0)
-		s.wantError(s.kpg.cases.AskForAwaitedDocuments(s.t.Context(), missing, s.kpg.desk.RequestAwaitedDocuments), nil)
+		missing := must(s.kpg.cases.LostDocuments().MarkLostDocuments(s.t.Context(), func(string) bool { return false }))
+		s.wantEqual("documents that staff must bring", len(must(s.kpg.cases.LostDocuments().StillWanted(missing))), 0)
+		s.wantError(s.kpg.cases.LostDocuments().AskForAwaitedDocuments(s.t.Context(), missing, s.kpg.desk.RequestAwaitedDocuments), nil)
 		s.allReach(s.kpg)
 	})
 }

@@ -175,7 +175,7 @@ func (r *run) steps(c casework.Case) []func() error {
 		},
 		func() error { return errOf(r.Cases.Close(ctx, by, c.ID, c.Version, "reunifikasi", "")) },
 		func() error {
-			return r.Cases.SaveDraft(ctx, by, "catatan", c.ID, map[string][]string{"text": {"belum"}})
+			return r.Cases.Drafts().Save(ctx, by, "catatan", c.ID, map[string][]string{"text": {"belum"}})
 		},
 		func() error {
 			_, _, err := r.Cases.AddClaims(ctx, by, c.ID, r.claims())

@@ -26,10 +26,10 @@ func (h *Housekeeper) watchDocuments(ctx context.Context) {
 	stopFollowing := func() {}
 	search := func(ctx context.Context) error {
 		stopFollowing()
-		lost, err := h.Cases.MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
-		err = errors.Join(err, h.Cases.AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments))
+		lost, err := h.Cases.LostDocuments().MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
+		failed := h.Cases.LostDocuments().AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments)
 		stopFollowing = h.startFollowing(ctx, lost)
-		return err
+		return errors.Join(err, failed)
 	}
 	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "lost-documents", Run: search, Days: 1, AtStart: true, Retry: time.Hour})
 	stopFollowing()
@@ -50,7 +50,7 @@ func (h *Housekeeper) startFollowing(ctx context.Context, lost []caseload.LostDo
 func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []caseload.LostDocument) {
 	asked := false
 	for range loop.Every(ctx, cmp.Or(h.Folder.Config.Tuning.RetryAtMost, 10*time.Second), nil) {
-		if wanted, err := h.Cases.StillWanted(lost); err == nil { // an unreadable store has a check of its own
+		if wanted, err := h.Cases.LostDocuments().StillWanted(lost); err == nil { // an unreadable store has a check of its own
 			lost = wanted
 		}
 		h.LostDocuments.Store(int64(len(lost)))
@@ -58,7 +58,7 @@ func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []caseload.L
 			return
 		}
 		if !asked && !h.Handoffs.Restoring() {
-			err := h.Cases.AskForLostDocuments(ctx, lost, h.uploadersOf(lost), h.Handoffs.RequestLostDocuments)
+			err := h.Cases.LostDocuments().AskForLostDocuments(ctx, lost, h.uploadersOf(lost), h.Handoffs.RequestLostDocuments)
 			h.report(ctx, "lost documents could not be asked for", err)
 			asked = err == nil
 		}

@@ -47,7 +47,7 @@ func (v *Visit) KeepDraft(sent url.Values, page string) error {
 	if page != "/" {
 		fields[fieldPage] = []string{page}
 	}
-	return v.site.cfg.Cases.SaveDraft(v.Ctx, v.By, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
+	return v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
 }
 
 // DraftPath is the page of one draft.
@@ -62,7 +62,7 @@ func (v *Visit) draftPage() error {
 	f.Action = "/draf/buang"
 	f.Set("_draf", v.Query("nama"))
 	f.Set("_kasus", v.Query("kasus"))
-	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
+	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
 	if err != nil {
 		return err
 	}
@@ -71,6 +71,6 @@ func (v *Visit) draftPage() error {
 }
 
 func (v *Visit) dropDraft() error {
-	err := v.site.cfg.Cases.DropDraft(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), casework.CaseID(v.Request.PostForm.Get("_kasus")))
+	err := v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), casework.CaseID(v.Request.PostForm.Get("_kasus")))
 	return v.Pressed(err, "/", v.T("draft.dropped"))
 }

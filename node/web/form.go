@@ -43,7 +43,7 @@ func (v *Visit) DraftForm(name string, id casework.CaseID) *ui.Form {
 	if v.Request.Method == http.MethodPost || !v.SignedIn() {
 		return f
 	}
-	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, name, id)
+	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, name, id)
 	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden) {
 		v.Log.Warn("a draft could not be read", "request", v.RequestID, "err", err)
 	}
@@ -127,7 +127,7 @@ func Unfilled[V interface{ Form() *ui.Form }](show func(V, *ui.Form) error) func
 func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.SignedIn() {
 		v.FormStored = !f.Values.Has("_versi") // else a stale edit is noticed
-		v.WarnIf(v.site.cfg.Cases.DropDraft(v.Ctx, v.By, f.Draft, f.Case), "a draft could not be dropped")
+		v.WarnIf(v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, f.Draft, f.Case), "a draft could not be dropped")
 	}
 	return v.Done(path, told)
 }

@@ -79,7 +79,7 @@ func (v *Visit) AskStepUp() error {
 	}
 	fields[fieldNamed] = []string{v.pendingActName()}
 	number := strings.ToLower(v.RequestID)
-	if err := v.site.cfg.Cases.SaveDraft(v.Ctx, v.By, pendingDraft+number, "", fields); err != nil {
+	if err := v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, pendingDraft+number, "", fields); err != nil {
 		return err
 	}
 	return v.Redirect("/masuk/ulang?" + fieldPending + "=" + number)
@@ -90,7 +90,7 @@ func (v *Visit) pendingAct(number string) (way []string, fields url.Values, err 
 	if number == "" || strings.Trim(number, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, nil, nil
 	}
-	d, err := v.site.cfg.Cases.Draft(v.Ctx, v.By, pendingDraft+number, "")
+	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, pendingDraft+number, "")
 	if way = d.Fields[fieldWay]; len(way) != 3 {
 		way = nil
 	}
@@ -136,7 +136,7 @@ func (v *Visit) again() error {
 	case err != nil:
 		return err
 	}
-	if err := v.site.cfg.Cases.DropDraft(v.Ctx, v.By, pendingDraft+f.Value(fieldPending), ""); err != nil {
+	if err := v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, pendingDraft+f.Value(fieldPending), ""); err != nil {
 		return err
 	}
 	to, err := url.ParseRequestURI(paths.Local(way[1]))

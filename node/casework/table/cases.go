@@ -12,7 +12,7 @@ var (
 	Cases = ofCase("cases", "casework.Case", travels, aboutBoth, ownPlace, onCard, revokes(Secrecy))
 	// PersonID; the claims that were written down with this case.
 	Persons    = ofCase("persons", "casework.Person", travels, aboutPerson, ownPlace, onCard, revokesNothing)
-	Steps      = ofCase("steps", "caseload.stepRow", travels, aboutCase, ownPlace, revokesNothing)
+	Steps      = ofCase("steps", "timeline.Row", travels, aboutCase, ownPlace, revokesNothing)
 	Notes      = ofCase("notes", "casework.Note", travels, aboutCase, ownPlace, revokesNothing)
 	Documents  = ofCase("documents", "casework.Document", travels, aboutCase, ownPlace, withFiles, revokesNothing)
 	Consents   = ofCase("consents", "casework.Consent", travels, aboutBoth, ownPlace, revokes(Withdrawal))

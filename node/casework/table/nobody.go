@@ -24,7 +24,7 @@ var (
 
 // What points to cases, and what the balai has for them.
 var (
-	Numbers          = ofNobody("numbers", "caseload.registerRow")         // register numbers, without gaps
+	Numbers          = ofNobody("numbers", "casenumbers.registerRow")      // register numbers, without gaps
 	Handles          = ofNobody("handles", "casework.CaseID")              // handle of a case that travels or travelled
 	Travellers       = ofNobody("travellers", "casework.CaseID")           // PersonID of one who travels or travelled
 	TeamsByUser      = ofNobody("teams by user", "casework.CaseID")        // user, a space, case

@@ -68,7 +68,7 @@ var _ = settings(
 var _ = settings(
 	Setting{ID: "calendar", Row: "care.Calendar"},
 	Setting{ID: "caseload search key", Row: "string"},
-	Setting{ID: "caseload counters", Row: "caseload.counters"},
+	Setting{ID: "caseload counters", Row: "casenumbers.counters"},
 	Setting{ID: "profile", Row: "caseload.DeclaredMode, directory.Profile"},
 	Setting{ID: "field work", Row: "fieldwork.ruleRow"},
 	Setting{ID: "offline visits", Row: "caseload.offlineRow"},

@@ -4,7 +4,7 @@ package table
 // row has its own.
 var (
 	// UserID and the form; under its case, if it has one.
-	Drafts           = ofSomebody("drafts", "caseload.Draft", Node, 30, ownedBy(Varies), personal, revokesNothing)
+	Drafts           = ofSomebody("drafts", "formdrafts.Draft", Node, 30, ownedBy(Varies), personal, revokesNothing)
 	Visitors         = ofSomebody("visitors", "counter.visitorRow", Own, 62, revokesNothing)
 	PublicRequests   = ofSomebody("public requests", "request.content", Own, 90, revokesNothing)
 	PartnerReferrals = ofSomebody("partner referrals", "district.ReferralFile", Own, 90, withFiles, revokesNothing)

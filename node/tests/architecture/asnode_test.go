@@ -29,7 +29,7 @@ var ways = map[string]string{
 // A new room may add work in the background, such as its sweep, and none of these. The Guard's own
 // methods are not counted.
 const (
-	besideRequests = 76
+	besideRequests = 75
 	withoutALine   = 15
 )
 

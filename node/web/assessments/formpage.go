@@ -209,7 +209,7 @@ func (v *visit) afterSection(view forms.SheetView, i, last int, form *ui.Form) e
 	switch {
 	case form.Value("lanjut") == "":
 	case form.Value("lanjut") == formparts.AndSign:
-		if err := v.cases.DropDraft(v.Ctx, v.By, form.Draft, form.Case); err != nil {
+		if err := v.cases.Drafts().Drop(v.Ctx, v.By, form.Draft, form.Case); err != nil {
 			return err
 		}
 		return v.signAs(ui.NewForm(nil), forms.Signature{Profession: forms.SocialWorker})

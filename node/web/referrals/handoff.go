@@ -238,7 +238,7 @@ func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
 		if answer == given {
 			continue
 		}
-		if err := v.cases.DropDraft(v.Ctx, v.By, stepDraft(h, answer), h.Case); err != nil {
+		if err := v.cases.Drafts().Drop(v.Ctx, v.By, stepDraft(h, answer), h.Case); err != nil {
 			v.Log.Warn("the draft of an answer could not be dropped", "request", v.RequestID, "err", err)
 		}
 	}

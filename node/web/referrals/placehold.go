@@ -85,7 +85,7 @@ func (v *visit) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
 func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
 	f.Set("kind", string(referral.Transfer))
 	f.Set(bedField, bedAnswer(true))
-	draft, err := v.cases.Draft(v.Ctx, v.By, referDraft, v.CaseID())
+	draft, err := v.cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}

@@ -172,7 +172,7 @@ func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 // referReview takes the form of the former page of review, which sent what its draft held.
 func (v *visit) referReview() error {
 	f := v.DraftForm(referDraft, v.CaseID())
-	d, err := v.cases.Draft(v.Ctx, v.By, referDraft, v.CaseID())
+	d, err := v.cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}

@@ -28,7 +28,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	d, err := v.cases.Draft(v.Ctx, v.By, outsideDraft, v.CaseID())
+	d, err := v.cases.Drafts().Get(v.Ctx, v.By, outsideDraft, v.CaseID())
 	if err != nil && !errors.Is(err, casework.NotFound) {
 		return err
 	}
@@ -43,7 +43,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 		}
 	}
 	if typed {
-		if err := v.cases.SaveDraft(v.Ctx, v.By, outsideDraft, v.CaseID(), fields); err != nil {
+		if err := v.cases.Drafts().Save(v.Ctx, v.By, outsideDraft, v.CaseID(), fields); err != nil {
 			return err
 		}
 	}

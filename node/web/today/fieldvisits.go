@@ -57,7 +57,7 @@ func (v *visit) fieldState() (state fieldState, err error) {
 		return state, err
 	}
 	state.User, state.Key, state.TrainingCookie = string(v.By.User), rule.Key, v.TrainingCookie()
-	drafts, err := v.cases.Drafts(v.Ctx, v.By)
+	drafts, err := v.cases.Drafts().List(v.Ctx, v.By)
 	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool { return !d.IsVisit() })
 	return state, err
 }

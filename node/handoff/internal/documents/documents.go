@@ -2,9 +2,6 @@
 package documents
 
 import (
-	"context"
-
-	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/fetch"
@@ -13,17 +10,13 @@ import (
 	"serasi/node/handoff/internal/record"
 	"serasi/node/handoff/internal/replica"
 	"serasi/node/handoff/internal/sealkeys"
+	"serasi/node/internal/lostdocs"
 	"serasi/node/room"
 )
 
-// Cases is what this package does to local cases. Package handoff describes the methods.
+// Cases is what this package needs of local cases.
 type Cases interface {
-	StoreAwaited(tx casework.Tx, id casework.CaseID, doc casework.DocumentID, blob string) (bool, error)
-	GiveUpAwaited(tx casework.Tx, from casework.BalaiCode, docs []caseload.LostDocument) error
-	AskForLostDocuments(
-		ctx context.Context, lost []caseload.LostDocument, uploaders map[casework.UserID]casework.Actor,
-		askOtherBalai func(casework.Tx, []casework.Case) error,
-	) error
+	LostDocuments() lostdocs.Service
 }
 
 // Config is what a Service needs. handoff.Config describes the fields of the same name.

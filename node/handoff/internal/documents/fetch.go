@@ -214,7 +214,7 @@ func (svc *Service) takeDocument(ctx context.Context, a fetch.Request, d casewor
 	svc.cfg.Point("document.unpacked")
 	var taken bool
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
-		taken, err = svc.cfg.Cases.StoreAwaited(tx, a.Case, d.ID, blob)
+		taken, err = svc.cfg.Cases.LostDocuments().StoreAwaited(tx, a.Case, d.ID, blob)
 		if err != nil || !taken {
 			return err
 		}
@@ -255,12 +255,12 @@ func (svc *Service) giveUpDocuments(ctx context.Context, a fetch.Request, lost [
 		if err != nil || c.State == casework.Arriving {
 			return err
 		}
-		return svc.cfg.Cases.GiveUpAwaited(tx, a.From, lost)
+		return svc.cfg.Cases.LostDocuments().GiveUpAwaited(tx, a.From, lost)
 	})
 	if err != nil {
 		return err
 	}
-	return svc.cfg.Cases.AskForLostDocuments(ctx, lost, nil, svc.RequestLostDocuments)
+	return svc.cfg.Cases.LostDocuments().AskForLostDocuments(ctx, lost, nil, svc.RequestLostDocuments)
 }
 
 // endRound deletes the request if nothing is awaited, and else returns packet.ErrDocumentsPending.

@@ -229,13 +229,13 @@ func (w *World) Prove(password string) Answer {
 
 // Drafts are those of whoever signs in, without their fields.
 func (w *World) Drafts() []caseload.Draft {
-	all, err := w.Cases.Drafts(w.T.Context(), w.Sessions.who)
+	all, err := w.Cases.Drafts().List(w.T.Context(), w.Sessions.who)
 	w.OK(err)
 	return all
 }
 
 func (w *World) Draft(form string, id casework.CaseID) caseload.Draft {
-	d, err := w.Cases.Draft(w.T.Context(), w.Sessions.who, form, id)
+	d, err := w.Cases.Drafts().Get(w.T.Context(), w.Sessions.who, form, id)
 	w.OK(err)
 	return d
 }
