@@ -177,6 +177,7 @@ NEW_RULES := .ci/golangci-new.yml
 lint: bin/$(LINT)-$(LINT_VER)
 	bin/$(LINT)-$(LINT_VER) run ./...
 	bin/$(LINT)-$(LINT_VER) run --config $(NEW_RULES) --new-from-rev $$(git log -1 --diff-filter=A --format=%H -- $(NEW_RULES)) ./...
+	$(GO) run ./cmd/firsterror $$(git log -1 --diff-filter=A --format=%H -- cmd/firsterror/rule.go)
 
 linter: bin/$(LINT)-$(LINT_VER)
 bin/$(LINT)-$(LINT_VER):
