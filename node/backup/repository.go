@@ -39,7 +39,10 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 	var testKey string
 	if test {
 		extra, identity, err := store.TrialKey(recipient)
-		if err := errors.Join(err, docarchive.Scrub(ctx, r.dir())); err != nil {
+		if err != nil {
+			return 0, err
+		}
+		if err := docarchive.Scrub(ctx, r.dir()); err != nil {
 			return 0, err
 		}
 		recipient, testKey = recipient+"\n"+extra, identity

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -110,7 +109,10 @@ func (s *Service) noteHandedOut(ctx context.Context, balai casework.BalaiCode, a
 	if !told {
 		all = append(all, handed{balai, s.folder.Clock().UTC().Truncate(time.Second), admitted})
 		line := casework.Line{Name: "SERASI", Via: "node", Act: "hand out copy", Why: string(balai), Outcome: casework.Done}
-		err = errors.Join(s.folder.Record(ctx, line), s.folder.SaveSetting(ctx, handedRow, all))
+		err = s.folder.Record(ctx, line)
+		if err == nil { // with the setting saved, the next request gets the copy and writes no line
+			err = s.folder.SaveSetting(ctx, handedRow, all)
+		}
 	}
 	s.rowMu.Unlock()
 	if !told {

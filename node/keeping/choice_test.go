@@ -173,3 +173,17 @@ func TestAMemberGetsNothingBySayingThatItIsAKeeper(t *testing.T) {
 		}
 	})
 }
+
+func TestNoCopyIsHandedOutWithoutItsAuditLine(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		srk := w.of("SRK")
+		w.must(srk.folder.SaveSetting(t.Context(), "audit head", "unreadable"))
+		for _, request := range []string{"first", "repeated"} {
+			if err := srk.noteHandedOut(t.Context(), "MGL", 1); err == nil {
+				t.Errorf("the %s request got the copy, although no audit line could be written", request)
+			}
+		}
+	})
+}

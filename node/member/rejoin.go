@@ -103,14 +103,21 @@ const doubtfulEvents = 64
 // because the files of the old incarnation go only afterwards.
 func keepLostEvents(ctx context.Context, f *folder.Folder, base uint64) error {
 	lost, err := replication.Lost(ledgerConfig(f, f.ID), base)
-	if err == nil {
-		err = replication.Peek(f.Config.Dir, func(v ledger.View) error {
-			return f.DB.Update(ctx, func(tx casework.Tx) error {
-				return errors.Join(handoff.RecordHistory(tx, v, base), handoff.Rewind(tx, lost))
-			})
-		})
+	if err != nil {
+		return err
 	}
-	return errors.Join(err, replication.Forget(f.Config.Dir))
+	err = replication.Peek(f.Config.Dir, func(v ledger.View) error {
+		return f.DB.Update(ctx, func(tx casework.Tx) error {
+			if err := handoff.RecordHistory(tx, v, base); err != nil {
+				return err
+			}
+			return handoff.Rewind(tx, lost)
+		})
+	})
+	if err != nil {
+		return err
+	}
+	return replication.Forget(f.Config.Dir)
 }
 
 // knownPeers returns the members in the old ledger, whom the next incarnation can ask.

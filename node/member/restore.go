@@ -58,7 +58,10 @@ func Move(ctx context.Context, cfg folder.Config, backup io.Reader, recovery, in
 	defer func() { err = errors.Join(err, f.Close()) }()
 	id := f.ID
 	id.Federation = inv.Federation
-	if err := errors.Join(f.SaveIdentity(ctx, id), f.DB.Update(ctx, handoff.BeginNewFederation)); err != nil {
+	if err := f.SaveIdentity(ctx, id); err != nil {
+		return Made{}, err
+	}
+	if err := f.DB.Update(ctx, handoff.BeginNewFederation); err != nil {
 		return Made{}, err
 	}
 	return reincarnate(ctx, f, id, nil, invitation)
@@ -110,7 +113,10 @@ func reincarnate(
 	if len(known) > 0 {
 		id.Introduced = known
 	}
-	if err := errors.Join(f.SaveIdentity(ctx, id), recordOffline(ctx, f, "return as a new incarnation")); err != nil {
+	if err := f.SaveIdentity(ctx, id); err != nil {
+		return made, err
+	}
+	if err := recordOffline(ctx, f, "return as a new incarnation"); err != nil {
 		return made, err
 	}
 	return made, replication.Wipe(f.Config.Dir)

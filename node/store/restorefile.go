@@ -57,7 +57,10 @@ func (s *restoring) endFile() error {
 	if _, err := os.Lstat(path); err == nil {
 		return fmt.Errorf("%w: a file in it comes twice", errBackup)
 	}
-	if err := errors.Join(s.tmp.Sync(), s.tmp.Close(), os.Rename(s.tmp.Name(), path)); err != nil {
+	if err := errors.Join(s.tmp.Sync(), s.tmp.Close()); err != nil {
+		return fileErr(err)
+	}
+	if err := os.Rename(s.tmp.Name(), path); err != nil {
 		return fileErr(err)
 	}
 	s.tmp = nil

@@ -22,7 +22,10 @@ import (
 func (svc *Service) fetchAddenda(ctx context.Context, rec record.Record) error {
 	file := AddendaFile(rec.ID)
 	if rec.Case == "" || rec.Erased { // there are none, or nobody may have them
-		return errors.Join(svc.cfg.Files.DropPacket(file), svc.finishAddenda(ctx, rec.ID, nil, nil))
+		if err := svc.cfg.Files.DropPacket(file); err != nil {
+			return err
+		}
+		return svc.finishAddenda(ctx, rec.ID, nil, nil)
 	}
 	sealed, err := svc.cfg.Fetches.Download(ctx, fetch.IncomingPart{
 		ID: rec.ID, From: rec.Other(), File: file, Name: string(rec.ID) + packet.Suffixes[packet.PartAddenda],
