@@ -300,6 +300,7 @@ func (n *Node) openReports() (err error) {
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)
 	}
+	n.waits.UseReports(n.reports)
 	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits})
 	f.DB.AfterShred(func() {
 		n.reports.Forget()
@@ -335,6 +336,7 @@ func (n *Node) openDirectory() (err error) {
 		Silent:  func() map[casework.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
 		Courier: n.courier,
 		Outage:  n.outage,
+		Began:   n.reports.Beginning,
 		TellFreed: func(tx casework.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},
@@ -346,12 +348,7 @@ func (n *Node) openDirectory() (err error) {
 	if n.directory, err = directory.Open(conf); err != nil {
 		return fmt.Errorf("directory: %w", err)
 	}
-	n.partners, err = partner.Open(partner.Config{
-		Base:    f.Base(),
-		Cases:   n.cases,
-		Letters: n.letters,
-		Blobs:   f.DB,
-	})
+	n.partners, err = partner.Open(partner.Config{Base: f.Base(), Cases: n.cases, Letters: n.letters, Blobs: f.DB})
 	return inRoom("partners", err)
 }
 

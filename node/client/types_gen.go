@@ -1645,6 +1645,7 @@ type CountryBalai struct {
 	Flaw     string                  `json:"flaw,omitempty"`  // flow, clusters, places or routes
 	Jumps    bool                    `json:"jumps,omitempty"` // It does not begin where its month before ended; it counts all the same
 	Figures  map[string]CountryCount `json:"figures,omitempty"`
+	Before   bool                    `json:"before,omitempty"` // It is missing because the month ended before it began with SERASI
 }
 
 // CountryColumn is the schema CountryColumn of the OpenAPI document.

@@ -44,9 +44,14 @@ func (d *Directory) profileOf(kept map[casework.BalaiCode]Entry, code casework.B
 	if !ok {
 		return p, false
 	}
-	if err := json.Unmarshal(e.Body, &p); err != nil || p.Code != code || len(p.Check()) > 0 {
+	var body entryBody
+	if err := json.Unmarshal(e.Body, &body); err != nil || body.Code != code || len(body.Check()) > 0 {
 		d.cfg.Log.Info("a profile cannot be read", "owner", code)
 		return Profile{}, false
+	}
+	p = body.Profile
+	if body.Began.Valid() {
+		p.Began = body.Began
 	}
 	if now := d.now(); p.PlacesAt.After(now) { // a clock that runs ahead makes nothing fresher
 		p.PlacesAt = now

@@ -1,6 +1,7 @@
 package directory
 
 import (
+	"context"
 	"errors"
 	"time"
 
@@ -37,7 +38,7 @@ type Files interface {
 	HandoffsOf(tx casework.Tx, id casework.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Names, Older, Silent, Outage, TellFreed and Poll is required.
+// Config is what a Directory needs. All but Names, Began, Older, Silent, Outage, TellFreed and Poll is required.
 type Config struct {
 	room.Base
 	Files Files
@@ -53,6 +54,8 @@ type Config struct {
 	Silent func() map[casework.BalaiCode]time.Time
 	// Outage says why nothing reaches a balai now.
 	Outage func(casework.BalaiCode) referral.Outage
+	// Began returns this balai's Profile.Began.
+	Began func(context.Context) (first casework.Day, isKnown bool, err error)
 	// Obstacles returns what stands against any referral of a case. It may be nil.
 	Obstacles func(casework.Case) ([]referral.Obstacle, error)
 	// Courier carries questions and answers.

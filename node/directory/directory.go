@@ -76,11 +76,12 @@ func (d *Directory) Exchange(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := d.publish(gossip, heard, own); err != nil {
-		return err
-	}
 	kept, err := d.storedEntries()
 	if err != nil {
+		return err
+	}
+	own.Began = d.ownBeginning(ctx, kept)
+	if err := d.publish(gossip, heard, own); err != nil {
 		return err
 	}
 	var newer []Entry
@@ -103,6 +104,22 @@ func (d *Directory) Exchange(ctx context.Context) error {
 		}
 		return nil
 	})
+}
+
+// ownBeginning repeats what this balai said last until the reports can tell, so that a restart takes nothing back.
+func (d *Directory) ownBeginning(ctx context.Context, kept map[casework.BalaiCode]Entry) casework.Day {
+	if d.cfg.Began == nil {
+		return ""
+	}
+	first, isKnown, err := d.cfg.Began(ctx)
+	if err != nil && ctx.Err() == nil {
+		d.cfg.Log.Warn("a part of the own profile could not be read", "err", err)
+	}
+	if isKnown {
+		return first
+	}
+	said, _ := d.profileOf(kept, d.cfg.Balai)
+	return said.Began
 }
 
 // publish spreads this balai's profile if the others have another one.

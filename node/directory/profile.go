@@ -74,6 +74,15 @@ type Profile struct {
 	Sentra   int    `json:"sentra,omitempty" readOnly:"true" doc:"Its number in the ministry's list"`
 	Unlisted bool   `json:"unlisted,omitempty" readOnly:"true" doc:"It has said that it is not in that list"`
 	Zone     string `json:"zone,omitempty" readOnly:"true" doc:"WIB, WITA or WIT"`
+
+	// Began is the first day of the balai's first month with SERASI, or "" if it has not said. Only its Entry holds it.
+	Began casework.Day `json:"-"`
+}
+
+// An entryBody is a profile as it travels. An older node ignores Began.
+type entryBody struct {
+	Profile
+	Began casework.Day `json:"began,omitempty"`
 }
 
 func (p Profile) saysSomething() bool { return p.Version > 0 || !p.Registers.IsZero() }

@@ -22,6 +22,8 @@ func (d *Directory) candidates() ([]Candidate, error) {
 	if err != nil {
 		return nil, err
 	}
+	said, _ := d.profileOf(kept, own.Code)
+	own.Began = said.Began
 	members := d.cfg.Members()
 	var all []Candidate
 	if isMember := slices.Contains(members, own.Code); isMember || own.Sentra != 0 {

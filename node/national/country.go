@@ -37,8 +37,7 @@ type CountryBalai struct {
 	Flaw     string             `json:"flaw,omitempty" doc:"flow, clusters, places or routes"`
 	Jumps    bool               `json:"jumps,omitempty" doc:"It does not begin where its month before ended; it counts all the same"`
 	Figures  Figures            `json:"figures,omitempty"`
-
-	Before bool `json:"-"` // the month ended before it began with SERASI. Only its own node knows
+	Before   bool               `json:"before,omitempty" doc:"It is missing because the month ended before it began with SERASI"`
 }
 
 // Counted reports whether b is in the sums.
@@ -184,6 +183,7 @@ func (c *Country) addUp(r roll, past []map[string]Statement) {
 	}
 	r = r.with(past[0]).with(before)
 	c.Balai = linesOf(r, past[0], before)
+	c.markBefore(r)
 	c.Total = sumOf(c.Balai)
 	c.Islands, c.Provinces = []CountrySum{}, []CountrySum{}
 	for _, island := range Islands {
@@ -203,6 +203,16 @@ func (c *Country) addUp(r roll, past []map[string]Statement) {
 	}
 	c.findRoutes(r)
 	c.findTrend(past)
+}
+
+// markBefore goes by what each balai says of itself. One that has not said when it began is only missing.
+func (c *Country) markBefore(r roll) {
+	for i, b := range c.Balai {
+		if b.State == Missing {
+			known, _ := r.find(b.ID)
+			c.Balai[i].Before = casework.Day(c.Month+"-01") < known.began
+		}
+	}
 }
 
 // In returns the balai of one of Islands.

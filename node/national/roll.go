@@ -16,6 +16,8 @@ type listed struct {
 	phone            string
 	node             bool
 	official         string // its name in the ministry's list, under which others entered its months before it joined
+
+	began casework.Day // see directory.Profile.Began
 }
 
 // A roll is all balai that the directory knows, each once.
@@ -27,7 +29,7 @@ func rollOf(all []directory.Candidate) (r roll) {
 		name := []rune(cmp.Or(p.Name, string(p.Code)))
 		b := listed{
 			id: string(p.Code), name: strings.TrimSpace(string(name[:min(len(name), maxName)])), region: cmp.Or(p.Region, c.Region),
-			phone: p.Phone, node: c.Connected, official: p.ListedName(),
+			phone: p.Phone, node: c.Connected, official: p.ListedName(), began: p.Began,
 		}
 		if !casework.IsRegion(b.region) {
 			b.region = ""

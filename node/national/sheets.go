@@ -26,8 +26,12 @@ var (
 	provinceHeading = describe("province", "Provinsi", "Province",
 		"Provinsi tempat balai berada, bukan asal orangnya.", "The province where the balai stands, not where its people come from.")
 	stateHeading = describe("state", "Keadaan", "State",
-		"signed: ditandatangani kepala balainya. entered: dimasukkan balai lain dari tabelnya. flawed: angkanya tidak cocok, dan tidak dijumlah. missing: belum melapor.",
-		"signed: by its head. entered: by another balai, from its table. flawed: its figures do not add up, and are in no sum. missing: it has not reported.")
+		"signed: ditandatangani kepala balainya. entered: dimasukkan balai lain dari tabelnya."+
+			" flawed: angkanya tidak cocok, dan tidak dijumlah. missing: belum melapor."+
+			" before: belum memakai SERASI pada bulan itu.",
+		"signed: by its head. entered: by another balai, from its table."+
+			" flawed: its figures do not add up, and are in no sum. missing: it has not reported."+
+			" before: it did not use SERASI yet in that month.")
 	signerHeading   = describe("signer", "Penanda tangan", "Signer", "Kode balai yang menandatangani angka ini.", "The code of the balai that signed these figures.")
 	revisionHeading = describe("revision", "Versi", "Revision", "1 untuk laporan pertama; setiap ralat menambah satu.", "1 for the first report; each correction adds one.")
 	atHeading       = describe("at", "Dikirim", "Sent", "Tanggal angka ini dikirim, menurut UTC.", "The day on which these figures left, in UTC.")
@@ -108,7 +112,11 @@ func (b book) sheets(c Country) []report.Worksheet {
 		if one.Revision > 0 {
 			sent = []report.Cell{number(one.Revision), report.TextCell(one.At.UTC().Format(time.DateOnly))}
 		}
-		who := texts(month, casework.Place(one.Province), one.Region, one.Name, one.State, string(one.Signer))
+		state := one.State
+		if one.Before {
+			state = "before"
+		}
+		who := texts(month, casework.Place(one.Province), one.Region, one.Name, state, string(one.Signer))
 		balai.Rows = append(balai.Rows, slices.Concat(who, sent, b.figures(one.Figures)))
 	}
 	ofRoute := []described{fromHeading, toHeading, peopleHeading}

@@ -63,15 +63,15 @@ func (d dayNumber) day() casework.Day {
 }
 
 // firstUse returns the day of the first case, or else that of the first account. It is empty if it limits no report.
-func (s *session) firstUse() (first casework.Day, err error) {
-	switch entered := s.firstEntry(); entered {
+func firstUse(tx casework.Tx, entered dayNumber, zone *time.Location) (first casework.Day, err error) {
+	switch entered {
 	case longAgo:
 		return "", nil
 	case 0:
 	default:
 		return entered.day(), nil
 	}
-	users, err := stored.Rows[casework.User](s.tx, table.Users, casework.NodeOwner)
+	users, err := stored.Rows[casework.User](tx, table.Users, casework.NodeOwner)
 	if len(users) == 0 {
 		return "", err
 	}
@@ -79,7 +79,7 @@ func (s *session) firstUse() (first casework.Day, err error) {
 	if oldest.Created.IsZero() {
 		return "", err
 	}
-	return casework.DayOf(oldest.Created.In(s.zone)), err
+	return casework.DayOf(oldest.Created.In(zone)), err
 }
 
 // firstCompleteDay returns the first day of the first month that was declared complete, or else used.
@@ -112,7 +112,7 @@ func (s *session) beganAfter(p period) (casework.Day, error) {
 	if was != nil {
 		return was.Report.Began, nil
 	}
-	used, err := s.firstUse()
+	used, err := firstUse(s.tx, s.firstEntry(), s.zone)
 	if err != nil || used <= casework.DayOf(p.from) {
 		return "", err
 	}
@@ -162,6 +162,42 @@ func (svc *Service) IsBefore(ctx context.Context, tx casework.Tx, period Period)
 		return err
 	})
 	return isBefore, err
+}
+
+// Beginning returns the first day of the first month that has a report, or "" if every month has one. It asks no permission.
+// It is for work in the background, so it never begins to read all cases: isKnown is false until they are in memory.
+func (svc *Service) Beginning(ctx context.Context) (first casework.Day, isKnown bool, err error) {
+	entered, isLoaded := svc.memory.firstEntryAsLastRead()
+	if !isLoaded {
+		return "", false, nil
+	}
+	err = svc.cfg.Plain(func(tx casework.Tx) error {
+		if entered == 0 { // the first cases may have come since
+			err := svc.counting(ctx, tx, MonthOf(svc.cfg.Now()), func(s *session) error {
+				entered = s.firstEntry()
+				return nil
+			})
+			if err != nil {
+				return err
+			}
+		}
+		used, err := firstUse(tx, entered, svc.cfg.Zone)
+		if err != nil {
+			return err
+		}
+		first, err = firstCompleteDay(tx, used)
+		return err
+	})
+	if err != nil || first == "" {
+		return "", err == nil, err
+	}
+	return casework.Day(MonthOf(first.In(time.UTC)) + "-01"), true, nil
+}
+
+func (m *memory) firstEntryAsLastRead() (entered dayNumber, isLoaded bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.firstEntry(), m.moment != 0
 }
 
 // CountsFrom returns the first month of a quarter or a year that is counted, if that is not its first.

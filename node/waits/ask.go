@@ -155,7 +155,7 @@ func (x *Index) candidates(tx *casework.Reader, by casework.Actor, q ErrandQuery
 	case q.Kind == ToClass:
 		list = x.eachUnclassed()
 	default:
-		list = x.forWhom(by)
+		list = slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return x.isUnsignable(tx, f) })
 	}
 	if q.Kind != "" && q.Kind != InboundEmergency { // shown gives that kind
 		list = slices.DeleteFunc(list, func(f candidate) bool { return f.Kind != q.Kind && f.watch == nil })

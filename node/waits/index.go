@@ -47,6 +47,8 @@ type Index struct {
 	reading sync.Mutex // held by the one who reads the store
 	likes   likeWaits
 
+	reports Reports // nil: no month lies before the balai began
+
 	monthSigned atomic.Bool // signed must be read again
 
 	mu     sync.Mutex // guards those below

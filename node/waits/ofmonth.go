@@ -1,12 +1,14 @@
 package waits
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/report"
 )
 
 // MonthToSign is the kind of an Errand for a month that has ended and whose report is not signed.
@@ -58,4 +60,22 @@ func (x *Index) ofMonths(now time.Time) (list []Wait) {
 		})
 	}
 	return list
+}
+
+// Reports say which periods lie before the balai began with SERASI. A report.Service is one.
+type Reports interface {
+	IsBefore(ctx context.Context, tx casework.Tx, period report.Period) (bool, error)
+}
+
+// UseReports keeps the months that cannot be signed off the head's list. Call it before anybody asks the index.
+func (x *Index) UseReports(r Reports) { x.reports = r }
+
+// isUnsignable reports whether f asks for a signature that the report would refuse. If the report cannot be
+// counted, the task stays: its page then says what is wrong.
+func (x *Index) isUnsignable(tx casework.Tx, f candidate) bool {
+	if f.Kind != MonthToSign || x.reports == nil {
+		return false
+	}
+	isBefore, err := x.reports.IsBefore(context.Background(), tx, report.Period(f.Words))
+	return err == nil && isBefore
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node"
 	"serasi/node/access"
@@ -14,6 +15,7 @@ import (
 	"serasi/node/national"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/node/waits"
 )
 
 func signJanuary(b *nodetest.Balai, people int) {
@@ -31,6 +33,36 @@ func admitInJanuary(b *nodetest.Balai, people int) {
 		table += name + strings.Repeat("wan", people%3) + ";P;05-12-2025;5\n"
 	}
 	b.RunImport(b.Upload(table))
+}
+
+func TestAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere(t *testing.T) {
+	virtual.Test(t, testAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere)
+}
+
+func testAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "GWA")
+	srk, gwa := c.Of("SRK"), c.Of("GWA")
+	now := srk.Now().In(time.FixedZone("WIB", 7*3600))
+	lastDay := now.AddDate(0, 0, -now.Day())
+	lastMonth := lastDay.Format("2006-01")
+	srk.Open("Rizal", map[string]any{"at": lastDay})
+	expect := func(isBefore bool) {
+		t.Helper()
+		var tasks waits.Errands
+		srk.Must("head", http.MethodGet, "/errands?kind="+waits.MonthToSign, nil, &tasks)
+		if isAsked := len(tasks.Items) > 0; isAsked == isBefore {
+			t.Errorf("the month is before SERASI: %t, and the head has the tasks %+v", isBefore, tasks.Items)
+		}
+		c.WaitFor("the other balai to know when SRK began", func() bool {
+			var country national.Country
+			gwa.Must("head", http.MethodGet, "/national/"+lastMonth, nil, &country)
+			line, _ := casework.First(country.Balai, func(b national.CountryBalai) bool { return b.ID == "SRK" })
+			return line.State == national.Missing && line.Before == isBefore
+		})
+	}
+	expect(true)
+	srk.CountFrom(lastMonth)
+	expect(false)
 }
 
 // GWA is carried, and SEWA holds no cases.

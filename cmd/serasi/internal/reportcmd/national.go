@@ -50,7 +50,11 @@ func (a Commands) showBalai(v any, balai []client.CountryBalai, total map[string
 	}
 	var rows [][]string
 	for _, b := range balai {
-		rows = append(rows, append([]string{b.Name, states[b.State], b.Signer, format.IfPositive(b.Revision)}, flowTexts(b.Figures)...))
+		state := states[b.State]
+		if b.Before {
+			state = a.T("sebelum SERASI", "before SERASI")
+		}
+		rows = append(rows, append([]string{b.Name, state, b.Signer, format.IfPositive(b.Revision)}, flowTexts(b.Figures)...))
 	}
 	if len(total) > 0 {
 		rows = append(rows, append([]string{a.T("JUMLAH", "TOTAL"), "", "", ""}, flowTexts(total)...))
