@@ -74,9 +74,10 @@ func (svc *Service) Ticket(ctx context.Context, by casework.Actor, id TicketID) 
 	return stored.UnlessFailed(f, err)
 }
 
-// A Query asks for the visits of a day, in the order of their numbers.
+// A Query asks for the visits of a day or a month, in the order of their numbers.
 type Query struct {
 	Day    casework.Day // empty: today
+	Month  string       // such as 2026-11, in place of Day
 	Desk   string       // empty: all
 	State  State        // empty: all
 	Cursor string       // Next of the page before
@@ -87,11 +88,14 @@ type Query struct {
 func (svc *Service) matching(tx casework.Tx, q Query) (list []Ticket, counts map[State]int, err error) {
 	var f casework.Checker
 	f.Day("day", q.Day)
+	if q.Month != "" && !casework.Day(q.Month+"-01").Valid() {
+		f.Addf("month", "is not a month such as 2026-11")
+	}
 	f.OneOfOrEmpty("state", string(q.State), casework.StringsOf(States...)...)
 	if err := casework.Faulty(f...); err != nil {
 		return nil, nil, err
 	}
-	list, err = stored.WithPrefix[Ticket](tx, table.Tickets, casework.NodeOwner, string(cmp.Or(q.Day, svc.cfg.Today())))
+	list, err = stored.WithPrefix[Ticket](tx, table.Tickets, casework.NodeOwner, cmp.Or(q.Month, string(q.Day), string(svc.cfg.Today())))
 	list = slices.DeleteFunc(list, func(t Ticket) bool { return q.Desk != "" && t.Desk != q.Desk })
 	counts = map[State]int{}
 	for _, t := range list {

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
@@ -16,6 +18,20 @@ import (
 
 // visitsFigure counts the visits in the monthly report. With a dot and an end it counts those that ended so.
 const visitsFigure = "counter"
+
+// QueryBehind returns the query for the visits that a figure of a month's report counts. ok is false for
+// any other figure or period, and once visits of that month may have been deleted.
+func QueryBehind(figure, month string, today casework.Day) (q Query, ok bool) {
+	end, isEnd := strings.CutPrefix(figure, visitsFigure+".")
+	first := casework.Day(month + "-01")
+	switch {
+	case !first.Valid() || first < firstKeptDay(today):
+		return q, false
+	case isEnd:
+		return Query{Month: month, State: State(end)}, slices.Contains(Ends, State(end))
+	}
+	return Query{Month: month}, figure == visitsFigure
+}
 
 // A DeskMonth sums up the visits of one month that ended at a desk.
 type DeskMonth struct {

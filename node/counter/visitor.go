@@ -99,10 +99,14 @@ func saveVisitor(tx casework.Tx, id TicketID, row visitorRow) error {
 	return tx.Put(table.Visitors, id.owner(), string(id), row)
 }
 
+func firstKeptDay(today casework.Day) casework.Day {
+	return casework.Day(monthOf(today) + "-01").Months(-1)
+}
+
 // Sweep destroys the ended visits from before last month. Their sums stay. It goes by whole months
 // because each shredding rewrites all keys of the store.
 func (svc *Service) Sweep(ctx context.Context) error {
-	firstKept := casework.Day(monthOf(svc.cfg.Today()) + "-01").Months(-1)
+	firstKept := firstKeptDay(svc.cfg.Today())
 	var old []Ticket
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
 		old, err = rowsBetween[Ticket](tx, table.Tickets, "", string(firstKept))

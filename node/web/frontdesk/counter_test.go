@@ -2,6 +2,7 @@ package frontdesk_test
 
 import (
 	"context"
+	"html"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -11,6 +12,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/report"
 	"serasi/node/request"
@@ -35,6 +37,34 @@ func TestTheThreeWaysOnCountInTheMonth(t *testing.T) {
 	for _, code := range []string{"counter.informed", "counter.served", "counter.referred", "asked.pemberdayaan", "referred.pemberdayaan"} {
 		if f := month.Figure(code); f.Value != 1 {
 			t.Errorf("the report has %+v", f)
+		}
+	}
+}
+
+func TestTheVisitsOfTheReportOpenTheirList(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Supervisor)
+	for _, end := range []string{"informed", "served", "served"} {
+		w.Post("/loket", "need", "tongkat", "state", end)
+	}
+	month := w.Get("/laporan/2026-11?semua=1")
+	for filter, want := range map[string]int{"": 3, "&keadaan=informed": 1, "&keadaan=served": 2} {
+		path := "/loket/nomor?bulan=2026-11" + filter
+		if !strings.Contains(month.HTML, `href="`+html.EscapeString(path)+`"`) {
+			t.Errorf("the report does not link to %s", path)
+		}
+		if got := strings.Count(w.Get(path).HTML, `href="/loket/nomor/2026-11-`); got != want {
+			t.Errorf("%s lists %d visits, want %d", path, got, want)
+		}
+	}
+	if strings.Contains(w.Get("/loket/nomor?bulan=2026-10").HTML, firstTicket) {
+		t.Error("October lists a visit of November")
+	}
+	if strings.Contains(w.Get("/laporan/2026-Q4?semua=1").HTML, "/loket/nomor?") {
+		t.Error("a quarter links to the visits of a month")
+	}
+	for month, want := range map[string]bool{"2026-10": true, "2026-09": false} {
+		if _, got := counter.QueryBehind("counter", month, "2026-11-22"); got != want {
+			t.Errorf("the visits of %s are kept: %t", month, got)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/counter"
+	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
@@ -170,10 +171,14 @@ func (v *visit) ticketsPage() error {
 	}
 	q := counter.Query{
 		Day:    casework.Day(f.Date("day")),
+		Month:  v.Query("bulan"),
 		Desk:   f.Value("meja"),
 		State:  counter.State(v.Query("keadaan")),
 		Cursor: v.Query("dari"),
 		Limit:  web.PerPage,
+	}
+	if q.Month != "" && len(report.Month(q.Month).Check()) > 0 {
+		return web.ErrNoPage
 	}
 	if v.WantsTable() {
 		return v.TakeAway(v.counter.TicketTable(v.Ctx, v.By, q, v.Lang))
@@ -185,6 +190,21 @@ func (v *visit) ticketsPage() error {
 	desks, err := v.counter.Desks(v.Ctx, v.By)
 	options := web.WithBlank(v.T("counter.all"), sliceutil.Map(desks.Desks, deskOption))
 	return v.Present(err, ui.PageProps{Title: v.T("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
+}
+
+func (v *visit) ticketsHeading(q counter.Query) string {
+	if q.Month != "" {
+		return format.MonthName(v.Ctx, report.Month(q.Month))
+	}
+	return words.Day(v.Ctx, q.Day.In(v.Zone))
+}
+
+// ticketTitle names the day in the list of a month, because the numbers begin anew each day.
+func (v *visit) ticketTitle(q counter.Query, t counter.Ticket) string {
+	if q.Month != "" {
+		return words.Dotted(t.Number, words.Day(v.Ctx, t.Day.In(v.Zone)))
+	}
+	return t.Number
 }
 
 func (v *visit) ticketChips(q counter.Query, counts map[counter.State]int) []ui.NavItem {

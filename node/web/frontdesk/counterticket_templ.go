@@ -649,14 +649,14 @@ func ticketsBody(v *visit, f *ui.Form, q counter.Query, page casework.Page[count
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.Line(t.Number, v.ticketLine(t)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var24), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Line(v.ticketTitle(q, t.Ticket), v.ticketLine(t)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var24), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.LineGroup(words.Day(ctx, q.Day.In(v.Zone)), ui.GroupProps{Empty: v.T("counter.list.empty")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.LineGroup(v.ticketsHeading(q), ui.GroupProps{Empty: v.T("counter.list.empty")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -2,11 +2,14 @@ package reports
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/counter"
 	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
@@ -20,6 +23,8 @@ import (
 type monthPage struct {
 	report.Comparison
 	unfolded bool // for printing: every chapter is open, with the numbers and units of the form
+
+	isCurrent bool // it is neither an earlier revision nor the version for outsiders
 }
 
 func (v *visit) reportPage() (err error) {
@@ -30,12 +35,31 @@ func (v *visit) reportPage() (err error) {
 	if v.Query("untuk") == "luar" {
 		p.Report, err = v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), true)
 	} else {
+		p.isCurrent = true
 		p.Comparison, err = v.reports.Compare(v.Ctx, v.By, parts.MonthInPath(v.Visit))
 	}
 	if err != nil {
 		return err
 	}
 	return v.Show(ui.PageProps{Title: v.reportTitle(p.Report.Month), OwnHead: true}, reportBody(v, p))
+}
+
+// listBehind returns the address of a list of what a figure counts, or "".
+func (v *visit) listBehind(p monthPage, f report.Figure) string {
+	if f.List && (f.Value > 0 || !whole(v.Ctx, f.Code)) {
+		return behindPath(p.Report.Month, f.Code)
+	}
+	q, isListed := counter.QueryBehind(f.Code, string(p.Report.Month), v.Today())
+	// The counter lists its visits as they stand today, and not as they were signed.
+	hasChanged := slices.ContainsFunc(p.Report.Corrections, func(c report.Correction) bool { return c.Code == f.Code })
+	if !isListed || f.Value == 0 || hasChanged || !p.isCurrent || !v.May(access.ServeCounter) {
+		return ""
+	}
+	query := url.Values{"bulan": {q.Month}}
+	if q.State != "" {
+		query.Set("keadaan", string(q.State))
+	}
+	return "/loket/nomor?" + query.Encode()
 }
 
 func (p monthPage) compares() bool { return p.Before.Month != "" && !p.Before.Before }
