@@ -24,13 +24,13 @@ func (s StaffAssignment) memberAt(place Workplace) TeamMember {
 	return m
 }
 
-// assignedMembers returns the staff of a person's house and courses, or only one account of them.
-func assignedMembers(tx casework.Tx, id casework.CaseID, only casework.UserID) (members []TeamMember, _ error) {
+// assignedMembers returns the staff of a person's house and courses, or only one account of them. See coursesOfCase for day.
+func assignedMembers(tx casework.Tx, id casework.CaseID, only casework.UserID, day casework.Day) (members []TeamMember, _ error) {
 	if last, err := tx.Last(table.Assignments, casework.NodeOwner); last == "" || id == "" {
 		return nil, err
 	}
 	house, err1 := houseOfCase(tx, id)
-	places, err2 := coursesOfCase(tx, id)
+	places, err2 := coursesOfCase(tx, id, day)
 	if err := cmp.Or(err1, err2); err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func assignedMembers(tx casework.Tx, id casework.CaseID, only casework.UserID) (
 // MemberAmong says which counts.
 func TeamOf(tx casework.Tx, id casework.CaseID) ([]TeamMember, error) {
 	added, err1 := stored.Rows[TeamMember](tx, table.Teams, id)
-	assigned, err2 := assignedMembers(tx, id, "")
+	assigned, err2 := assignedMembers(tx, id, "", "")
 	return append(added, assigned...), cmp.Or(err1, err2)
 }
 
@@ -95,7 +95,7 @@ func (g Gate) MemberOf(tx casework.Tx, by casework.Actor, id casework.CaseID) (_
 	}
 	if err == nil && ProfessionOf(by.Roles) != "" {
 		var assigned []TeamMember
-		assigned, err = assignedMembers(tx, id, by.User)
+		assigned, err = assignedMembers(tx, id, by.User, by.AttendanceDay)
 		lacksRole := func(m TeamMember) bool { return !slices.Contains(by.Roles, casework.Role(m.As)) }
 		places = append(places, slices.DeleteFunc(assigned, lacksRole)...)
 	}

@@ -117,11 +117,13 @@ func houseOfCase(tx casework.Tx, id casework.CaseID) (care.ID, error) {
 	return "", err
 }
 
-// coursesOfCase returns the courses of this balai in which a person in its care has no result yet.
-func coursesOfCase(tx casework.Tx, id casework.CaseID) (courses []care.ID, _ error) {
+// coursesOfCase returns the courses of this balai in which a person in its care has no result yet,
+// or took part on day. day may be empty.
+func coursesOfCase(tx casework.Tx, id casework.CaseID, day casework.Day) (courses []care.ID, _ error) {
 	provisions, err := stored.Rows[care.Record[care.Provision]](tx, table.Provisions, id)
 	for _, p := range care.CurrentProvisions(provisions) {
-		if p.Data.Course == "" || p.Data.State != care.TrainingAttended {
+		takesPart := p.Data.State == care.TrainingAttended || day != "" && p.Data.TakesPartOn(day)
+		if p.Data.Course == "" || !takesPart {
 			continue
 		}
 		enrolled, failed := stored.Row[casework.CaseID](tx, table.Enrolments, casework.NodeOwner, p.Data.Course+"/"+p.ID)

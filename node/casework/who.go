@@ -83,6 +83,10 @@ type Actor struct {
 	TakesBack bool // set by a use case that stops something, which no suspension may refuse
 	FromField bool // files what was entered on a phone: it keeps its date, and follows a case that has left since
 	OnlyAdds  bool // set by a use case that adds to a case and gives nothing of it back
+
+	// AttendanceDay is set by the use cases of a course's attendance list. Whoever took part on that day is
+	// still a participant for them, whatever their result since.
+	AttendanceDay Day
 }
 
 // Lacks returns the secrecy groups that a may not see.

@@ -1,6 +1,10 @@
 package care
 
-import "serasi/node/casework"
+import (
+	"cmp"
+
+	"serasi/node/casework"
+)
 
 // TrainingAttended is the state of a training that has no result yet.
 const TrainingAttended = "mengikuti"
@@ -39,4 +43,9 @@ type CourseDetails struct {
 	Places     int          `json:"places"`
 	Instructor string       `json:"instructor,omitempty"`
 	Cancelled  bool         `json:"cancelled,omitempty"`
+}
+
+// TakesPartOn is true from the day of the enrolment in a course to the day of the result.
+func (p Provision) TakesPartOn(day casework.Day) bool {
+	return p.Asked <= day && (p.State == TrainingAttended || day <= cmp.Or(p.Passed, p.Since))
 }

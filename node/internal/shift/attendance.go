@@ -93,7 +93,7 @@ func (r request) addParticipant(to *class, id casework.CaseID) error {
 	provisions, err := stored.Rows[care.Record[care.Provision]](r.tx, table.Provisions, id)
 	day := to.service.Day
 	place, attends := casework.First(care.CurrentProvisions(provisions), func(p care.Record[care.Provision]) bool {
-		return p.Data.Course == to.course.ID && takesPartOn(p.Data, day)
+		return p.Data.Course == to.course.ID && p.Data.TakesPartOn(day)
 	})
 	hadCome := casework.DayOf(person.Case().Opened.In(r.base.Zone)) <= day
 	if attends && hadCome && (to.isOwn || slices.Contains(person.Components(), vocational)) {
@@ -105,9 +105,10 @@ func (r request) addParticipant(to *class, id casework.CaseID) error {
 	return err
 }
 
-// takesPartOn is true from the day of the enrolment to the day of the result.
-func takesPartOn(p care.Provision, day casework.Day) bool {
-	return p.Asked <= day && (p.State == care.TrainingAttended || day <= cmp.Or(p.Passed, p.Since))
+// forAttendanceOn gives the staff of a course that day's participants. class refuses a day that is not recent before it opens a case.
+func (s *Service) forAttendanceOn(by casework.Actor, day casework.Day) casework.Actor {
+	by.AttendanceDay = cmp.Or(day, s.base.Today())
+	return by
 }
 
 // wasAway is true from the day on which an absence began to the day before the return.
@@ -140,7 +141,7 @@ func (r request) recorded(id casework.CaseID, c class) (care.ID, error) {
 
 // Attendance returns the list of a course for a day; "" is today. The error is Invalid, NotFound or Forbidden.
 func (s *Service) Attendance(ctx context.Context, by casework.Actor, id care.ID, day casework.Day) (out AttendanceList, err error) {
-	err = s.read(ctx, by, ofAttendance, func(r request) error {
+	err = s.read(ctx, s.forAttendanceOn(by, day), ofAttendance, func(r request) error {
 		c, err := r.class(id, day)
 		out = AttendanceList{Name: c.course.Name, Day: c.service.Day, People: []Attendee{}}
 		for _, one := range c.people {
@@ -162,7 +163,7 @@ func itself(id casework.CaseID) casework.CaseID { return id }
 
 // RecordAttendance saves the whole list or nothing. The error is Invalid with the fields, NotFound or Forbidden.
 func (s *Service) RecordAttendance(ctx context.Context, by casework.Actor, id care.ID, in Attendance) error {
-	return s.write(ctx, by, ofAttendance, func(r request) error {
+	return s.write(ctx, s.forAttendanceOn(by, in.Day), ofAttendance, func(r request) error {
 		c, err := r.class(id, in.Day)
 		if err := cmp.Or(err, checkList("present", slices.Concat(in.Present, in.Absent), itself)); err != nil {
 			return err

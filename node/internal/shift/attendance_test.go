@@ -49,6 +49,11 @@ func TestAttendanceBelongsToItsCourseAndDay(t *testing.T) {
 		b.post("yanti", b.housePath("/roll-call"), object{"changes": []object{{"case": kasmin, "state": "rumah sakit"}}})
 		b.wantClass("gunawan", course, first.Plus(2), "Kasmin~ Rasmin Tukimin")
 		b.wantClass("worker", course, first, "Kasmin+ Paimin Rasmin+")
+		b.wantClass("gunawan", course, first, "Kasmin+ Paimin Rasmin+")
+		b.refuses(http.StatusUnprocessableEntity, "gunawan", path+"/attendance", shift.Attendance{Present: []casework.CaseID{paimin}})
+		b.post("gunawan", path+"/attendance", shift.Attendance{Day: first.Plus(1), Present: []casework.CaseID{paimin}})
+		b.wantClass("gunawan", course, first.Plus(1), "Kasmin Paimin+ Rasmin")
+		b.wantAccess(false, "gunawan", paimin)
 		b.refuses(http.StatusUnprocessableEntity, "worker", path+"/attendance", shift.Attendance{Day: first, Present: []casework.CaseID{late}})
 		b.post("worker", path+"/attendance", shift.Attendance{Day: first, Present: []casework.CaseID{kasmin, paimin, rasmin}})
 		b.wantClass("worker", course, first, "Kasmin+ Paimin+ Rasmin+")
@@ -57,5 +62,9 @@ func TestAttendanceBelongsToItsCourseAndDay(t *testing.T) {
 				b.t.Errorf("one day is recorded as %s", services)
 			}
 		}
+
+		b.daysLater(shift.PaperDays + 2)
+		tooLate := shift.Attendance{Day: first.Plus(1), Present: []casework.CaseID{paimin}}
+		b.refuses(http.StatusUnprocessableEntity, "gunawan", path+"/attendance", tooLate)
 	})
 }
