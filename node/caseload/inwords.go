@@ -80,16 +80,26 @@ func alertStillSaid(steps []casework.Step) string {
 // TakeAlertsFromWords gives their alert to the cases that arrived while this node ran 0.1.0. It
 // reads the cases once, at the first start after an upgrade.
 func (cs *Cases) TakeAlertsFromWords(ctx context.Context) error {
-	const doneRow = "alerts from words" // in Settings
+	mayLack := func(_ casework.Tx, c casework.Case) bool {
+		return c.From != "" && c.Alert == "" && c.State != casework.HandedOver
+	}
+	return upgradeCasesOnce(ctx, cs.cfg.Store, "alerts from words", mayLack, takeAlertFromWords)
+}
+
+// upgradeCasesOnce calls upgrade for the cases that wants accepts, unless doneRow in Settings says that this was done.
+func upgradeCasesOnce(
+	ctx context.Context, store casework.Store, doneRow string,
+	wants func(casework.Tx, casework.Case) bool, upgrade func(casework.Tx, casework.CaseID) error,
+) error {
 	var done bool
 	var ids []casework.CaseID
-	err := cs.cfg.Store.View(func(tx casework.Tx) error {
+	err := store.View(func(tx casework.Tx) error {
 		if _, err := tx.Get(table.Settings, casework.NodeOwner, doneRow, &done); done || err != nil {
 			return err
 		}
 		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 			var c casework.Case
-			if decode(&c) == nil && c.From != "" && c.Alert == "" && c.State != casework.HandedOver { // doctor tells of damage
+			if decode(&c) == nil && wants(tx, c) { // doctor tells of damage
 				ids = append(ids, c.ID)
 			}
 			return true, ctx.Err()
@@ -99,9 +109,9 @@ func (cs *Cases) TakeAlertsFromWords(ctx context.Context) error {
 		return err
 	}
 	for some := range slices.Chunk(ids, 100) {
-		err = errors.Join(err, cs.cfg.Store.Update(ctx, func(tx casework.Tx) (err error) {
+		err = errors.Join(err, store.Update(ctx, func(tx casework.Tx) (err error) {
 			for _, id := range some {
-				err = errors.Join(err, takeAlertFromWords(tx, id))
+				err = errors.Join(err, upgrade(tx, id))
 			}
 			return err
 		}))
@@ -109,7 +119,7 @@ func (cs *Cases) TakeAlertsFromWords(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Settings, casework.NodeOwner, doneRow, true) })
+	return store.Update(ctx, func(tx casework.Tx) error { return tx.Put(table.Settings, casework.NodeOwner, doneRow, true) })
 }
 
 // takeAlertFromWords leaves the revision: the file says nothing new, and may be on offer.

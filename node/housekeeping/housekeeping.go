@@ -99,6 +99,7 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
 	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))
+	h.report(ctx, "the number of an old register may stand in a note only", caseload.TakeFormerNumbersFromNotes(ctx, h.Cases))
 	if <-started; ctx.Err() != nil {
 		return
 	}

@@ -60,6 +60,7 @@ var _ = settings(
 var _ = settings(
 	Setting{ID: "bed nights", Row: "bool"},
 	Setting{ID: "alerts from words", Row: "bool"},
+	Setting{ID: "former numbers from notes", Row: "bool"},
 	Setting{ID: "old facts raised", Row: "bool"},
 	Setting{ID: "claims under cases", Row: "bool"},
 )

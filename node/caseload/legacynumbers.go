@@ -1,0 +1,83 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// formerNumberLead begins the line of an import's note that has the number in the old register. Releases
+// up to 0.5 stored the number only there.
+const formerNumberLead = "Nomor lama: "
+
+// TakeFormerNumbersFromNotes gives the cases that an earlier release imported their Case.FormerNumber. It reads
+// the cases once, at the first start after an upgrade, and leaves their revision: the file says nothing new.
+func TakeFormerNumbersFromNotes(ctx context.Context, cs *Cases) error {
+	wants := func(tx casework.Tx, c casework.Case) bool {
+		number, err := formerNumberInNote(tx, c)
+		return err == nil && number != "" // doctor tells of damage
+	}
+	return upgradeCasesOnce(ctx, cs.cfg.Store, "former numbers from notes", wants, func(tx casework.Tx, id casework.CaseID) error {
+		f, err := cs.loadCase(tx, id, "")
+		if errors.Is(err, casework.NotFound) { // erased meanwhile
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		number, err := formerNumberInNote(tx, f.c)
+		if err != nil || number == "" {
+			return err
+		}
+		f.c.FormerNumber = number
+		p, err := casework.PersonOf(tx, f.c)
+		if err != nil {
+			return err
+		}
+		f.indexAfterCommit(casework.EntryOf(f.c, p))
+		return put(tx, table.Cases, id, string(id), &f.c)
+	})
+}
+
+// formerNumberInNote returns "" if c has its number, or if the note of its import names none that all its readers may see.
+func formerNumberInNote(tx casework.Tx, c casework.Case) (string, error) {
+	if c.FormerNumber != "" || c.State == casework.HandedOver {
+		return "", nil
+	}
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
+	if err != nil {
+		return "", err
+	}
+	opening, wasImported := casework.First(steps, func(s casework.Step) bool {
+		return s.What == casework.WasOpened && s.Words == begunElsewhere
+	})
+	if !wasImported {
+		return "", nil
+	}
+	notes, err := stored.Rows[casework.Note](tx, table.Notes, c.ID)
+	if err != nil {
+		return "", err
+	}
+	importedAt, err := ImportedAt(tx, c, opening.Balai)
+	if err != nil {
+		return "", err
+	}
+	// The day of intake may have been corrected since, and a case from another balai lacks the time of its import.
+	note, _ := casework.First(notes, func(n casework.Note) bool {
+		return n.By == opening.By && !n.Confidential && (n.At.Equal(opening.At) || n.Written.Equal(importedAt))
+	})
+	for line := range strings.Lines(note.Text) {
+		if number, found := strings.CutPrefix(strings.TrimSpace(line), formerNumberLead); found {
+			var faults casework.Checker
+			faults.Text("number", number, casework.MaxValue)
+			if len(faults) == 0 {
+				return number, nil
+			}
+		}
+	}
+	return "", nil
+}
