@@ -52,11 +52,29 @@ func TestTheCountAgreesWithTheReport(t *testing.T) {
 	}
 }
 
+func TestClientsAreCountedByTheClusterOfTheirCategory(t *testing.T) {
+	w := newVillagers(t)
+	for i, category := range []string{"08", "08", "02", "09"} {
+		w.Rewrite(w.cases[i], func(c *casework.Case) { c.Cluster, c.PPKS = "", []string{category} })
+	}
+	got := map[string]float64{}
+	for _, row := range w.count("by=cluster").Rows {
+		got[row.Group.Value] = row.Total.Value
+	}
+	if want := map[string]float64{"lansia": 2, "anak": 1, "disabilitas": 1}; !maps.Equal(got, want) {
+		t.Errorf("the clusters have %v, want %v", got, want)
+	}
+}
+
 func TestTheQuestionsOfAPilotHaveRightAnswers(t *testing.T) {
 	w := newVillagers(t).withApplicant()
 	w.give(1, "2026-11-22", "kursi roda", 1_700_000)
 	stay := care.Stay{House: care.ID(w.NewID()), From: "2026-11-22"}
 	w.Put(table.Stays, string(w.cases[0].ID), w.NewID(), care.Record[care.Stay]{Data: stay})
+	w.Rewrite(w.cases[1], func(c *casework.Case) { c.FormerNumber, c.Cluster, c.PPKS = "018/PM/2025", "", []string{"08"} })
+	if got := namesOn(w.Get("/kasus?sort=name&cluster=lansia&former-number=018%2FPM%2F2025")); got != "Jumadi" {
+		t.Errorf("the former number and the cluster of its category find %q", got)
+	}
 	for filter, want := range map[string]string{
 		"house=*&admitted=..2026":           "Darmi",
 		"house=*&admitted=..2025":           "",
