@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.0adac98fdae3.css"
+	styleFile  = "/aset/app.c668131fbc6b.css"
 	scriptFile = "/aset/app.d55d055ab998.js"
 )
 
@@ -17,7 +17,7 @@ var PartFiles = map[string]string{
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
 	"country.css":       "/aset/app-country.6c3c302656b7.css",
-	"doses.css":         "/aset/app-doses.77c71bce2c8d.css",
+	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
 	"field.js":          "/aset/app-field.d29a3273ddb3.js",
 	"grid.css":          "/aset/app-grid.3d1e784079b9.css",
@@ -36,6 +36,7 @@ var PartFiles = map[string]string{
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
 	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
+	"scan.css":          "/aset/app-scan.c967612abfaa.css",
 	"selection.css":     "/aset/app-selection.0ab5cecfc0c5.css",
 	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
