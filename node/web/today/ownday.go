@@ -22,6 +22,7 @@ type ownDay struct {
 	idle    []caseload.Assisted
 	places  []access.Workplace
 	letters []letter.Dispatch
+	busyCut bool // somebody with a task is in no list
 
 	allPeople, allBusy, allTasks, allLetters int
 }
@@ -81,7 +82,9 @@ func (day *ownDay) addPeople(people []caseload.Assisted, hasRow map[casework.Cas
 	slices.SortStableFunc(day.atRisk, bySoonestTask)
 	slices.SortStableFunc(day.busy, bySoonestTask)
 	room -= len(day.atRisk) + len(idleAtRisk)
-	day.busy = sliceutil.Take(day.busy, max(room, leastOwnRows))
+	busyRows := max(room, leastOwnRows)
+	day.busyCut = len(day.busy) > busyRows
+	day.busy = sliceutil.Take(day.busy, busyRows)
 	day.idle = slices.Concat(idleAtRisk, sliceutil.Take(day.idle, max(room-len(day.busy), 0)))
 }
 

@@ -204,6 +204,11 @@ func (v *visit) mildCheckup() health.Checkup {
 	return c
 }
 
+// needsBanner is false for mild ailments, because the list of chores names each of them.
+func needsBanner(c health.Checkup) bool {
+	return c.Title != "" && (len(c.Ailments) == 0 || checkupKind(c) == ui.Bad)
+}
+
 // checkupKind is ui.Bad while a balai does not answer, and green only if nothing ails and the balai is ready.
 func checkupKind(c health.Checkup) string {
 	switch {

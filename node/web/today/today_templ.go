@@ -98,7 +98,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if node.Title != "" {
+		if needsBanner(node) {
 			templ_7745c5c3_Var3 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -405,7 +405,7 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if day.allBusy > len(day.atRisk)+len(day.busy) {
+		if day.busyCut {
 			templ_7745c5c3_Err = ui.More(paths.Assisted+"?saring=tugas", parts.WithCount(v.Visit, v.T("assist.busy"), day.allBusy)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
