@@ -38,6 +38,7 @@ func TestBackupsPage(t *testing.T) {
 	if a := w.Post("/cadangan"); !a.Has("Cadangan dibuat") || !a.Has("SRK-20261122T020000Z.age") {
 		t.Errorf("backing up: %d, and the new one is not listed", a.StatusCode)
 	}
+	w.SeeNone(w.Get("/cadangan"), "Yang perlu dilakukan")
 	c.BackupState.Return = &health.Return{At: webtest.Noon, Cases: 12, Missing: 2, Astray: 1}
 	if a := w.Get("/cadangan"); !a.Has("12 kasus dibandingkan") || !a.Has("2 kasus milik balai ini tidak ada di sini") || !a.Has("1 rujukan tidak dikenal") {
 		t.Error("what a return has lost is not told")

@@ -100,7 +100,7 @@ func (v *visit) watchPage() error {
 			counts = append(counts, v.N("watch.count."+string(c), n))
 		}
 	}
-	if n := sliceutil.Count(w.Balais, health.Watched.IsUnready); n > 0 {
+	if n := sliceutil.Count(w.Those(health.Well), health.Watched.IsUnready); n > 0 { // "of them" follows the well ones
 		counts = append(counts, v.N("readiness.unready.count", n))
 	}
 	p := v.watchProps(w)

@@ -158,6 +158,9 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 	if !b.Silent {
 		disk = ui.WatchCell{Text: fmt.Sprint(x.Disk, " %"), Kind: watchKinds[b.Finds("disk.", "store.")]}
 	}
+	if kind := watchKinds[b.Finds("disk.slow")]; kind != "" && !b.Silent { // a marked percentage would read as a full disk
+		disk = ui.WatchCell{Text: v.T("watch.disk.slow"), Note: disk.Text, Kind: kind}
+	}
 	return []ui.WatchCell{backup, disk, v.clockCell(b)}
 }
 

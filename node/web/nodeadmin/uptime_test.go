@@ -53,6 +53,26 @@ func TestAClockWithAFindingIsNotCalledRight(t *testing.T) {
 	}
 }
 
+func TestASlowDiskIsNotShownAsAFullOne(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	c.Cluster.Balais = c.Cluster.Balais[:1]
+	w.SeeNone(w.Get("/pantau"), ">Lambat<")
+	c.Cluster.Balais[0].Ailments[0].Code = "disk.slow"
+	w.See(w.Get("/pantau"), ">Lambat<")
+}
+
+func TestOnlyWellBalaiAreCountedAsUnready(t *testing.T) {
+	c := webtest.NewConsole()
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	for i := range c.Cluster.Balais {
+		c.Cluster.Balais[i].Ready = new(false)
+	}
+	w.See(w.Get("/pantau"), "35 normal, 35 di antaranya belum siap")
+}
+
 func TestDeclaringHoursAndMaintenance(t *testing.T) {
 	c := webtest.NewConsole()
 	w := webtest.New(t, forAdmin(c))
