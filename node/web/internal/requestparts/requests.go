@@ -2,6 +2,7 @@ package requestparts
 
 import (
 	"cmp"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/inbox"
@@ -40,7 +41,8 @@ func ItemLine(v *web.Visit, it inbox.Item) (title string, p ui.LineProps) {
 	if it.Sex == casework.NotYet {
 		it.Sex = ""
 	}
-	p = ui.LineProps{Href: it.Path, What: it.Words, Door: v.Code("inbox.door", it.Door), Late: taskparts.IsLate(v, it.Errand)}
+	p = ui.LineProps{Href: it.Path, Door: v.Code("inbox.door", it.Door), Late: taskparts.IsLate(v, it.Errand)}
+	p.What = words.Dotted(strings.Split(it.Words, "\n")...)
 	p.Note = words.Dotted(format.JoinNonEmpty(v.Code("sex", it.Sex), v.YearsOld(it.Age)), requestNumbers(v, it.Number, it.Askers))
 	p.DoorNote = cmp.Or(it.Party, v.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
 	switch {
