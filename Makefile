@@ -159,6 +159,12 @@ bench: build
 	$(PROGRAM) bench cases
 	$(PROGRAM) bench search
 
+## bench-peers: the same page's comparisons with etcd, PostgreSQL and restic. PEERS=-h lists the flags.
+.PHONY: bench-peers
+bench-peers: build
+	$(GO) build -o bin/sidebyside ./cmd/sidebyside
+	bin/sidebyside -serasi $(PROGRAM) $(PEERS)
+
 build:
 	$(GO) build -ldflags '$(LDFLAGS)' -o $(PROGRAM) ./cmd/serasi
 

@@ -247,7 +247,7 @@ var aside = map[string]string{
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
 		bench~transfer
 		bench~cheap bench~start
-		bench~list bench~house
+		bench~list bench~house bench~backup
 		bench~grow bench~national bench~tracing bench~staff bench~import bench~public bench~search config~check config~show custody~verify demo init join ledger~verify letter~roster officer~name officer~new officer~show officer~sign recover recovery~new recovery~show recovery~unlock
 		rejoin restore run version`,
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in sign-out second-factor token~list token~new token~revoke letter~verify support",

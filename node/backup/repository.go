@@ -24,6 +24,16 @@ const untestedName = ".untested"
 // One goroutine uses it at a time.
 type repository struct{ *folder.Folder }
 
+// AddDaily prunes and makes an untested daily backup, for a benchmark. No node may run on the folder.
+func AddDaily(ctx context.Context, f *folder.Folder, recipient string) error {
+	daily := repository{f}
+	if err := daily.prune(ctx, true); err != nil {
+		return err
+	}
+	_, err := daily.add(ctx, recipient, false)
+	return err
+}
+
 func (r repository) dir() string { return filepath.Join(r.Config.Dir, "backups") }
 
 func (r repository) nameOf(made time.Time) string {

@@ -14,6 +14,7 @@ import (
 const pageFilter = "status=open&column=disability"
 
 // pageLists reads the same pages twice as one reader. Only the first read of a day adds rows to the cases' trails.
+// The first pass ends early when its time is over.
 func (b Bench) pageLists(ctx context.Context, store casework.Store, lists *caselist.Service) error {
 	head := newWorker()
 	head.Roles = []casework.Role{casework.Head}
@@ -21,19 +22,23 @@ func (b Bench) pageLists(ctx context.Context, store casework.Store, lists *casel
 	if err != nil {
 		return err
 	}
-	for _, name := range []string{"page with a column, first read", "page with a column, again"} {
+	pages, deadline := listRounds, time.Now().Add(b.Each)
+	for pass, name := range []string{"page with a column, first read", "page with a column, again"} {
 		before, err := trailBytes(store)
 		if err != nil {
 			return err
 		}
 		var took []time.Duration
 		var page caselist.CaseList
-		for len(took) == 0 || len(took) < listRounds && page.Next != "" {
+		for len(took) == 0 || len(took) < pages && page.Next != "" {
 			began := time.Now()
 			if page, err = lists.List(ctx, head, q, page.Next, casework.English); err != nil {
 				return err
 			}
 			took = append(took, time.Since(began))
+			if pass == 0 && time.Now().After(deadline) {
+				pages = len(took)
+			}
 		}
 		after, err := trailBytes(store)
 		if err != nil {

@@ -22,6 +22,9 @@ const top = "../../.."
 // cliDir holds the packages of the command line.
 const cliDir = "cmd/serasi/internal/"
 
+// sideBySide calls etcd's API. It is no part of the program.
+const sideBySide = "cmd/sidebyside"
+
 // caseworkParts are the ground floor beside node/casework itself.
 var caseworkParts = []string{
 	"node/internal/copies",
@@ -47,8 +50,8 @@ var fences = map[string][]string{
 	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication"},
 	"github.com/hashicorp/memberlist":     {"federation"},
-	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace"}, // its exporter takes roots in no other form
-	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb"},
+	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace", sideBySide}, // its exporter takes roots in no other form
+	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb", sideBySide},
 	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
 	"github.com/prometheus/client_golang": {"node/health"},
 	"github.com/hashicorp/go-metrics":     {"node/health"},

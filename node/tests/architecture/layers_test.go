@@ -57,9 +57,9 @@ var protected = map[string][]string{
 	"federation/...": append([]string{"federation/..."}, runtimePackages...),
 }
 
-// standalone packages import nothing of ours. Other programs embed the client,
+// standalone packages import nothing of ours. Other programs embed the client, sidebyside measures any release,
 // and the checkers of reports and medicine charts must share no code with what they check.
-var standalone = []string{"node/client", "node/internal/simyear/truth", "node/internal/medchart/chartcheck"}
+var standalone = []string{"node/client", "node/internal/simyear/truth", "node/internal/medchart/chartcheck", sideBySide}
 
 // sharedByPages are the packages under node/web that any area of pages may import.
 var sharedByPages = []string{

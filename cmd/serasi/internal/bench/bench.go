@@ -31,7 +31,7 @@ func (a Commands) BenchCommand() *cobra.Command {
 			"opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
 		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing(),
-		a.benchList(),
+		a.benchList(), a.benchBackup(),
 		a.benchStart(), a.benchCheap(), a.benchHouse(), a.benchTransfer())
 }
 
