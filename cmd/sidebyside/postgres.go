@@ -66,8 +66,9 @@ func (s *session) startPostgres(ctx context.Context, program string) (*postgres,
 		return nil, err
 	}
 	bin := filepath.Dir(program)
+	// With SCRAM, connecting many clients would use up most of pgbench's time.
 	initdb := command(ctx, nil, filepath.Join(bin, "initdb"), "--pgdata=data", "--username=bench", "--pwfile=password",
-		"--auth=scram-sha-256", "--encoding=UTF8", "--locale=C")
+		"--auth=md5", "--encoding=UTF8", "--locale=C")
 	initdb.Dir, initdb.SysProcAttr.Credential = dir, owner
 	if _, err := output(initdb); err != nil {
 		return nil, fmt.Errorf("in %s, which the server's user must be able to reach: %w", dir, err)
