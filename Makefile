@@ -225,7 +225,7 @@ generate:
 
 ## fresh: fail if generated code is not what the generators write
 fresh: generate
-	git diff --exit-code -- '*.pb.go' '*_templ.go' node/web/static node/web/assets_gen.go node/web/handbook deploy/guide
+	git diff --exit-code -- '*.pb.go' '*_templ.go' node/web/static node/web/assets_gen.go node/web/handbook node/README.md deploy/guide
 
 ## vuln: known vulnerabilities in what is called, where the database can be reached.
 ## It is built first: go run hides its exit code, which tells findings from faults.

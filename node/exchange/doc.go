@@ -1,7 +1,5 @@
-// Package exchange imports people, partners, staff, houses, plans and documents from tables, and exports files:
-// it finds the rows in what package sheet has read, tries them, enters them with an undo, writes
-// worksheets that no spreadsheet damages, and packs a case as an archive that is readable without
-// this program.
+// Package exchange imports people, partners, staff, dormitories, plans and documents from spreadsheets, with a preview and
+// an undo, and exports workbooks and case archives that are readable without this program.
 //
 // What a column means is worked out in steps: headingsense.go reads a heading, meaning.go and neighbours.go hold it
 // against the cells and the other columns, and what stays doubtful becomes a question. signs.go looks for secrecy,

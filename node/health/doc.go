@@ -1,6 +1,6 @@
-// Package health evaluates a node's health checks. The features report facts; the engine judges them by a table
-// of checks, finds the root causes, and remembers when each began. Pages, command line, /healthz and metrics all
-// show the same checkup.
+// Package health evaluates the checks that serasi doctor and the monitoring page show, such as a full disk or a late
+// backup. The features report facts; the engine judges them by a table of checks, finds the root causes, and remembers
+// when each began. Pages, command line, /healthz and metrics all show the same checkup.
 //
 // A checkup also has the readiness list. A fault is reported when there is evidence of it; an item of that
 // list is open until there is evidence for it. "Everything works" needs both: no fault, and no open item.

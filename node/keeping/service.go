@@ -1,5 +1,5 @@
-// Package keeping continuously replicates an encrypted backup of this balai to two backup peers (keepers),
-// stores backups for other balai, and restores a lost node from its peers. DESIGN.md says who can do what.
+// Package keeping continuously replicates an encrypted backup of this balai to two backup peers, stores backups
+// for other balai, and restores a lost node from its peers. The code calls them keepers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch

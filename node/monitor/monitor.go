@@ -1,5 +1,5 @@
-// Package monitor collects a node's monitoring data. It gathers from all features the facts that package health
-// judges, and makes the status, the metrics and the diagnosis of a node that does not start.
+// Package monitor collects a node's status, its metrics and the input of its health checks. It gathers that input from all
+// features for package health, and also diagnoses a node that does not start.
 package monitor
 
 import (

@@ -1,5 +1,5 @@
-// Package peer is what a feature needs to know of the calls between balai: who is calling, how to fetch
-// something from another member, and how much each member may still store here.
+// Package peer gives features their view of calls between balai: who is calling, how to fetch something from another
+// member, and how much each member may still store here.
 //
 // The table of calls, with who may ask, size limits and costs, is in federation/rpc.
 package peer

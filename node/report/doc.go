@@ -1,4 +1,4 @@
-// Package report computes a balai's monthly report: the figures of form F12, the tables behind them, and the
+// Package report computes a balai's monthly report: its figures (form F12), the tables behind them, and the
 // cases that each figure counts. A month that the kepala balai has signed is frozen; what changes afterwards is
 // shown beside it, and can be signed as a correction. A quarter and a year are counted and signed in the same way.
 // ownwork.go decides which rows of a case count at this balai, and history.go which steps happened to the person.

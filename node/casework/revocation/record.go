@@ -1,5 +1,5 @@
 // Package revocation defines the one record of something that was taken away: an erasure, a withdrawn consent,
-// a restriction, new secrecy, ended access, a ban on contact, an opt-out from tracing, or an entry made in error.
+// a restriction, raised confidentiality, ended access, a ban on contact, an opt-out from tracing, or an entry made in error.
 //
 // Package wishes carries records to the other balai that hold something of a person. Package keeping carries
 // them to the backup peers, and back after a restore. A record that was heard and is not carried out yet is

@@ -1,5 +1,5 @@
-// Package table declares the tables of a node's store: whose their rows are, what they hold of a
-// person, how long they are kept, whether they travel, and what they revoke. The store refuses any other table,
+// Package table declares the tables of a node's database: who owns their rows, what personal data they hold, how long they
+// are kept, whether they move with a transferred case, and what they revoke. The store refuses any other table,
 // and a node does not start while a declaration asks for something that no room does (see package room).
 package table
 

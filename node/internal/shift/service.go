@@ -1,4 +1,4 @@
-// Package shift holds the use cases that staff do for a whole house or course: the roll call, the medicine round,
+// Package shift holds the use cases that staff do for a whole dormitory or course: the roll call, the medicine round,
 // daily notes and attendance.
 //
 // It adds no right. Each case passes the access check by itself, and caseload.AssistedCase applies the rules of one case.

@@ -1,34 +1,65 @@
 package architecture_test
 
 import (
-	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
+func readDocument(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(top, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
 func TestTheArchitecturePageIsCurrent(t *testing.T) {
-	tree := os.DirFS("../../..")
-	page, err := fs.ReadFile(tree, "deploy/guide/development/architecture.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	entries, err := fs.ReadDir(tree, "node")
-	if err != nil {
-		t.Fatal(err)
-	}
-	diagram := strings.Fields(strings.Split(string(page), "```")[1])
-	for _, entry := range entries {
-		if entry.IsDir() && !slices.Contains(diagram, entry.Name()) {
-			t.Errorf("the diagram lacks node/%s", entry.Name())
+	page := readDocument(t, "deploy/guide/development/architecture.md")
+	diagram := strings.Split(page, "```")[1]
+	for _, area := range areas {
+		if !strings.Contains(diagram, area.name) {
+			t.Errorf("the diagram lacks the area %s", area.name)
 		}
 	}
+	page += readDocument(t, "deploy/guide/development/features.md")
 	paths := regexp.MustCompile("`((?:node|cmd|federation|replication)/[a-z0-9_./-]+)`")
-	for _, path := range paths.FindAllStringSubmatch(string(page), -1) {
-		if _, err := fs.Stat(tree, path[1]); err != nil {
-			t.Errorf("the page names a path that is gone: %v", err)
+	for _, path := range paths.FindAllStringSubmatch(page, -1) {
+		if _, err := os.Stat(filepath.Join(top, path[1])); err != nil {
+			t.Errorf("architecture.md or features.md names a path that is gone: %v", err)
+		}
+	}
+}
+
+func TestTheReadmeAndTheChangelogStayShort(t *testing.T) {
+	if lines := strings.Count(readDocument(t, "README.md"), "\n"); lines > 110 {
+		t.Errorf("README.md has %d lines, and may have 110: move something to the guide", lines)
+	}
+	for line := range strings.Lines(readDocument(t, "CHANGELOG.md")) {
+		if words := len(strings.Fields(strings.ReplaceAll(strings.TrimPrefix(line, "- "), "|", ""))); words > 45 {
+			t.Errorf("a point of the changelog has %d words, and may have 45: %s", words, line)
+		}
+	}
+}
+
+func TestEachReleaseHasItsSectionsInOneOrder(t *testing.T) {
+	order := regexp.MustCompile(`^(Leaks closed;)?(Corrected results;)?To do;(Stricter;)?(Deprecated;)?(Also new[^;]*;)*$`)
+	heading := regexp.MustCompile(`(?m)^### (.+)$`)
+	for _, release := range strings.Split(readDocument(t, "CHANGELOG.md"), "\n## ")[1:] {
+		number, _, _ := strings.Cut(release, " ")
+		highlights, _, _ := strings.Cut(release, "\n### ")
+		if n := strings.Count(highlights, "\n- "); n < 1 || n > 10 {
+			t.Errorf("release %s opens with %d highlights, and needs one to ten", number, n)
+		}
+		var sections strings.Builder
+		for _, found := range heading.FindAllStringSubmatch(release, -1) {
+			sections.WriteString(found[1] + ";")
+		}
+		if !order.MatchString(sections.String()) {
+			t.Errorf("release %s has the sections %s, which do not match %s", number, &sections, order)
 		}
 	}
 }

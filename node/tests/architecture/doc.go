@@ -2,4 +2,4 @@
 // Its tests only read the source, so they run without building the program.
 package architecture
 
-//go:generate go test -run ^TestLimitsPageIsCurrent$ . -update
+//go:generate go test -run ^Test(LimitsPage|PackageList)IsCurrent$ . -update

@@ -1,4 +1,4 @@
-// Package houses serves the shift of a house, attendance lists, and the assignment of staff to houses and courses.
+// Package houses serves a dormitory's shift page, attendance lists, and the assignment of staff to dormitories and courses.
 package houses
 
 import (

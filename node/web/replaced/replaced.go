@@ -1,4 +1,4 @@
-// Package replaced is the page that lists what was written on a machine whose balai was restored elsewhere.
+// Package replaced serves the page that lists what was written on an old server after its balai was restored on another.
 package replaced
 
 import (

@@ -1,4 +1,4 @@
-// Package requests serves the inbox, and requests and complaints from home at both ports.
+// Package requests serves the inbox, and the pages on which the public sends requests and complaints and staff answer them.
 package requests
 
 import (

@@ -1,4 +1,4 @@
-// Package changes carries what is written in a case after its file was packed to the other balai.
+// Package changes sends the other balai the entries that are written in a case after its file was packed for a transfer.
 //
 // One exchange serves both directions, from the acceptance on and after the end. It needs no ledger majority:
 //

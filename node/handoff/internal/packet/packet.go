@@ -1,4 +1,4 @@
-// Package packet encodes case files and addenda as packets, and stores them plain or encrypted for another balai.
+// Package packet encodes case files and later additions for a transfer, and stores them plain or encrypted.
 package packet
 
 import (

@@ -1,4 +1,5 @@
-// Package protective tells the other balai of a person's stop, confidentiality and danger.
+// Package protective tells the other balai of a transfer when the person withdraws consent, or the case becomes restricted,
+// confidential or marked as in danger.
 package protective
 
 import (

@@ -1,4 +1,4 @@
-// Command outline draws the outline of Indonesia for the console's map: one path
+// Command outline draws the outline of Indonesia for the map of balai. It is one path
 // of whole numbers, from the public-domain Natural Earth as the npm package
 // world-atlas has it. The path is committed; run this again only for a new map:
 //

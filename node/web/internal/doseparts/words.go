@@ -1,4 +1,4 @@
-// Package doseparts has what the round of a house and the pages of a case both show of a medicine chart.
+// Package doseparts has what a dormitory's medicine round and the pages of a case both show of a medicine chart.
 package doseparts
 
 import (

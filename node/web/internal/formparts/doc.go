@@ -1,2 +1,2 @@
-// Package formparts draws the questions of an assessment form and reads their answers.
+// Package formparts renders the questions of an assessment form and reads their answers.
 package formparts

@@ -1,4 +1,4 @@
-// Package nextstep works out the next step of a case, and draws its form in place.
+// Package nextstep works out the next step of a case, and renders its form on the case's page.
 package nextstep
 
 import (

@@ -1,2 +1,2 @@
-// Package requestparts has what several areas show of requests from home and their codes.
+// Package requestparts has what several areas show of requests from the public and their access codes.
 package requestparts
