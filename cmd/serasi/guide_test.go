@@ -74,7 +74,7 @@ func untrue(line string) string {
 // the README and of the alerts exists, with those flags.
 func TestEveryPrintedCommandExists(t *testing.T) {
 	count := 0
-	paths := []string{"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md"}
+	paths := []string{"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md", "deploy/guide/operators/trial.md"}
 	for _, pair := range guidePages {
 		paths = append(paths, pair[0], pair[1])
 	}

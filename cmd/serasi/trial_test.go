@@ -17,31 +17,31 @@ import (
 	"serasi/node/nodetest/wait"
 )
 
-// The README's federation of one's own works as typed: its very lines lead to a case
+// The guide's federation of one's own works as typed: its very lines lead to a case
 // that another balai is responsible for. Whoever sits at the terminal only answers.
-func TestReadmeFederation(t *testing.T) {
+func TestTrialFederation(t *testing.T) {
 	t.Parallel()
 	laptop := &typist{t: t, dir: t.TempDir()}
-	typeReadme(t, laptop, laptop)
+	typeTrial(t, laptop, laptop)
 }
 
 // The same lines work on two servers that share nothing but a cable and the invitation.
-func TestReadmeFederationOnTwoServers(t *testing.T) {
+func TestTrialFederationOnTwoServers(t *testing.T) {
 	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: the README's federation on two servers")
+		t.Skip("not tried, for want of PROOF=1: the guide's federation on two servers")
 	}
 	t.Parallel()
 	srk, _ := newServer(t)
 	mgl, mglNetwork := newServer(t)
 	if out, err := srk.shell("ip link add eth0 type veth peer name eth0 netns " + mglNetwork).CombinedOutput(); err != nil {
-		t.Skipf("not tried, for want of ip, nsenter or veth: the README's federation on two servers\n%v: %s", err, out)
+		t.Skipf("not tried, for want of ip, nsenter or veth: the guide's federation on two servers\n%v: %s", err, out)
 	}
 	for i, server := range []*typist{srk, mgl} {
 		server.run(fmt.Sprintf("ip address add 10.0.0.%d/24 dev eth0", i+1))
 		server.run("ip link set eth0 up")
 		server.run("ip link set lo up")
 	}
-	typeReadme(t, srk, mgl)
+	typeTrial(t, srk, mgl)
 	srk.until(`10\.0\.0\.2:`, "serasi --dir srk member show MGL")
 }
 
@@ -54,18 +54,16 @@ func newServer(t *testing.T) (server *typist, pid string) {
 	return &typist{t: t, dir: home, enter: enter}, pid
 }
 
-// typeReadme has each line of the README typed at its balai. The nodes run until the test ends.
-func typeReadme(t *testing.T, srk, mgl *typist) {
+// typeTrial has each line of the guide's trial typed at its balai. The nodes run until the test ends.
+func typeTrial(t *testing.T, srk, mgl *typist) {
 	t.Helper()
-	page, err := os.ReadFile("../../README.md")
+	page, err := os.ReadFile("../../deploy/guide/operators/trial.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, found := strings.Cut(string(page), "\n## A federation of your own\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1)
-	if !found || len(blocks) < 2 {
-		t.Fatalf("%d blocks of commands in the section", len(blocks))
+	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)
+	if len(blocks) < 2 {
+		t.Fatalf("%d blocks of commands on the page", len(blocks))
 	}
 	srk.first, mgl.first = blocks[0][1], blocks[0][1]
 	for _, block := range blocks[1:] {
