@@ -174,6 +174,36 @@ func TestFailuresAndScansAreNotKept(t *testing.T) {
 	}
 }
 
+func TestEachReadOfAPersonGetsItsOwnCopy(t *testing.T) {
+	f := newFixture(t)
+	f.must(f.db.Update(t.Context(), func(tx casework.Tx) error {
+		for _, owner := range []string{"7", "8"} {
+			p := casework.Person{ID: "p", Claims: []casework.Claim{{Value: owner}}, Cases: []casework.CaseID{"c"}}
+			if err := tx.Put(table.Persons, owner, "p", p); err != nil {
+				return err
+			}
+		}
+		return nil
+	}))
+	f.whileDeriving = func(tx casework.Tx, owner string) error {
+		for _, read := range [][2]string{{owner, "p"}, {owner, "p"}, {"7", "p"}, {owner, "other"}, {owner, "p"}} {
+			var p casework.Person
+			found, err := tx.Get(table.Persons, read[0], read[1], &p)
+			exists := (read[0] == "7" || read[0] == "8") && read[1] == "p"
+			if err != nil || found != exists || found && (p.Claims[0].Value != read[0] || p.Cases[0] != "c") {
+				t.Errorf("%s reads %v: %v, %+v, %v", owner, read, found, p, err)
+			}
+			clear(p.Claims)
+			clear(p.Cases)
+		}
+		return nil
+	}
+	f.db.RemoveCache()
+	if _, stats := f.load(); stats.Derived != owners {
+		t.Errorf("%+v, want %d derived", stats, owners)
+	}
+}
+
 func TestNoCheckpointOutlivesAnErasure(t *testing.T) {
 	f := newFixture(t)
 	noFile := func(when string) {

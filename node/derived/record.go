@@ -103,6 +103,9 @@ type trackingTx struct {
 	owner   string // empty while the readers are set up
 	reads   []rowRange
 	scanned bool // a whole table was read, which no fingerprint covers
+
+	// person is the owner's, once it was read. Each part asks for it, and decoding is the dearest step of a pass.
+	person casework.Person
 }
 
 func (tx *trackingTx) note(r rowRange) {
@@ -114,7 +117,24 @@ func (tx *trackingTx) note(r rowRange) {
 
 func (tx *trackingTx) Get(t table.Name, owner, id string, into any) (bool, error) {
 	tx.note(rowRange{t, owner, id})
+	if p, ok := into.(*casework.Person); ok && t == table.Persons && owner == tx.owner {
+		return tx.ownPerson(id, p)
+	}
 	return tx.Tx.Get(t, owner, id, into)
+}
+
+// ownPerson gives each caller a copy, which it may change.
+func (tx *trackingTx) ownPerson(id string, into *casework.Person) (bool, error) {
+	if id == "" || id != string(tx.person.ID) {
+		var read casework.Person
+		if found, err := tx.Tx.Get(table.Persons, tx.owner, id, &read); err != nil || !found {
+			return found, err
+		}
+		tx.person = read
+	}
+	*into = tx.person
+	into.Claims, into.Cases = slices.Clone(into.Claims), slices.Clone(into.Cases)
+	return true, nil
 }
 
 func (tx *trackingTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
