@@ -3,8 +3,10 @@ package store
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/table"
 )
 
 // A shelf holds the rows that the file has of the owner whom a walk is visiting. Whoever reads all
@@ -44,6 +46,25 @@ func (v *view) shelved(owner string) []fileRow {
 		}
 	}
 	return s.rows
+}
+
+// shelfLacks reports whether a walk is at an owner that has no row of t, in the file or in memory.
+func (v *view) shelfLacks(t table.Name, owner string) bool {
+	rows := v.shelved(owner)
+	if len(rows) == 0 {
+		return false
+	}
+	v.seeker.key = appendRowKey(v.seeker.key[:0], t, owner, "")
+	if found, _ := (&shelfCursor{rows}).Seek(v.seeker.key); bytes.HasPrefix(found, v.seeker.key) {
+		return false
+	}
+	lacks, first := true, &v.seeker.wanted
+	first.key = inBucket(inRows, v.seeker.key)
+	v.mem.AscendGreaterOrEqual(slotOf(first), func(it slot) bool {
+		lacks = !strings.HasPrefix(it.key, first.key)
+		return false
+	})
+	return lacks
 }
 
 // cursorOf returns a cursor of its own for the rows of an owner.

@@ -259,6 +259,9 @@ func (v *view) Each(t table.Name, owner, from string, f func(string, func(any) e
 	if err := v.check(t, owner, "-"); err != nil {
 		return err
 	}
+	if v.shelfLacks(t, owner) {
+		return nil
+	}
 	first := rowKey(t, owner, from)
 	prefix := first[:len(first)-len(from)]
 	return v.scan(v.cursorOf(owner), prefix, first, func(c cell) (bool, error) {
