@@ -127,8 +127,10 @@ func source(text string) string {
 		return ""
 	}
 	for _, s := range sources {
-		if slices.ContainsFunc(strings.Split(s.words, "|"), func(w string) bool { return strings.Contains(text, w) }) {
-			return s.group
+		for word := range strings.SplitSeq(s.words, "|") {
+			if strings.Contains(text, word) {
+				return s.group
+			}
 		}
 	}
 	return "lainnya"
