@@ -6,9 +6,11 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"serasi/node/casework"
 )
@@ -117,14 +119,31 @@ func (r route) does(summary string, h handler) {
 	if isPage(h.result) {
 		r.headers = append(r.headers, nextPageLink)
 	}
-	op, params := r.add(summary), pathParams(r.path, h.input)
+	r.add()
+	if r.api.forDocument {
+		r.register(r.api.huma, summary, h)
+		return
+	}
+	// A route's schemas take memory, and a balai uses few routes. Each gets a huma of its own at its first
+	// request, because one that serves must not be changed.
+	serve := sync.OnceValue(func() http.Handler {
+		mux := http.NewServeMux()
+		r.register(humago.New(mux, r.api.humaConfig()), summary, h)
+		return mux
+	})
+	r.api.mux.HandleFunc(r.pattern(), func(w http.ResponseWriter, req *http.Request) { serve().ServeHTTP(w, req) })
+}
+
+// register has huma describe the route, and check the input of its requests.
+func (r route) register(api huma.API, summary string, h handler) {
+	op, params := r.operation(summary), pathParams(r.path, h.input)
 	op.Parameters = append(op.Parameters, params...)
 	if r.ifMatch {
 		op.Parameters = append(op.Parameters, ifMatchParam)
 	}
 	op.Responses[strconv.Itoa(r.status)] = r.describeResult(h.result)
 	op.Middlewares = huma.Middlewares{checkPath(params)}
-	h.register(r.api.huma, op, func(ctx context.Context, in any) (*huma.StreamResponse, error) {
+	h.register(api, op, func(ctx context.Context, in any) (*huma.StreamResponse, error) {
 		c := call{Context: ctx, request: requestOf(ctx)}
 		out, err := r.run(c, h, in)
 		if err != nil {
@@ -134,7 +153,7 @@ func (r route) does(summary string, h handler) {
 	})
 	if r.form != nil { // only now, or huma would read the whole upload into memory
 		content := map[string]*huma.MediaType{multipartType: {Schema: r.form}}
-		r.api.huma.OpenAPI().Paths[r.path].Post.RequestBody = &huma.RequestBody{Required: true, Content: content}
+		api.OpenAPI().Paths[r.path].Post.RequestBody = &huma.RequestBody{Required: true, Content: content}
 	}
 }
 
@@ -163,7 +182,8 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 
 // doesHTTP is like does, for a handler that reads the request and writes the answer itself.
 func (r route) doesHTTP(summary string, h http.HandlerFunc) {
-	op := r.add(summary)
+	r.add()
+	op := r.operation(summary)
 	op.Responses["200"] = &huma.Response{Description: http.StatusText(http.StatusOK)}
 	r.api.huma.OpenAPI().AddOperation(&op)
 	r.api.mux.HandleFunc(r.pattern(), h)
@@ -172,11 +192,16 @@ func (r route) doesHTTP(summary string, h http.HandlerFunc) {
 // bodyTime is how long a caller may take to send a JSON body.
 const bodyTime = 30 * time.Second
 
-// add enters r in the table of routes, and returns the part of its description that all routes have.
-func (r route) add(summary string) huma.Operation {
+// add enters r in the table of routes.
+func (r route) add() {
 	a := r.api
 	a.routes[r.pattern()] = r
 	a.methods[r.path] = append(a.methods[r.path], r.method)
+}
+
+// operation returns the part of the description that all routes have.
+func (r route) operation(summary string) huma.Operation {
+	a := r.api
 	op := huma.Operation{
 		OperationID:     r.name,
 		Method:          r.method,
