@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -24,7 +26,29 @@ type lazyCatalogue struct {
 	unit   string
 	mu     sync.RWMutex // guards the two below
 	bundle *i18n.Bundle
-	unread map[language.Tag]map[string]json.RawMessage
+	unread map[language.Tag][]unreadText // sorted by id
+}
+
+// An unreadText is an entry of the catalogue's files. Its JSON is empty once the library has it.
+type unreadText struct{ id, json string }
+
+// packTexts puts all texts into one string, which takes half the memory of the map.
+func packTexts(texts map[string]json.RawMessage) []unreadText {
+	size := 0
+	for id, raw := range texts {
+		size += len(id) + len(raw)
+	}
+	var all strings.Builder
+	all.Grow(size)
+	packed := make([]unreadText, 0, len(texts))
+	for _, id := range slices.Sorted(maps.Keys(texts)) {
+		start := all.Len()
+		all.WriteString(id)
+		all.Write(texts[id])
+		entry := all.String()[start:]
+		packed = append(packed, unreadText{entry[:len(id)], entry[len(id):]})
+	}
+	return packed
 }
 
 // Each catalogue is read once, when the first node needs it: its files are part of the program.
@@ -34,7 +58,7 @@ var (
 )
 
 func readCatalogue(unit string) (*lazyCatalogue, error) {
-	c := &lazyCatalogue{unit: unit, bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag]map[string]json.RawMessage{}}
+	c := &lazyCatalogue{unit: unit, bundle: i18n.NewBundle(language.Indonesian), unread: map[language.Tag][]unreadText{}}
 	for lang, tag := range tags {
 		texts := map[string]json.RawMessage{}
 		names, err := fs.Glob(catalogueFiles, "catalogue/*."+string(lang)+".json") // care.id.json is the part of care in Indonesian
@@ -50,7 +74,7 @@ func readCatalogue(unit string) (*lazyCatalogue, error) {
 				return nil, fmt.Errorf("catalogue %s: %w", path.Base(name), err)
 			}
 		}
-		c.unread[tag] = texts
+		c.unread[tag] = packTexts(texts)
 		if err := c.bundle.AddMessages(tag); err != nil { // so that the library knows the language
 			return nil, fmt.Errorf("catalogue: %w", err)
 		}
@@ -71,20 +95,24 @@ func (c *lazyCatalogue) localize(l *i18n.Localizer, tag language.Tag, ask *i18n.
 // read gives the library a text in a language, or in Indonesian if that language lacks it.
 func (c *lazyCatalogue) read(tag language.Tag, id string) error {
 	c.mu.RLock()
-	raw, known := c.unread[tag][id]
+	texts, raw := c.unread[tag], ""
+	at, known := slices.BinarySearchFunc(texts, id, func(t unreadText, id string) int { return strings.Compare(t.id, id) })
+	if known {
+		raw = texts[at].json
+	}
 	c.mu.RUnlock()
 	switch {
 	case !known && tag != language.Indonesian:
 		return c.read(language.Indonesian, id)
-	case raw == nil:
+	case raw == "":
 		return nil
 	}
 	m := &i18n.Message{ID: id}
 	into := any(&m.Other)
-	if strings.HasPrefix(string(raw), "{") { // it has forms for numbers
+	if strings.HasPrefix(raw, "{") { // it has forms for numbers
 		into = m
 	}
-	if err := json.Unmarshal(raw, into); err != nil {
+	if err := json.Unmarshal([]byte(raw), into); err != nil {
 		return fmt.Errorf("catalogue: %s: %w", id, err)
 	}
 	if tag == language.Indonesian { // which has no other plural form
@@ -92,7 +120,7 @@ func (c *lazyCatalogue) read(tag language.Tag, id string) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.unread[tag][id] = nil
+	texts[at].json = ""
 	if err := c.bundle.AddMessages(tag, m); err != nil {
 		return fmt.Errorf("catalogue: %s: %w", id, err)
 	}

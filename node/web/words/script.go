@@ -10,9 +10,9 @@ func ForScript(ctx context.Context, prefix string) map[string]string {
 	book := Of(ctx)
 	texts := map[string]string{}
 	book.all.mu.RLock()
-	for id := range book.all.unread[tags[book.Lang]] {
-		if name, found := strings.CutPrefix(id, prefix); found {
-			texts[name] = id
+	for _, text := range book.all.unread[tags[book.Lang]] {
+		if name, found := strings.CutPrefix(text.id, prefix); found {
+			texts[name] = text.id
 		}
 	}
 	book.all.mu.RUnlock()
