@@ -5,6 +5,7 @@ import (
 	"context"
 	"math"
 	"slices"
+	"strings"
 	"sort"
 	"time"
 
@@ -91,10 +92,15 @@ func (p listPlace) sortKey() listing.Key {
 }
 
 func (p listPlace) compare(q listPlace) int {
-	if n := cmp.Or(cmp.Compare(p.rank, q.rank), p.next.compare(q.next), cmp.Compare(q.changed, p.changed)); n != 0 {
-		return n
+	switch {
+	case p.rank != q.rank:
+		return cmp.Compare(p.rank, q.rank)
+	case p.next != q.next:
+		return p.next.compare(q.next)
+	case p.changed != q.changed:
+		return cmp.Compare(q.changed, p.changed)
 	}
-	return cmp.Compare(p.id, q.id)
+	return strings.Compare(string(p.id), string(q.id))
 }
 
 // Worklist returns a page of the open cases that by may find. A case that by may not find is in no

@@ -96,22 +96,40 @@ func CutSorted[T any](all []T, id func(T) string, cursor string, limit int) (cas
 	if err != nil || between != By && len(between) != 2*len(digest("")) {
 		return casework.Page[T]{}, ErrCursor
 	}
-	marks, seen := make([]Key, len(all)), map[string]int64{}
-	for i, row := range all {
-		name := id(row)
-		seen[name]++ // a row may stand in the list twice
-		marks[i] = digest(By.Text(name).Least(seen[name]))
+	// Marks are made only as far as the page reaches: for the first page of a long list, that is most of the work.
+	var marks []Key
+	seen := map[string]int64{}
+	mark := func(i int) Key {
+		for len(marks) <= i {
+			name := id(all[len(marks)])
+			seen[name]++ // a row may stand in the list twice
+			marks = append(marks, digest(By.Text(name).Least(seen[name])))
+		}
+		return marks[i]
 	}
-	from := slices.IndexFunc(marks, func(m Key) bool { return m == between[:len(between)/2] || m == between[len(between)/2:] })
-	if from < 0 || marks[from] == between[:len(between)/2] {
-		from++
+	from := 0
+	if between != By {
+		from = resumeAt(between, len(all), mark)
 	}
 	until := min(from+limit, len(all))
 	page := casework.Page[T]{Items: append([]T{}, all[from:until]...), Total: len(all)}
 	if until < len(all) {
-		page.Next = (marks[until-1] + marks[until]).Cursor()
+		page.Next = (mark(until-1) + mark(until)).Cursor()
 	}
 	return page, nil
+}
+
+// resumeAt finds the first row after a cursor, which holds the marks of the rows on both its sides. If both are gone, that is row 0.
+func resumeAt(between Key, rows int, mark func(int) Key) int {
+	for i := range rows {
+		switch mark(i) {
+		case between[:len(between)/2]:
+			return i + 1
+		case between[len(between)/2:]:
+			return i
+		}
+	}
+	return 0
 }
 
 func digest(k Key) Key {
