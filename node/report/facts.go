@@ -78,7 +78,7 @@ func (k *marker) readHistory(tx casework.Tx, keeps map[table.Name]bool, self cas
 		return err
 	}
 	k.entered = k.enteredAt(rows)
-	k.spans = k.untilDeath(spansOf(again, k.steps, self))
+	k.spans = k.untilDeath(k.withoutLateArrival(spansOf(again, k.steps, self), rows))
 	return nil
 }
 

@@ -86,6 +86,21 @@ func (k *marker) closesAgain(closure, reopening, next casework.Step) bool {
 	return next.What == casework.WasClosed && sameFate && k.day(next.At) == k.day(reopening.At)
 }
 
+// deathLine begins the line of the history that records a death.
+const deathLine = "Meninggal dunia pada "
+
+// withoutLateArrival drops a transfer that was received after the person's death, if the sender recorded that death and so
+// counts it. That happens in a merger, and after a death on the road.
+func (k *marker) withoutLateArrival(spans []span, steps []casework.Step) []span {
+	recordedElsewhere := slices.ContainsFunc(steps, func(s casework.Step) bool {
+		return s.What == casework.WasEdited && strings.HasPrefix(s.Words, deathLine) && !k.own.counts(s.Balai, "")
+	})
+	if !k.c.Died.Valid() || !recordedElsewhere {
+		return spans
+	}
+	return slices.DeleteFunc(spans, func(s span) bool { return s.how == inHandoff && k.day(s.in) > k.c.Died })
+}
+
 // untilDeath ends the span in which the person died on that day, whether or not the case is closed yet.
 func (k *marker) untilDeath(spans []span) []span {
 	if !k.c.Died.Valid() {

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/revocation"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/report"
 )
@@ -215,4 +216,25 @@ func TestANIKCountsByItsOwnDayNotByWhenItIsTyped(t *testing.T) {
 	w.must(err)
 	w.expect("2026-01", figures{"nik.none": 1, "nik.issued": 1})
 	w.expect("2026-02", figures{"nik.issued": 0})
+}
+
+func TestADeathBeforeTheArrivalCountsAtOneBalai(t *testing.T) {
+	for recordedAt, want := range map[casework.BalaiCode]float64{"TMG": 0, "SRK": 1} {
+		t.Run(string(recordedAt), func(t *testing.T) {
+			w := newWorld(t)
+			c := w.arriving()
+			w.step(&c, "2026-01-18 10:00", casework.Open, casework.Step{What: casework.WasReceived, Stage: casework.Planning})
+			w.did(w.cases.RecordDeath(t.Context(), worker, c.ID, caseload.DeathReport{Day: "2026-01-17"}))
+			w.put(func(tx casework.Tx) error {
+				steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
+				if err != nil {
+					return err
+				}
+				line, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.WasEdited && s.At.Equal(w.now) })
+				line.Balai = recordedAt
+				return tx.Put(table.Steps, string(c.ID), line.ID, line)
+			})
+			w.expect("2026-01", figures{"in.handoff": want, "out.died": want, "died": want, "close": 0})
+		})
+	}
 }
