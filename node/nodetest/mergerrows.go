@@ -14,6 +14,7 @@ import (
 
 // MergerRows are the rows that a merger must move, by the declarations of the tables.
 type MergerRows struct {
+	from  *Balai
 	cases map[string]string // the handle of each open or closed case, by its id
 	rows  map[movingRow]json.RawMessage
 }
@@ -28,7 +29,7 @@ type movingRow struct {
 // RowsBeforeMerger reads the rows of b's cases. It restarts b.
 func (b *Balai) RowsBeforeMerger() MergerRows {
 	b.c.T.Helper()
-	m := MergerRows{cases: map[string]string{}, rows: map[movingRow]json.RawMessage{}}
+	m := MergerRows{from: b, cases: map[string]string{}, rows: map[movingRow]json.RawMessage{}}
 	b.Stop()
 	b.Inside(m.read)
 	b.Start()
@@ -80,6 +81,9 @@ func (m MergerRows) commonID(t table.Name, id string, row json.RawMessage) strin
 func (m MergerRows) CheckMovedTo(successor *Balai) map[string]string {
 	t := successor.c.T
 	t.Helper()
+	// The merged balai may apply the last receipt from the ledger before the successor does.
+	sent := m.from.Merger().Moved
+	successor.c.WaitFor("the successor to apply its receipts", func() bool { return successor.Merger().Moved >= sent })
 	there := successor.RowsBeforeMerger()
 	lost, filled := map[table.Name]int{}, map[table.Name]bool{}
 	for name, row := range m.rows {
