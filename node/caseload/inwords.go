@@ -109,12 +109,15 @@ func upgradeCasesOnce(
 		return err
 	}
 	for some := range slices.Chunk(ids, 100) {
-		err = errors.Join(err, store.Update(ctx, func(tx casework.Tx) (err error) {
+		failed := store.Update(ctx, func(tx casework.Tx) error {
 			for _, id := range some {
-				err = errors.Join(err, upgrade(tx, id))
+				if err := upgrade(tx, id); err != nil {
+					return err
+				}
 			}
-			return err
-		}))
+			return nil
+		})
+		err = errors.Join(err, failed) // a damaged case does not hold up the other batches
 	}
 	if err != nil {
 		return err

@@ -114,13 +114,14 @@ func (s Service) AskForLostDocuments(
 func (s Service) StillWanted(lost []LostDocument) (wanted []LostDocument, err error) {
 	err = s.Store.View(func(tx casework.Tx) (err error) {
 		for _, ref := range lost {
-			err = errors.Join(err, s.eachDocument(tx, []LostDocument{ref}, func(f casewrite.File, d casework.Document) error {
+			failed := s.eachDocument(tx, []LostDocument{ref}, func(f casewrite.File, d casework.Document) error {
 				task, _, err := TaskFor(f, d)
 				if IsLost(d) && f.Case.State != casework.HandedOver && task.Data.Done.IsZero() {
 					wanted = append(wanted, ref)
 				}
 				return err
-			}))
+			})
+			err = errors.Join(err, failed)
 		}
 		return err
 	})
