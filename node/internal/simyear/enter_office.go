@@ -189,5 +189,22 @@ func (o *office) noteBreach(ctx context.Context, day truth.Day) error {
 	}
 	told := known.Add(time.Hour)
 	done := client.BreachPatch{Closed: new(true), ToldAgency: &told, ToldPeople: &told}
-	return errOf(o.head().ChangeIncident(ctx, saved.ID, saved.Version, done))
+	if _, err := o.head().ChangeIncident(ctx, saved.ID, saved.Version, done); err != nil {
+		return err
+	}
+	return o.readNoticeAbout(ctx, saved.ID)
+}
+
+// readNoticeAbout takes a notice off the head's list.
+func (o *office) readNoticeAbout(ctx context.Context, id string) error {
+	notices, err := o.head().ListNotices(ctx)
+	if err != nil {
+		return err
+	}
+	for _, n := range notices.Items {
+		if n.About == id {
+			return o.head().DropNotice(ctx, n.ID)
+		}
+	}
+	return nil
 }

@@ -35,7 +35,7 @@ func (d *Cluster) playApps(ctx context.Context) error {
 	if err := postAsApp(ctx, office, first.Public+"/partner/v1/referrals", "application/json", referral); err != nil {
 		return err
 	}
-	if err := postAsApp(ctx, hospital, first.Public+"/fhir", FHIRType, HospitalReferral("RJK-0412", "Sugeng Riyadi")); err != nil {
+	if err := postAsApp(ctx, hospital, first.Public+"/fhir", FHIRType, HospitalReferral("RJK-0412", "Darmanto Hadi")); err != nil {
 		return err
 	}
 	d.State.AppToken = hospital
