@@ -111,7 +111,7 @@ func (s *selection) count(q Query, axes []*attribute, measure *attribute) (CaseC
 		r.showIfFew(q)
 		line := CountRow{Group: r.shown, Total: r.total}
 		for _, column := range columns {
-			cell := r.narrowed(column.condition, column.cases)
+			cell := r.narrowed(column.condition, roaring.And(r.cases, column.cases))
 			line.Cells = append(line.Cells, cell.figure(q, measure))
 		}
 		count.Rows = append(count.Rows, line)
@@ -127,11 +127,11 @@ type subset struct {
 	total     CountFigure
 }
 
-// narrowed gives what the list with one more condition would give. candidates meet c if it stands alone.
+// narrowed gives what the list with one more condition would give. candidates are those of its cases that meet c if it stands alone.
 func (s *selection) narrowed(c *condition, candidates *roaring.Bitmap) selection {
 	narrow := s.assuming(c)
 	if c.computed == nil || !s.limitsEvents() { // else it depends on the events that count
-		narrow.cases = roaring.And(s.cases, candidates)
+		narrow.cases = candidates
 	}
 	for _, other := range narrow.conditions {
 		if other.isScanned() && (other == c || c.events != noEvents) {

@@ -2,6 +2,7 @@ package caselist
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -123,13 +124,13 @@ func (s *selection) matching(c *condition) *roaring.Bitmap {
 	if !c.isScanned() {
 		return s.matchingBitmaps(c)
 	}
-	found := make([]uint32, 0, s.cases.GetCardinality())
+	found := make([]uint64, s.cases.DenseSize())
 	s.scan(c.attribute, func(n uint32, v value) {
 		if c.accepts(v) {
-			found = append(found, n)
+			found[n/64] |= 1 << (n % 64)
 		}
 	})
-	matches := roaring.BitmapOf(found...)
+	matches := roaring.FromDense(found, true)
 	if c.accepts(hidden) {
 		matches.Or(roaring.AndNot(s.cases, s.visible.at(c.level)))
 	}
@@ -137,8 +138,24 @@ func (s *selection) matching(c *condition) *roaring.Bitmap {
 }
 
 func (s *selection) matchingBitmaps(c *condition) *roaring.Bitmap {
+	if c.accepts(unknown) || c.accepts(hidden) { // no bitmap is kept for these
+		return c.accepted(s.partition(c.attribute))
+	}
 	var parts []*roaring.Bitmap
-	for v, cases := range s.partition(c.attribute) {
+	for l, values := range s.column(c.attribute) {
+		cases := c.accepted(values)
+		cases.And(s.visible.at(l))
+		parts = append(parts, cases)
+	}
+	matches := union(parts)
+	matches.And(s.readable(c.attribute))
+	return matches
+}
+
+// accepted returns a new bitmap of the cases in the groups that meet c.
+func (c *condition) accepted(groups bitmaps) *roaring.Bitmap {
+	var parts []*roaring.Bitmap
+	for v, cases := range groups {
 		if c.accepts(v) {
 			parts = append(parts, cases)
 		}
@@ -146,8 +163,24 @@ func (s *selection) matchingBitmaps(c *condition) *roaring.Bitmap {
 	return union(parts)
 }
 
+// readable returns the cases in which the user may read an attribute. The result must not be changed.
+func (s *selection) readable(a *attribute) *roaring.Bitmap {
+	return within(s.cases, s.visible.at(a.level))
+}
+
+// within is roaring.And, but returns cases itself if all are in limit, as they usually are.
+func within(cases, limit *roaring.Bitmap) *roaring.Bitmap {
+	if cases.AndCardinality(limit) == cases.GetCardinality() {
+		return cases
+	}
+	return roaring.And(cases, limit)
+}
+
 // union is roaring.FastOr for many sparse bitmaps, which that would merge one by one as sorted arrays.
 func union(parts []*roaring.Bitmap) *roaring.Bitmap {
+	if len(parts) == 1 {
+		return parts[0].Clone()
+	}
 	var size uint64
 	for _, part := range parts {
 		size = max(size, part.DenseSize())
@@ -164,10 +197,10 @@ func union(parts []*roaring.Bitmap) *roaring.Bitmap {
 }
 
 // scan yields the values of a computed attribute, or those of the wanted events, where the user may read them.
-// With partition it is the only way to the values of an attribute.
+// With partition and matchingBitmaps it is the only way to the values of an attribute.
 func (s *selection) scan(a *attribute, yield func(n uint32, v value)) {
 	wantsNone := !slices.ContainsFunc(s.onEvents[a.events], func(c *condition) bool { return !c.accepts(unknown) })
-	for _, n := range roaring.And(s.cases, s.visible.at(a.level)).ToArray() {
+	for n := range positions(s.readable(a)) {
 		r := &s.rows[n]
 		if a.computed != nil {
 			yield(n, a.computed(s, r))
@@ -186,15 +219,29 @@ func (s *selection) scan(a *attribute, yield func(n uint32, v value)) {
 	}
 }
 
+// positions is roaring.Values in batches, which spares the calls into the library for each case.
+func positions(cases *roaring.Bitmap) iter.Seq[uint32] {
+	return func(yield func(uint32) bool) {
+		all, batch := cases.ManyIterator(), make([]uint32, 256)
+		for size := all.NextMany(batch); size > 0; size = all.NextMany(batch) {
+			for _, n := range batch[:size] {
+				if !yield(n) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // partition groups the cases by their values. Every case is in at least one group, and no group is empty.
 func (s *selection) partition(a *attribute) bitmaps {
 	groups := bitmaps{}
 	if a.isScanned() {
 		s.scan(a, func(n uint32, v value) { bitmapIn(groups, v).Add(n) })
 	} else {
-		readable := roaring.And(s.cases, s.visible.at(a.level))
+		readable := s.readable(a)
 		for l, values := range s.column(a) {
-			addIntersections(groups, values, roaring.And(readable, s.visible.at(l)))
+			addIntersections(groups, values, within(readable, s.visible.at(l)))
 		}
 		groups[unknown] = roaring.AndNot(readable, union(slices.Collect(maps.Values(groups))))
 	}
@@ -203,12 +250,12 @@ func (s *selection) partition(a *attribute) bitmaps {
 	return groups
 }
 
-func addIntersections(groups, values bitmaps, within *roaring.Bitmap) {
+func addIntersections(groups, values bitmaps, limit *roaring.Bitmap) {
 	for v, cases := range values {
-		if !cases.Intersects(within) {
+		if !cases.Intersects(limit) {
 			continue
 		}
-		part := roaring.And(cases, within)
+		part := roaring.And(cases, limit)
 		if groups[v] != nil {
 			part.Or(groups[v])
 		}
