@@ -5,8 +5,8 @@ import (
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"sort"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
