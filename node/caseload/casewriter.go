@@ -55,7 +55,6 @@ func (w caseWriter) Other(id casework.CaseID) (casewrite.File, error) {
 // Short names for what this package shares with those packages.
 var (
 	later         = casewrite.Later
-	earlier       = casewrite.Earlier
 	isResponsible = casewrite.IsResponsible
 	idOfWords     = casewrite.RowID
 )

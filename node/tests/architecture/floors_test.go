@@ -44,13 +44,14 @@ var caseworkParts = []string{
 
 // fences gives a library the only rooms it may be used in, so that replacing it
 // touches those rooms only. A path stands for itself and all below it.
+// node/trace uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
 	"github.com/go-json-experiment/json":  {"node/store"},
 	"go.etcd.io/bbolt":                    {"node/store", "replication"},
 	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication"},
 	"github.com/hashicorp/memberlist":     {"federation"},
-	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace", sideBySide}, // its exporter takes roots in no other form
+	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace", sideBySide},
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb", sideBySide},
 	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
 	"github.com/prometheus/client_golang": {"node/health"},
@@ -262,7 +263,8 @@ func habits(room string, file *ast.File) (all []string) {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
 			pkg, ok := n.X.(*ast.Ident)
-			if ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal")) && !strings.HasPrefix(room, "cmd/") {
+			exits := ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal"))
+			if exits && !strings.HasPrefix(room, "cmd/") {
 				all = append(all, room+" must not end the process: return the error")
 			}
 			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") &&
