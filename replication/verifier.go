@@ -26,8 +26,8 @@ type signer struct {
 }
 
 const (
-	oftenSigned = 64 // good signatures; the multiples take as long as about ten
-	maxSigners  = 64 // with 220 KB of multiples each
+	oftenSigned = 64 // good signatures; the multiples take as long as about twenty
+	maxSigners  = 64 // with 165 KB of multiples each
 	signerBits  = 6
 	scalarBits  = 253
 )
@@ -97,58 +97,9 @@ func verifyWith(negated *multiples, pub ed25519.PublicKey, msg, sig []byte) bool
 	if err != nil {
 		return false
 	}
-	sum := edwards25519.NewIdentityPoint()
-	baseMultiples().addTo(sum, s)
-	negated.addTo(sum, k)
-	return bytes.Equal(sum.Bytes(), r)
-}
-
-// multiples holds, for each place of a number in base 2^bits, a point times the digits
-// 1 to 2^(bits-1) at that place. A larger digit becomes a negative one and a carry.
-type multiples struct {
-	bits   int // from signerBits to 8
-	places [][]edwards25519.Point
-}
-
-func multiplesOf(p *edwards25519.Point, bits int) *multiples {
-	m := &multiples{bits: bits, places: make([][]edwards25519.Point, scalarBits/bits+1)}
-	one := new(edwards25519.Point).Set(p)
-	for i := range m.places {
-		digits := make([]edwards25519.Point, 1<<(bits-1))
-		digits[0].Set(one)
-		for d := 1; d < len(digits); d++ {
-			digits[d].Add(&digits[d-1], one)
-		}
-		m.places[i] = digits
-		one.Double(&digits[len(digits)-1])
-	}
-	return m
-}
-
-// addTo adds n times the point to sum. Its time depends on n, which must be public.
-func (m *multiples) addTo(sum *edwards25519.Point, n *edwards25519.Scalar) {
-	var b [33]byte // little-endian, with room to read beyond the last place
-	copy(b[:], n.Bytes())
-	// All terms are fetched before the first is added, so that the waits for memory overlap.
-	var terms [scalarBits/signerBits + 1]edwards25519.Point
-	var signs [len(terms)]int
-	base, carry := 1<<m.bits, 0
-	for i, digits := range m.places {
-		at := i * m.bits
-		digit := (int(b[at/8])|int(b[at/8+1])<<8)>>(at%8)&(base-1) + carry
-		if carry = 0; digit > base/2 {
-			digit, carry = digit-base, 1
-		}
-		if signs[i] = digit; digit != 0 {
-			terms[i].Set(&digits[max(digit, -digit)-1])
-		}
-	}
-	for i, sign := range signs {
-		switch {
-		case sign > 0:
-			sum.Add(sum, &terms[i])
-		case sign < 0:
-			sum.Subtract(sum, &terms[i])
-		}
-	}
+	sum := newPointSum()
+	baseMultiples().addTo(&sum, s)
+	negated.addTo(&sum, k)
+	point, err := sum.point()
+	return err == nil && bytes.Equal(point.Bytes(), r)
 }

@@ -114,8 +114,9 @@ func TestMultiplesCarryThroughEveryPlace(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := edwards25519.NewIdentityPoint()
-			if m.addTo(got, n); got.Equal(new(edwards25519.Point).ScalarBaseMult(n)) != 1 {
+			sum := newPointSum()
+			m.addTo(&sum, n)
+			if got, err := sum.point(); err != nil || got.Equal(new(edwards25519.Point).ScalarBaseMult(n)) != 1 {
 				t.Errorf("%x in places of %d bits gives another point", b, m.bits)
 			}
 		}
