@@ -11,7 +11,9 @@ import (
 
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/metadb"
+	"github.com/hashicorp/raft-wal/segment"
 )
 
 // cachedEntries are kept in memory in front of the log; followers nearly always
@@ -41,8 +43,10 @@ func openStores(c Config, b *book, dog *watchdog, fail func(error)) (*stores, er
 		return nil, fmt.Errorf("open snapshots: %w", err)
 	}
 	s := &stores{meta: &metadb.BoltMetaDB{}, snaps: &snapshots{FileSnapshotStore: files, book: b}}
+	segments := segment.NewFiler(filepath.Join(dir, "wal"), walFiles{fs.New(), int64(c.WALSegment)})
 	// A meta store of our own, since raft-wal leaves its own open and locked.
-	log, err := wal.Open(filepath.Join(dir, "wal"), wal.WithMetaStore(repairingMetaStore{s.meta}), wal.WithSegmentSize(c.WALSegment), wal.WithLogger(logger.Named("wal")))
+	log, err := wal.Open(filepath.Join(dir, "wal"), wal.WithMetaStore(repairingMetaStore{s.meta}), wal.WithLogger(logger.Named("wal")),
+		wal.WithSegmentFiler(segments), wal.WithSegmentSize(c.WALSegment))
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open raft log: %w", err), s.meta.Close())
 	}
