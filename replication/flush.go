@@ -19,11 +19,13 @@ const (
 	flushLimit = 250 * time.Millisecond
 )
 
-// During a flood of commands the pause may be longer: each flush rewrites the last page of every
-// kind of row and the pages above it, and holds up the syncs of the log.
+// During a stream of commands the multiple is larger, and during a flood the limit too: each flush
+// rewrites the last page of every kind of row and the pages above it, and holds up the syncs of the log.
 const (
-	floodRows  = 500
-	floodLimit = time.Second
+	streamRows  = 50 // about ten commands
+	streamShare = 64
+	floodRows   = 500
+	floodLimit  = time.Second
 )
 
 // runFlusher flushes whenever there is something, until ctx ends.
@@ -34,16 +36,24 @@ func (b *book) runFlusher(ctx context.Context) {
 			return
 		case <-b.kick:
 		}
-		start, limit := time.Now(), flushLimit
-		if b.pendingRows() >= floodRows {
-			limit = floodLimit
-		}
+		start, rows := time.Now(), b.pendingRows()
 		b.flush()
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(min(flushShare*time.Since(start), limit)):
+		case <-time.After(pauseAfterFlush(rows, time.Since(start))):
 		}
+	}
+}
+
+func pauseAfterFlush(rows int, took time.Duration) time.Duration {
+	switch {
+	case rows >= floodRows:
+		return min(streamShare*took, floodLimit)
+	case rows >= streamRows:
+		return min(streamShare*took, flushLimit)
+	default:
+		return min(flushShare*took, flushLimit)
 	}
 }
 
