@@ -60,6 +60,8 @@ var titles = []string{
 	"kabupaten administrasi ", "kota administrasi ", "kabupaten ", "kab. ", "kab ", "kota ", "provinsi ", "propinsi ", "prov. ", "kecamatan ", "kec. ", "kec ",
 }
 
+var modernSpelling = strings.NewReplacer("oe", "u", "dj", "j", "nj", "ny", "tj", "c")
+
 // regionKey is a name without its title and as it sounds: Baturraden and
 // Batoeraden are one.
 func regionKey(name string) string {
@@ -70,7 +72,7 @@ func regionKey(name string) string {
 			break
 		}
 	}
-	name = strings.NewReplacer("oe", "u", "dj", "j", "nj", "ny", "tj", "c").Replace(name)
+	name = modernSpelling.Replace(name)
 	var b strings.Builder
 	last := rune(0)
 	for _, r := range name {
