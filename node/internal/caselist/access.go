@@ -80,7 +80,7 @@ func (k accessKey) seenBy(user casework.UserID) accessKey {
 	return k
 }
 
-// visibility holds, for each level, the cases in which one user may read it.
+// visibility holds, for each level, the cases in which one user may read it. Its bitmaps must not be changed.
 type visibility map[level]*roaring.Bitmap
 
 func (v visibility) at(l level) *roaring.Bitmap {
@@ -111,13 +111,15 @@ func (s *Service) visibleCases(r *casework.Reader, by casework.Actor, x *index) 
 			singly.Or(cases)
 		}
 	}
-	visible := visibility{}
+	atLevel := map[level][]*roaring.Bitmap{}
 	for key, parts := range alike {
-		cases := roaring.AndNot(union(parts), singly)
+		cases := union(parts)
+		cases.AndNot(singly)
 		for _, l := range s.levelsIn(nil, by, key.example(), suspension != nil) {
-			visible.at(l).Or(cases)
+			atLevel[l] = append(atLevel[l], cases)
 		}
 	}
+	exceptions := visibility{}
 	for n := range roaring.Values(singly) {
 		c, found, err := r.Listed(casework.Find, x.rows[n].id.caseID())
 		if err != nil {
@@ -125,11 +127,26 @@ func (s *Service) visibleCases(r *casework.Reader, by casework.Actor, x *index) 
 		}
 		if found {
 			for _, l := range s.levelsIn(r, by, c, suspension != nil) {
-				visible.at(l).Add(n)
+				exceptions.at(l).Add(n)
 			}
 		}
 	}
-	return visible, nil
+	return joinLevels(atLevel, exceptions), nil
+}
+
+// joinLevels lets levels with the same single part share it.
+func joinLevels(atLevel map[level][]*roaring.Bitmap, exceptions visibility) visibility {
+	for l, cases := range exceptions {
+		atLevel[l] = append(atLevel[l], cases)
+	}
+	visible := visibility{}
+	for l, parts := range atLevel {
+		visible[l] = parts[0]
+		if len(parts) > 1 {
+			visible[l] = union(parts)
+		}
+	}
+	return visible
 }
 
 // exceptionalCases are those whose key does not decide. Emergency access is for one case, and counts in no list.

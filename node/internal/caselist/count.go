@@ -151,6 +151,7 @@ func (s *selection) split(a, measure *attribute) (subsets []subset) {
 		groups = byRange(groups)
 	case Choice, Text:
 	}
+	subsets = make([]subset, 0, len(groups))
 	for _, g := range s.ordered(a, groups) {
 		c, err := s.parseCondition(a, g.shown.Value)
 		if err != nil { // a stored code that today's choices lack
