@@ -53,22 +53,14 @@ func (p listedPerson) intake() casework.Intake {
 func (b Bench) List(ctx context.Context, n int, postgres string) error {
 	people := inventListedPeople(n)
 	return b.inScratch(func(dir string) (err error) {
+		if err := fillWithListed(ctx, dir, people); err != nil {
+			return err
+		}
 		cases, f, err := openCases(dir, search.New())
 		if err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, f.Close()) }()
-		workers := make([]casework.Actor, 100)
-		for i := range workers {
-			workers[i] = newWorker()
-		}
-		err = inParallel(n, func(i int) error {
-			_, _, _, err := cases.Open(ctx, workers[i%len(workers)], people[i].intake())
-			return err
-		})
-		if err != nil {
-			return err
-		}
 		indexes, err := indexesOf(f, cases, search.New())
 		if err != nil {
 			return err
@@ -85,6 +77,23 @@ func (b Bench) List(ctx context.Context, n int, postgres string) error {
 		}
 		return b.countInPostgres(ctx, postgres, postgresScript(people, casework.DayOf(f.Clock().In(f.Zone))), count)
 	})
+}
+
+// fillWithListed closes the folder, so that the store does not write these cases to node.db during the measurement.
+func fillWithListed(ctx context.Context, dir string, people []listedPerson) error {
+	cases, f, err := openCases(dir, search.New())
+	if err != nil {
+		return err
+	}
+	workers := make([]casework.Actor, 100)
+	for i := range workers {
+		workers[i] = newWorker()
+	}
+	err = inParallel(len(people), func(i int) error {
+		_, _, _, err := cases.Open(ctx, workers[i%len(workers)], people[i].intake())
+		return err
+	})
+	return errors.Join(err, f.Close())
 }
 
 func (b Bench) countList(ctx context.Context, lists *caselist.Service) (count caselist.CaseCount, err error) {
