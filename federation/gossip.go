@@ -258,11 +258,29 @@ func (g *Gossip) spread() {
 		if round%2 == 0 {
 			g.beatAfar()
 		}
-		if time.Since(last) >= g.view.pace(g.timing.Spread) {
+		if g.spreadIsDue(time.Since(last)) {
 			last = time.Now()
 			g.updateMeta()
 		}
 	}
+}
+
+// rareSpread is how much longer a node waits to spread a meta that all get with its beats.
+const rareSpread = 8
+
+func (g *Gossip) spreadIsDue(waited time.Duration) bool {
+	every := g.view.pace(g.timing.Spread)
+	return waited >= rareSpread*every || waited >= every && !g.beatsReachAll()
+}
+
+// beatsReachAll reports whether this node has a connection of its own to every living member.
+func (g *Gossip) beatsReachAll() bool {
+	for _, m := range g.conf.Port.Registry().Peers() {
+		if m.ID != g.self && g.view.isAlive(m.ID) && !g.wire.isConnected(m.ID) {
+			return false
+		}
+	}
+	return true
 }
 
 // updateMeta has memberlist spread the meta of this node.

@@ -2,6 +2,7 @@ package federation
 
 import (
 	"math/rand/v2"
+	"sync/atomic"
 	"time"
 
 	"serasi/federation/link"
@@ -19,6 +20,15 @@ type peerOutbox struct {
 	id   string
 	q    chan frame
 	quit chan struct{} // closed by prune
+
+	connected atomic.Bool
+}
+
+func (t *transport) isConnected(id string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	x := t.boxes[id]
+	return x != nil && x.connected.Load()
 }
 
 // post puts a frame into the outbox of a member; a beat is signed when it leaves. The send never waits, so it
@@ -76,6 +86,7 @@ func (t *transport) pump(x *peerOutbox) {
 	idle := time.NewTimer(t.timing.Idle)
 	defer idle.Stop()
 	for used := time.Now(); ; {
+		x.connected.Store(w.conn != nil)
 		select {
 		case <-t.ctx.Done():
 			return

@@ -1,7 +1,6 @@
 package federation
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -198,7 +197,7 @@ func (t *transport) WriteToAddress(b []byte, to memberlist.Address) (time.Time, 
 		return time.Time{}, fmt.Errorf("a gossip packet of %d bytes is too long", len(b))
 	}
 	if _, ok := t.port.Registry().Find(id); ok {
-		t.gossip.send(id, frame{framePacket, bytes.Clone(b)})
+		t.gossip.send(id, frame{framePacket, shortenProbe(b)})
 	}
 	return time.Now(), nil
 }
