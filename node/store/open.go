@@ -16,7 +16,6 @@ import (
 
 	"go.etcd.io/bbolt"
 	berrors "go.etcd.io/bbolt/errors"
-	"golang.org/x/sys/unix"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -45,7 +44,7 @@ var (
 // DB is an open store. Its methods may be called by many goroutines.
 type DB struct {
 	cfg     Config
-	lock    *os.File
+	lock    *fileLock
 	pack    *packer
 	ring    ring
 	queue   queue
@@ -137,41 +136,6 @@ func (db *DB) prepareFolder() error {
 }
 
 func (db *DB) path(name string) string { return filepath.Join(db.cfg.Dir, name) }
-
-// takeLock locks the file at path for this process. A lock of its own is needed
-// beside that of node.db, because compaction puts another file in its place.
-func takeLock(path string, patience time.Duration) (*os.File, error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil {
-		return nil, fmt.Errorf("store: lock: %w", err)
-	}
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for end := time.Now().Add(patience); ; <-tick.C {
-		err = unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
-		if err == nil {
-			return f, nil
-		}
-		if !errors.Is(err, unix.EWOULDBLOCK) || time.Now().After(end) {
-			break
-		}
-	}
-	if errors.Is(err, unix.EWOULDBLOCK) {
-		err = casework.Conflict.Because("another process uses %s: stop that node first", filepath.Dir(path))
-	}
-	return nil, errors.Join(err, f.Close())
-}
-
-// InUse reports whether a process has the store in dir open. It changes nothing.
-func InUse(dir string) bool {
-	f, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR, 0)
-	if err != nil {
-		return false
-	}
-	err = unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
-	_ = f.Close() // frees the lock
-	return errors.Is(err, unix.EWOULDBLOCK)
-}
 
 func removeHalfMade(dir string) error {
 	entries, err := os.ReadDir(dir)

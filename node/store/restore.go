@@ -121,7 +121,7 @@ func (s *restoring) build(fill func() (digest string, err error)) (info BackupIn
 }
 
 // begin makes an empty file under another name, in a folder that has no store.
-func (s *restoring) begin() (lock *os.File, err error) {
+func (s *restoring) begin() (lock *fileLock, err error) {
 	for _, dir := range []string{"", blobFolder, packFolder} {
 		if err := os.MkdirAll(filepath.Join(s.c.Dir, dir), 0o700); err != nil {
 			return nil, fmt.Errorf("store: restore: %w", err)
