@@ -30,7 +30,8 @@ export RAPID_SEED ?= 1
 SUM     := gotestsum
 SUM_VER := v1.13.0
 SUMMED   = GOGC=400 bin/$(SUM)-$(SUM_VER) --format pkgname --hide-summary skipped --jsonfile bin/$@.json --packages
-UNTRIED  = grep -oh 'not tried, for want of [^"\\]*' bin/$@*.json | sed "s/'$$//" | sort -u
+## A script logs its conditional skip even if it does not skip.
+UNTRIED  = grep -hvF '] skip ' bin/$@*.json | grep -o 'not tried, for want of [^"\\]*' | sort -u
 ## A test that fails gets no second try. node/tests/browser starts a browser again that crashed, and says so.
 CRASHES  = echo "tests that needed a new browser after a crash: $$(grep -c 'the browser crashed, and was started again' bin/$@.json)"
 ## To cache a result, go would log and examine each file that hundreds of nodes open.
