@@ -9,10 +9,10 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
-	"slices"
 	"strings"
 	"sync"
+
+	"github.com/google/btree"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -24,7 +24,19 @@ type Key struct {
 	Owner, ID string
 }
 
-// Store is a casework.Store in a map, its rows as JSON. The zero value is empty.
+type row struct {
+	Key
+	value []byte
+}
+
+func (r row) less(other row) bool {
+	if r.Table != other.Table {
+		return r.Table < other.Table
+	}
+	return cmp.Or(strings.Compare(r.Owner, other.Owner), strings.Compare(r.ID, other.ID)) < 0
+}
+
+// Store is a casework.Store in memory, its rows as JSON. The zero value is empty.
 type Store struct {
 	Fail func() error // asked at each commit; nil: never fails. Not changed while in use
 	// Wrote is told of each row that was written or removed; nil: nobody. Not changed
@@ -33,17 +45,27 @@ type Store struct {
 
 	writing sync.Mutex // held by the one Update that runs
 	mu      sync.Mutex // guards rows
-	rows    map[Key][]byte
+	rows    *btree.BTreeG[row]
+}
+
+// snapshot returns the rows as they are now, and copies only those that either side changes later.
+func (s *Store) snapshot() *btree.BTreeG[row] {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.rows == nil {
+		s.rows = btree.NewG(16, row.less)
+	}
+	return s.rows.Clone()
 }
 
 // Rows returns a copy of all rows.
 func (s *Store) Rows() map[Key][]byte {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.rows == nil {
-		return map[Key][]byte{}
-	}
-	return maps.Clone(s.rows)
+	all := map[Key][]byte{}
+	s.snapshot().Ascend(func(r row) bool {
+		all[r.Key] = r.value
+		return true
+	})
+	return all
 }
 
 // Count returns how many rows a table has.
@@ -68,9 +90,14 @@ func (s *Store) Holds(t table.Name, text string) bool {
 
 // Drop removes rows outside any transaction, without calling Wrote.
 func (s *Store) Drop(which func(Key) bool) {
+	all := s.Rows()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	maps.DeleteFunc(s.rows, func(k Key, _ []byte) bool { return which(k) })
+	for k := range all {
+		if which(k) {
+			s.rows.Delete(row{Key: k})
+		}
+	}
 }
 
 // Update runs f in a transaction of its own.
@@ -80,7 +107,7 @@ func (s *Store) Update(ctx context.Context, f func(casework.Tx) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	x := &tx{rows: s.Rows(), wrote: s.Wrote}
+	x := &tx{rows: s.snapshot(), wrote: s.Wrote}
 	if err := f(x); err != nil {
 		return err
 	}
@@ -100,22 +127,22 @@ func (s *Store) Update(ctx context.Context, f func(casework.Tx) error) error {
 
 // View runs f on the rows as they are now. What f writes is refused.
 func (s *Store) View(f func(casework.Tx) error) error {
-	return f(&tx{rows: s.Rows(), view: true})
+	return f(&tx{rows: s.snapshot(), view: true})
 }
 
 type tx struct {
-	rows  map[Key][]byte
+	rows  *btree.BTreeG[row]
 	after []func()
 	wrote func(table.Name, string, string)
 	view  bool
 }
 
 func (x *tx) Get(t table.Name, owner, id string, into any) (bool, error) {
-	b, ok := x.rows[Key{t, owner, id}]
+	r, ok := x.rows.Get(row{Key: Key{t, owner, id}})
 	if !ok {
 		return false, nil
 	}
-	return true, json.Unmarshal(b, into)
+	return true, json.Unmarshal(r.value, into)
 }
 
 var errView = errors.New("a view writes")
@@ -128,7 +155,7 @@ func (x *tx) Put(t table.Name, owner, id string, v any) error {
 		return err
 	}
 	b, err := json.Marshal(v)
-	x.rows[Key{t, owner, id}] = b
+	x.rows.ReplaceOrInsert(row{Key{t, owner, id}, b})
 	x.tell(t, owner, id)
 	return err
 }
@@ -137,7 +164,7 @@ func (x *tx) Delete(t table.Name, owner, id string) error {
 	if x.view {
 		return errView
 	}
-	delete(x.rows, Key{t, owner, id})
+	x.rows.Delete(row{Key: Key{t, owner, id}})
 	x.tell(t, owner, id)
 	return nil
 }
@@ -149,25 +176,37 @@ func (x *tx) tell(t table.Name, owner, id string) {
 }
 
 func (x *tx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
-	return x.walk(func(k Key) bool { return k.Table == t && k.Owner == owner && k.ID >= from }, func(_, id string, decode func(any) error) (bool, error) {
+	return x.walk(x.keysOf(t, owner, from), func(_, id string, decode func(any) error) (bool, error) {
 		return f(id, decode)
 	})
 }
 
 func (x *tx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
-	return x.walk(func(k Key) bool { return k.Table == t }, f)
+	return x.walk(x.keysFrom(Key{Table: t}, func(k Key) bool { return k.Table == t }), f)
 }
 
-func (x *tx) walk(want func(Key) bool, f func(string, string, func(any) error) (bool, error)) error {
-	var keys []Key
-	for k := range x.rows {
-		if want(k) {
-			keys = append(keys, k)
+func (x *tx) keysOf(t table.Name, owner, from string) []Key {
+	return x.keysFrom(Key{t, owner, from}, func(k Key) bool { return k.Table == t && k.Owner == owner })
+}
+
+func (x *tx) keysFrom(first Key, while func(Key) bool) (keys []Key) {
+	x.rows.AscendGreaterOrEqual(row{Key: first}, func(r row) bool {
+		if !while(r.Key) {
+			return false
 		}
-	}
-	slices.SortFunc(keys, func(a, b Key) int { return cmp.Or(cmp.Compare(a.Owner, b.Owner), cmp.Compare(a.ID, b.ID)) })
+		keys = append(keys, r.Key)
+		return true
+	})
+	return keys
+}
+
+// walk takes a list of keys, because f may write to the tree.
+func (x *tx) walk(keys []Key, f func(string, string, func(any) error) (bool, error)) error {
 	for _, k := range keys {
-		more, err := f(k.Owner, k.ID, func(into any) error { return json.Unmarshal(x.rows[k], into) })
+		more, err := f(k.Owner, k.ID, func(into any) error {
+			r, _ := x.rows.Get(row{Key: k})
+			return json.Unmarshal(r.value, into)
+		})
 		if err != nil || !more {
 			return err
 		}
@@ -176,13 +215,11 @@ func (x *tx) walk(want func(Key) bool, f func(string, string, func(any) error) (
 }
 
 func (x *tx) Last(t table.Name, owner string) (string, error) {
-	last := ""
-	for k := range x.rows {
-		if k.Table == t && k.Owner == owner {
-			last = max(last, k.ID)
-		}
+	keys := x.keysOf(t, owner, "")
+	if len(keys) == 0 {
+		return "", nil
 	}
-	return last, nil
+	return keys[len(keys)-1].ID, nil
 }
 
 func (x *tx) After(f func()) { x.after = append(x.after, f) }
