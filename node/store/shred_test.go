@@ -444,7 +444,11 @@ func TestPackets(t *testing.T) {
 	if err := db.DropPacket("h1"); err != nil {
 		t.Error(err)
 	}
-	if n, err := db.SweepPackets(func(string) bool { return false }, -1<<30); n != 1 || err != nil {
+	old := time.Now().Add(-2 * time.Hour) // under cmd/otherday, files have another clock than the program
+	if err := os.Chtimes(filepath.Join(c.Dir, "packets", "h2"), old, old); err != nil {
+		t.Fatal(err)
+	}
+	if n, err := db.SweepPackets(func(string) bool { return false }, time.Hour); n != 1 || err != nil {
 		t.Errorf("swept %d, %v", n, err)
 	}
 	if p, err = db.Partial("h4"); err != nil || p.Close() != nil { // nothing came
