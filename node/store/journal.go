@@ -126,12 +126,28 @@ func readRecords(f io.ReaderAt, size int64, stored uint64) (records []record, er
 	if len(records) > 0 {
 		last = max(stored, records[len(records)-1].seq)
 	}
-	for ; at < size; at += journalPage {
-		if rec, _, ok := readRecord(f, at, size); ok && rec.seq > last {
-			return nil, fmt.Errorf("store: the journal is damaged between commits %d and %d", last, rec.seq)
-		}
+	if later, found := findLaterRecord(f, at, size, last); found {
+		return nil, fmt.Errorf("store: the journal is damaged between commits %d and %d", last, later)
 	}
 	return records, nil
+}
+
+// findLaterRecord looks at every page from at on for a whole record after commit last. It reads many
+// pages at once, because each start looks at thousands, and their heads rule out nearly all of them.
+func findLaterRecord(f io.ReaderAt, at, size int64, last uint64) (seq uint64, found bool) {
+	pages := make([]byte, 32*journalPage)
+	for ; at < size; at += int64(len(pages)) {
+		n, _ := f.ReadAt(pages, at) // the pages after an unreadable one are tried one by one
+		for page := 0; page < len(pages) && at+int64(page) < size; page += journalPage {
+			if page+recordHead <= n && binary.BigEndian.Uint64(pages[page+8:]) <= last {
+				continue
+			}
+			if rec, _, ok := readRecord(f, at+int64(page), size); ok && rec.seq > last {
+				return rec.seq, true
+			}
+		}
+	}
+	return 0, false
 }
 
 func readRecord(f io.ReaderAt, at, size int64) (rec record, length int64, ok bool) {
