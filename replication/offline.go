@@ -95,7 +95,7 @@ func copyFile(from, to string) error {
 // verifyFile replays one file. The error is bbolterrors.ErrTimeout if somebody has it
 // open.
 func verifyFile(path, scratch string, look func(ledger.View) error) (h ledger.SnapshotHeader, err error) {
-	from, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: 200 * time.Millisecond})
+	from, err := openReadOnly(path, 200*time.Millisecond)
 	if err != nil {
 		return h, fmt.Errorf("open ledger.db: %w", err)
 	}
@@ -114,7 +114,7 @@ func verifyFile(path, scratch string, look func(ledger.View) error) (h ledger.Sn
 	if err := into.Update(func(tx *bbolt.Tx) error { return layOut(tx, nil) }); err != nil {
 		return h, err
 	}
-	if h, err = replayed(from, into); err != nil {
+	if h, err = replayed(from.DB, into); err != nil {
 		return h, err
 	}
 	return h, into.View(func(tx *bbolt.Tx) error { return look(viewOnce(tx)) })
@@ -157,10 +157,7 @@ func writeHistory(from *bbolt.DB, w io.Writer) (err error) {
 // the disk and without replaying it; what comes of it must not decide anything.
 // The error says so if the file is damaged or in use.
 func Peek(dir string, look func(ledger.View) error) (err error) {
-	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, &bbolt.Options{
-		ReadOnly: true,
-		Timeout:  2 * time.Second,
-	})
+	db, err := openReadOnly(filepath.Join(dir, "ledger.db"), 2*time.Second)
 	if err != nil {
 		return fmt.Errorf("open ledger.db: %w", err)
 	}
