@@ -70,10 +70,10 @@ func (k Key) Variable() string {
 }
 
 // Default is the value that stands where nobody set one.
-func (k Key) Default() string {
-	s := Defaults()
-	return k.at(&s).String()
-}
+func (k Key) Default() string { return k.at(&defaults).String() }
+
+// defaults is only read. Every command asks for each default many times while it builds its flags.
+var defaults = Defaults()
 
 // Switch reports whether the key is yes or no.
 func (k Key) Switch() bool {
