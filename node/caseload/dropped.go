@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
+	"serasi/node/caseload/internal/wording"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -52,46 +52,6 @@ func isPrivate(r care.Record[care.Checked]) bool {
 // droppedLead begins a text that says what a node of 0.1.0 has no field for.
 const droppedLead = "[Rincian yang tidak punya kolom di SERASI 0.1.0]"
 
-// wordings say such fields in Indonesian, as all of the file is. A row gets a line if it has the
-// field of one of the parts. Every reader of the case reads the lines, so only rows that all of
-// them read anyway may stand here.
-var wordings = []struct {
-	rows  string // path in the JSON of a Bundle
-	head  string
-	parts []string
-}{
-	{"care.members.data", "Anggota keluarga", []string{
-		"{name}", "{role}", "jenis kelamin {sex}", "lahir {born}", "{persons} orang", "kebutuhan {need}", "sejak {since}", "tidak lagi sejak {until}",
-	}},
-	{"care.discharges.data", "Terminasi, menuju {destination}", []string{"tanggal {day}"}},
-	{"care.plans.data.goals", "Tujuan {aim}", []string{"{kind}", "{sessions} kali"}},
-	{"care.programmes.data", "Program {code}, dilihat {seen}", []string{"{name}"}},
-	{"care.provisions.data", "Alat bantu atau kursus {item}", []string{
-		"diukur {workshop.measured}", "ukuran {workshop.measures}", "dibuat {workshop.made}", "dicoba {workshop.fitted}",
-		"dijanjikan {workshop.promised}", "janji temu {workshop.appointment}", "pukul {workshop.hour}", "catatan {workshop.note}",
-		"dipesan di {order.balai}", "pesanan {order.state}", "lulus {passed}",
-	}},
-	{"care.services.data", "Layanan {activity} {day}", []string{"barang {item}", "nilai Rp{value}"}},
-	{"care.visits.data", "Kunjungan pascalayanan {day}", []string{"meninggal {died}"}},
-	{"care.stays.data.away", "Di luar balai sejak {from}", []string{"pergi {leftAt}", "kembali {backAt}"}},
-	{"care.tasks.data", "Tugas {what} {due}", []string{"pukul {at}", "di {place}"}},
-	{"filled.sheets.signatures", "Tanda tangan {profession} {name} {at}", []string{"nama diketik oleh {typedBy}", "sebagai {role}"}},
-	{"steps", "Baris riwayat {at}", []string{"ditulis {written}", "tiba {arrived}", "{clock}", "{cancelled}"}},
-}
-
-// codeWords are the words for the values of those fields that hold a code.
-var codeWords = map[string]map[string]string{
-	"role": {"head": "kepala keluarga", "spouse": "pasangan", "child": "anak", "parent": "orang tua", "relative": "kerabat", "resident": "warga"},
-	"order.state": {
-		"queued": "belum sampai", "taken": "diterima", "sent": "dikirim", "declined": "ditolak",
-		"unsupported": "tidak sampai", "expired": "tidak dijawab", "withdrawn": "ditarik", "gone": "berakhir",
-	},
-	"cancelled": {"true": "penutupan yang dibatalkan"},
-	"clock":     {"true": "jam simpul salah, periksa tanggalnya"},
-}
-
-var placeholder = regexp.MustCompile(`\{[\w.]+\}`)
-
 // droppedInWords returns what older nodes drop of b, in texts that fit a note or a step. Each further
 // table has texts of its own, so that a node which knows only some of them keeps the words of the rest.
 func (b Bundle) droppedInWords() []string {
@@ -118,15 +78,15 @@ func inTexts(lines []string) (texts []string) {
 	return texts
 }
 
-// droppedFields returns the lines of wordings for b.
+// droppedFields returns the wording.Lines that apply to b.
 func (b Bundle) droppedFields() (lines []string) {
 	var file any
 	text, _ := json.Marshal(Bundle{Care: b.Care, Steps: b.Steps, Filled: forms.FilledForms{Sheets: b.Filled.Sheets}}) // rows that were read as JSON can be written
 	_ = json.Unmarshal(text, &file)
-	for _, w := range wordings {
-		for _, row := range valuesAt(file, w.rows) {
+	for _, w := range wording.Lines {
+		for _, row := range valuesAt(file, w.Rows) {
 			var parts []string
-			for _, part := range w.parts {
+			for _, part := range w.Parts {
 				if words, whole := fillIn(part, row); whole {
 					parts = append(parts, words)
 				}
@@ -134,7 +94,7 @@ func (b Bundle) droppedFields() (lines []string) {
 			if parts == nil {
 				continue
 			}
-			head, _ := fillIn(w.head, row)
+			head, _ := fillIn(w.Head, row)
 			lines = append(lines, head+": "+strings.Join(parts, "; "))
 		}
 	}
@@ -142,9 +102,9 @@ func (b Bundle) droppedFields() (lines []string) {
 }
 
 // fillIn puts the fields of a row into a wording, on one line. whole is false if one is missing.
-func fillIn(wording string, row any) (words string, whole bool) {
+func fillIn(text string, row any) (words string, whole bool) {
 	whole = true
-	words = placeholder.ReplaceAllStringFunc(wording, func(field string) string {
+	words = wording.Placeholder.ReplaceAllStringFunc(text, func(field string) string {
 		field = strings.Trim(field, "{}")
 		values := valuesAt(row, field)
 		if len(values) == 0 {
@@ -158,7 +118,7 @@ func fillIn(wording string, row any) (words string, whole bool) {
 		if at, err := time.Parse(time.RFC3339, value); err == nil {
 			return at.UTC().Format(timeInWords)
 		}
-		return cmp.Or(codeWords[field][value], value)
+		return cmp.Or(wording.Codes[field][value], value)
 	})
 	return oneLine(words), whole
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/caseload"
+	"serasi/node/caseload/internal/wording"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -114,7 +115,7 @@ func TestWordsStandInForFieldsAndNeverBesideThem(t *testing.T) {
 // Whoever may read nothing of class Specific or Secret reads the history, and so the words. They
 // must be able to read every row that words are made of.
 func TestWordsReachNoNewReaders(t *testing.T) {
-	for _, path := range caseload.WordedFields() {
+	for _, path := range wording.Fields() {
 		// Of a form, sections may be hidden, and who signed it never is.
 		if !strings.HasPrefix(path, "care.") && !strings.HasPrefix(path, "steps.") && !strings.HasPrefix(path, "filled.sheets.signatures.") {
 			t.Errorf("%s is not of the rows that every reader of a case reads", path)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/caseload"
+	"serasi/node/caseload/internal/wording"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
@@ -83,7 +84,7 @@ func TestEveryTravellingFieldIsDecided(t *testing.T) {
 	kept, err := os.ReadFile("../../testdata/golden/releases/df4a718.fields")
 	ok(t, err)
 	dropped := maps.Clone(dropped)
-	for _, path := range caseload.WordedFields() {
+	for _, path := range wording.Fields() {
 		dropped[path] = "in words"
 	}
 	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)

@@ -6,18 +6,11 @@ import (
 	"time"
 
 	"serasi/node/casework"
-	"serasi/node/directory"
 )
 
 func TestLists(t *testing.T) {
 	if n := len(casework.Categories()); n != 26 {
 		t.Errorf("%d categories, want 26", n)
-	}
-	if n := len(directory.Sentras()); n != 31 {
-		t.Errorf("%d Sentra, want 31", n)
-	}
-	if n := len(directory.Units()); n != 40 {
-		t.Errorf("%d units of 2020 that can be named, want 40", n)
 	}
 	for _, term := range casework.Glossary() {
 		if term.ID == "" || term.EN == "" || (term.Sense.ID == "") != (term.Sense.EN == "") {

@@ -23,3 +23,12 @@ func TestPilotsAreInTheDirectory(t *testing.T) {
 		t.Errorf("%d pilots, want %d", found, len(zones))
 	}
 }
+
+func TestTheListsOfBalaiAreComplete(t *testing.T) {
+	if n := len(directory.Sentras()); n != 31 {
+		t.Errorf("%d Sentra, want 31", n)
+	}
+	if n := len(directory.Units()); n != 40 {
+		t.Errorf("%d units of 2020 that can be named, want 40", n)
+	}
+}

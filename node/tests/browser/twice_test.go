@@ -61,7 +61,7 @@ var unsent = []string{"/akun/sesi", "/akun/sandi", "/akun/kode"}
 // where the first one led. A page that is new in the table is tried too.
 func TestEveryFormCountsOnce(t *testing.T) {
 	if !proof {
-		t.Skip("make proof sweeps all forms; TestAFormCountsOnce of node/web tries the behaviour")
+		t.Skip("make proof sweeps all forms; TestAFormCountsOnce tries the behaviour")
 	}
 	w := newWorld(t)
 	routes := map[string]bool{}

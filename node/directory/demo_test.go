@@ -1,4 +1,4 @@
-package casework_test
+package directory_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package web_test
+package webtest_test
 
 import (
 	"bytes"
@@ -86,7 +86,7 @@ var spools = regexp.MustCompile(`\.(ParseMultipartForm|FormFile|FormValue|PostFo
 
 func TestNobodySpools(t *testing.T) {
 	for _, pattern := range []string{"*.go", "*/*.go", "internal/*/*.go", "../api/*.go"} {
-		files, err := filepath.Glob(pattern)
+		files, err := filepath.Glob("../../" + pattern)
 		if err != nil || len(files) < 20 {
 			t.Fatalf("%d files, %v", len(files), err)
 		}
