@@ -25,6 +25,8 @@ type source struct {
 	info  *types.Info
 	files map[string][]*ast.File // by import path
 	named map[string]types.Type  // by "package.Name"
+	calls []*ast.CallExpr
+	uses  []use
 
 	features map[string]string // by the name of a package that is part of one
 }
@@ -91,6 +93,7 @@ var readSource = sync.OnceValues(func() (*source, error) {
 			s.named[pkg.Name()+"."+name] = pkg.Scope().Lookup(name).Type()
 		}
 	}
+	s.index()
 	return s, nil
 })
 
@@ -107,20 +110,37 @@ func (c checkedFirst) Import(path string) (*types.Package, error) {
 	return c.rest.Import(path)
 }
 
-func (s *source) eachCall(f func(*ast.CallExpr)) {
-	s.eachNode(func(n ast.Node, _ string, _ ast.Decl) {
-		if call, ok := n.(*ast.CallExpr); ok {
-			f(call)
+// A use is one mention of a declared name.
+type use struct {
+	object types.Object
+	in     string
+	decl   ast.Decl
+}
+
+// index collects the calls and uses once, because the tests go through them dozens of times.
+func (s *source) index() {
+	s.eachNode(func(n ast.Node, in string, decl ast.Decl) {
+		switch n := n.(type) {
+		case *ast.CallExpr:
+			s.calls = append(s.calls, n)
+		case *ast.Ident:
+			if object := s.info.Uses[n]; object != nil {
+				s.uses = append(s.uses, use{object, in, decl})
+			}
 		}
 	})
 }
 
+func (s *source) eachCall(f func(*ast.CallExpr)) {
+	for _, call := range s.calls {
+		f(call)
+	}
+}
+
 func (s *source) eachUse(f func(used types.Object, in string, decl ast.Decl)) {
-	s.eachNode(func(n ast.Node, in string, decl ast.Decl) {
-		if id, ok := n.(*ast.Ident); ok && s.info.Uses[id] != nil {
-			f(s.info.Uses[id], in, decl)
-		}
-	})
+	for _, u := range s.uses {
+		f(u.object, u.in, u.decl)
+	}
 }
 
 // eachNode gives each piece of syntax with the function that it stands in, as "caseload.Cases.Export".

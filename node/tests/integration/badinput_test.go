@@ -175,9 +175,7 @@ func testBadInputChangesNothing(t *testing.T) {
 	c.Of("MGL").WaitStage(h.ID, "offered")
 	c.WaitFor("the offer to be delivered", func() bool { return !srk.Handoff(h.ID).Ticks.Delivered.IsZero() })
 	var d document
-	if err := json.Unmarshal(srk.Page("/api/v1/openapi.json"), &d); err != nil {
-		t.Fatal(err)
-	}
+	nodetest.ReadOpenAPI(srk, &d)
 	w := &sweep{t: t, at: srk, ids: strings.NewReplacer(
 		"/cases/{id}", "/cases/"+string(opened.ID), "/handoffs/{id}", "/handoffs/"+string(h.ID), "/members/{id}", "/members/MGL",
 		"/assisted/{id}", "/assisted/"+string(opened.ID),

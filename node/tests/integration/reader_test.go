@@ -1,7 +1,6 @@
 package integration_test
 
 import (
-	"encoding/json"
 	"maps"
 	"net/http"
 	"os"
@@ -29,9 +28,7 @@ func testReaderOfTheFolderOnlyAsks(t *testing.T) {
 	var d struct {
 		Paths map[string]map[string]struct{ Security []any }
 	}
-	if err := json.Unmarshal(b.Page("/api/v1/openapi.json"), &d); err != nil {
-		t.Fatal(err)
-	}
+	nodetest.ReadOpenAPI(b, &d)
 	var opened []string
 	for _, path := range slices.Sorted(maps.Keys(d.Paths)) {
 		for method, op := range d.Paths[path] {

@@ -111,9 +111,7 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 			}
 		}
 	}
-	if err := json.Unmarshal(w.b.Page("/api/v1/openapi.json"), &document); err != nil {
-		w.t.Fatal(err)
-	}
+	nodetest.ReadOpenAPI(w.b, &document)
 	for _, path := range slices.Sorted(maps.Keys(document.Paths)) {
 		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
 			op := document.Paths[path][method]

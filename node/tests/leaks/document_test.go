@@ -49,9 +49,7 @@ func readDocument(t *testing.T, b *nodetest.Balai) *document {
 		Paths      map[string]map[string]*call
 		Components struct{ Schemas map[string]*schema }
 	}
-	if err := json.Unmarshal(b.Page(rest+"/openapi.json"), &spec); err != nil {
-		t.Fatal(err)
-	}
+	nodetest.ReadOpenAPI(b, &spec)
 	d := &document{schemas: spec.Components.Schemas}
 	for at, methods := range spec.Paths {
 		for method, c := range methods {
