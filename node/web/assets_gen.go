@@ -16,7 +16,7 @@ var PartFiles = map[string]string{
 	"charts.css":        "/aset/app-charts.bd98785087ca.css",
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
-	"country.css":       "/aset/app-country.6c3c302656b7.css",
+	"country.css":       "/aset/app-country.2298fc7e1eaf.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
 	"field.js":          "/aset/app-field.d29a3273ddb3.js",

@@ -261,7 +261,7 @@ func pictureExamples() []example {
 				[]ui.Mark{{At: image.Pt(300, 100), Label: "Efata"}}),
 			with(ui.Halves(),
 				ui.Shares("Layanan", "Tipis: November.", []ui.Share{{Label: "Terapi", Amount: ui.Amount{Value: 31, Before: "paling sedikit"}, Last: 24}}),
-				with(ui.Figures("Balai", "Balai", "Akhir"),
+				with(ui.WideFigures("Balai", "Balai", "Akhir"),
 					with(ui.Tr(), ui.HeadCell("", "Efata"), ui.WordsCell(1, ui.Wait, "Belum melapor")),
 					with(ui.SumRow(), ui.HeadCell("", "Jumlah"), ui.AmountCell(ui.Amount{Word: "disembunyikan"})))),
 		),
