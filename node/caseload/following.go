@@ -107,5 +107,10 @@ func secrecyFollows(tx casework.Tx, c casework.Case, p casework.Patch) (bool, er
 		return false, nil
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	return slices.Contains([]string{"accepted", "departed", "cancelling"}, h.Stage), err
+	return SecrecyFollowsAt(h.Stage), err
+}
+
+// SecrecyFollowsAt reports whether a secrecy group can be added to a case whose transfer is at this stage.
+func SecrecyFollowsAt(stage string) bool {
+	return slices.Contains([]string{"accepted", "departed", "cancelling"}, stage)
 }

@@ -40,6 +40,14 @@ func (f CaseFile) MayAdd() bool {
 // MayCare is MayAdd for what needs the person to be here.
 func (f CaseFile) MayCare() bool { return f.Can(casework.AddToCase) && f.Case.InCare() }
 
+// TakesSecrecyInTransfer reports whether a secrecy group can be added to a case that is being transferred.
+// If the stage is not known, the use case decides: that must not keep anybody from protecting a person.
+func (f CaseFile) TakesSecrecyInTransfer(v *Visit) bool {
+	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, f.Case.Handoff)
+	v.WarnIf(err, "the stage of a transfer is not known")
+	return err != nil || caseload.SecrecyFollowsAt(h.Stage)
+}
+
 // MayRecordDeath reports whether the reader may record, correct or take back a death.
 func (f CaseFile) MayRecordDeath() bool {
 	return f.Can(casework.WriteCase) && (f.Case.InCare() || f.Case.State == casework.Closed)

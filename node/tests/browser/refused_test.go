@@ -145,7 +145,9 @@ func testNoPageOffersWhatMustBeRefused(t *testing.T) {
 	}
 	for r, role := range []string{"worker", "supervisor", "head", "nurse", "desk", "dpo"} {
 		for i, s := range states {
-			if !wait.Proof() && r < 3 && i%3 != r { // the three roles with many pages take turns
+			// The three roles with many pages take turns, but for two pairs that take some writes and refuse others.
+			always := role == "worker" && s.name == "closed" || role == "head" && s.name == "on offer"
+			if !wait.Proof() && r < 3 && i%3 != r && !always {
 				continue
 			}
 			srk.RenewTokens()

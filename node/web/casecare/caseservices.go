@@ -56,7 +56,8 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	}
 	tab.emergencyHelp = summary.EmergencyHelp
 	who, _ := v.ColleaguesByID()
-	tab.work = careparts.SessionWork{Form: v.sessionFormOf(sent, nil), Records: tab.Write == nil && v.May(access.Assist), Leads: map[care.ID]string{}}
+	records := tab.Write == nil && tab.Case.InCare() && v.May(access.Assist) // a closed case takes late services, but no sessions
+	tab.work = careparts.SessionWork{Form: v.sessionFormOf(sent, nil), Records: records, Leads: map[care.ID]string{}}
 	for _, g := range careparts.OpenGoals(tab.File) {
 		tab.work.Goals, tab.work.Leads[g.ID] = append(tab.work.Goals, caseload.BriefGoalOf(g, tab.Care.Services, tab.Today)), who[g.Lead]
 	}

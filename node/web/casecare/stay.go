@@ -336,7 +336,7 @@ func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
 	away := living && now.Data.NowAway() != nil
 	for _, s := range staySteps {
 		switch {
-		case file.Write != nil, file.Case.Died != "", s.living != living, s.away && !away, s.path == "pergi" && away:
+		case file.Write != nil, !file.Case.InCare(), file.Case.Died != "", s.living != living, s.away && !away, s.path == "pergi" && away:
 		default:
 			links = append(links, ui.NavItem{Href: v.CasePath("hunian", s.path), Label: v.T("care.stay." + s.words)})
 		}

@@ -23,7 +23,7 @@ func consoleRoutes(r router) {
 	r.Page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", casework.ManageNode)
 	r.Page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", casework.ManageNode, casework.LeaveGroup)
 	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
-	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode)
+	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode, casework.ReadAudit)
 	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode, casework.ReadAudit)
 	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups", casework.ManageNode)
 	r.Page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
@@ -66,6 +66,9 @@ func (v *visit) majorityWords(g *health.Following) string {
 }
 
 func (v *visit) trailPage() error {
+	if !v.May(casework.ManageNode) && v.May(casework.ReadAudit) { // their button is on that page
+		return v.Redirect("/privasi")
+	}
 	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
 		return err
 	}

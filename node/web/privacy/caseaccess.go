@@ -121,7 +121,7 @@ func (v *visit) showLoosen(form *ui.Form) error {
 		ui.Fill(form, f.Case, "secrecy")
 	}
 	if isInTransfer(f.Case) {
-		return v.Show(ui.PageProps{Title: v.T("privacy.makesecret"), Form: form}, tightenBody(v, form))
+		return v.Show(ui.PageProps{Title: v.T("privacy.makesecret"), Form: form}, tightenBody(v, form, f))
 	}
 	return v.Show(ui.PageProps{Title: v.T("loosen.title"), Form: form}, loosenBody(v, form, f.Case))
 }
