@@ -27,7 +27,7 @@ func lookAtTheQueueTomorrow(t *testing.T, dir string) {
 	year, month, day := time.Now().In(format.WIB).Date()
 	for _, hour := range []int{9, 14} {
 		_, stop := playDemo(t, demo.Options{Dir: dir, Day: time.Date(year, month, day+1, hour, 0, 0, 0, format.WIB)})
-		if queue := output("desk", "counter", "queue"); !regexp.MustCompile(`(?s)A 02\s+A 04, A 03.*D 01`).MatchString(queue) {
+		if queue := output("desk", "counter", "queue"); !regexp.MustCompile(`(?s)A 03\s+A 05, A 04.*D 01`).MatchString(queue) {
 			t.Errorf("the queue at %d:\n%s", hour, queue)
 		}
 		for _, role := range []string{"desk", "supervisor", "head"} {

@@ -23,6 +23,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
+	"serasi/replication/ledger"
 )
 
 // TestMain lets the scripts run this very program as serasi, and lets the demo
@@ -228,8 +229,8 @@ func onetime(ts *testscript.TestScript, _ bool, args []string) {
 // given counts the ports that scripts were given.
 var given atomic.Int64
 
-// before builds the program before this one, which knows one version of the
-// ledger less, and puts its path into BEFORE.
+// before builds the program before this one, which knows only the initial version of the
+// ledger, and puts its path into BEFORE. NEWEST is the version that this program knows.
 func before(ts *testscript.TestScript, _ bool, _ []string) {
 	path := ts.MkAbs("serasi-before")
 	here, err := os.Getwd()
@@ -240,6 +241,7 @@ func before(ts *testscript.TestScript, _ bool, _ []string) {
 		ts.Fatalf("build the program before this one: %v\n%s", err, out)
 	}
 	ts.Setenv("BEFORE", path)
+	ts.Setenv("NEWEST", strconv.Itoa(int(ledger.Version)))
 }
 
 // ports NAME...: each name becomes a port of this machine that no other script

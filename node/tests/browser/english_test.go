@@ -78,3 +78,15 @@ func (p *tab) seeInEnglish(words string) {
 		p.t.Errorf("%s does not say what %q is in English, %q; it says:\n%s", p.where(), words, want, text)
 	}
 }
+
+// clickText is click for a row of TestEveryPage, which runs in both languages. It takes the id of a text.
+func (p *tab) clickText(id string) {
+	p.t.Helper()
+	var lang string
+	p.must("document.documentElement.lang", &lang)
+	texts := catalogue(p.t, lang)[id]
+	if len(texts) != 1 {
+		p.t.Fatalf("the catalogue has %d texts for %s", len(texts), id)
+	}
+	p.click(texts[0])
+}

@@ -295,10 +295,14 @@ func (h *fullHouse) attendance() {
 	p := h.phone("gunawan")
 	p.followLink(`main a[href$="/hadir"]`)
 	p.pick("present", h.people[3])
-	p.pick("present", h.people[h.rooms])
+	p.pick("present", h.people[4])
 	p.submit()
 	p.wantClicks(5)
-	p.see(fmt.Sprint(len(class)-2, " dari ", len(class)))
+	absent := 3 // those two, and the one in hospital, whom the page did not tick
+	if len(class) == h.size {
+		absent++ // the one who left without permission
+	}
+	p.see(fmt.Sprint(len(class)-absent, " dari ", len(class)))
 	h.inspect(p, "attendance")
 }
 

@@ -52,6 +52,8 @@ var (
 	// rawValue is a day, a code or a name as the program writes it for itself.
 	rawValue = regexp.MustCompile(`\b\d{4}-\d\d-\d\d\b|\b[a-z]{3,}[.:_][a-z]+\b`)
 	fileName = regexp.MustCompile(`\b[a-z]+\.(csv|xlsx)\b`)
+	// apiName is an address of the partners' API, or the field that connectProgram leaves out. Their programmer needs both as they are.
+	apiName = regexp.MustCompile(`(?m)/partner/v1/\S+| · need$`)
 )
 
 // inIndonesian fails if a page says a word of the code, or of English.
@@ -63,6 +65,9 @@ func (p *tab) inIndonesian() {
 		const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), said = [];
 		while (walk.nextNode()) if (!walk.currentNode.parentElement.closest(skip + ', script, style')) said.push(walk.currentNode.data);
 		return said.join('\n').replace(/Uji \w+|\b(worker|desk|head|dpo|admin|nurse)\b/g, ''); })()`, &text)
+	if strings.HasSuffix(p.where(), "/aplikasi") {
+		text = apiName.ReplaceAllString(text, "")
+	}
 	for line := range strings.Lines(text) {
 		if raw := rawValue.FindString(fileName.ReplaceAllString(line, "")); raw != "" {
 			p.t.Errorf("%s says %q in %q", p.where(), raw, strings.TrimSpace(line))

@@ -62,8 +62,8 @@ const walk = `(() => {
 	}, true);
 	document.body.tabIndex = -1; document.body.focus(); document.body.removeAttribute('tabindex'); // begin at the top
 	window.steps = [];
-	// Tab stays in a native date field for its day, month, year and picker.
-	return window.stops.length + 3 * window.stops.filter(e => e.type === 'date').length;
+	// Tab stays in a native date field for its day, month, year and picker, and in one with a time for up to three more.
+	return window.stops.reduce((n, e) => n + ({date: 4, 'datetime-local': 7}[e.type] ?? 1), 0);
 })()`
 
 // strayed is what is wrong with the way through the page.

@@ -115,7 +115,7 @@ func (p *tab) draftAsAgent() {
 	p.visit("/meja/kirim")
 	p.fill("name", "Wagiman")
 	p.fill("need", "Tongkat")
-	p.click("Ajukan untuk diperiksa")
+	p.clickText("agent.do.draft")
 }
 
 // A volunteer refers a neighbour from a telephone, reads the answer, and visits her once she is home.

@@ -20,7 +20,7 @@ var homePages = []pageRow{
 	{name: "code for a case", as: "worker", path: "/kasus/{case}/kode", says: "Keluarga dan yang merujuk"},
 	{name: "people around, asking", as: "worker", path: "/kasus/{case}/orang", says: "Cara menjawab", do: func(p *tab) {
 		p.addSomeone()
-		p.click("Tanyakan")
+		p.clickText("around.ask")
 	}},
 	{name: "people around, changing", as: "worker", path: "/kasus/{case}/orang", says: "Hapus dari daftar", do: func(p *tab) {
 		p.addSomeone()

@@ -13,8 +13,8 @@ import (
 )
 
 var nationalPages = []pageRow{
-	{name: "country, with hidden figures", as: "ministry", path: "/nasional/2025-06", says: "tidak dapat dijumlahkan"},
-	{name: "the country", as: "ministry", path: "/nasional", says: "orang dalam layanan"},
+	{name: "country, with hidden figures", as: "kemensos", path: "/nasional/2025-06", says: "tidak dapat dijumlahkan"},
+	{name: "the country", as: "kemensos", path: "/nasional", says: "orang dalam layanan"},
 	{name: "the country on paper", as: "head", path: "/nasional/2025-06?semua=1", says: "Keterangan kolom"},
 	{name: "the country, no report", as: "head", path: "/nasional/2024-01", says: "belum ada laporan"},
 	{name: "own month, not signed", as: "head", path: "/nasional/2026-01/ralat", says: "Belum ada yang dikirim"},
@@ -28,7 +28,7 @@ var nationalPages = []pageRow{
 
 // reportTheCountry enters two months of some balai, of which one does not add up.
 func (w *world) reportTheCountry() {
-	w.srk.Hire("ministry", access.Ministry)
+	w.srk.Hire("kemensos", access.Ministry)
 	for i, month := range []string{"2025-05", "2025-06"} {
 		var tables []national.BalaiTable
 		for j, name := range []string{"Kartini", "Satria", "Insyaf", "Wirajaya", "Meohai"} {

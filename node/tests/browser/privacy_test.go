@@ -14,7 +14,7 @@ func (w *world) guarded(id string) {
 	at := "/cases/" + id
 	w.srk.HireConfirmed("asing", "read", "write", "stepup")
 	head := string(w.srk.Hire("kepala2", casework.Head))
-	var glass, request, erasure, incident struct{ ID string }
+	var glass, request, erasure, incident, complaint struct{ ID string }
 	w.srk.Must("asing", "POST", at+"/break-glass", map[string]string{"reason": "keadaan darurat", "why": "anak demam tinggi malam ini"}, &glass)
 	w.srk.Must("supervisor", "POST", at+"/requests", map[string]string{"kind": "salinan", "from": "wali", "words": "minta salinan berkas anak"}, &request)
 	w.srk.Must("supervisor", "POST", at+"/team", map[string]string{"user": head, "as": "psikolog"}, nil)
@@ -25,7 +25,10 @@ func (w *world) guarded(id string) {
 	}, &incident)
 	closed := w.srk.Open("Gani Contoh", nil)
 	w.srk.Close(closed)
-	w.srk.Must("head", "POST", "/complaints", map[string]any{"at": now.Add(-time.Hour), "way": "surat", "topic": "layanan", "from": "Gani Contoh", "words": "atap bocor"}, nil)
+	w.srk.Must("head", "POST", "/complaints", map[string]any{
+		"at": now.Add(-time.Hour), "way": "surat", "topic": "layanan", "from": "Gani Contoh", "words": "atap bocor",
+	}, &complaint)
+	w.ids["complaint"] = complaint.ID
 	w.srk.Upload("Nama;L/P\nGani Contoh;L\nGANI CONTOH;L\n")
 	w.srk.Must("head", "POST", "/cases/"+string(closed.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &erasure)
 	w.srk.Must("head", "POST", "/grants", map[string]any{"user": head, "group": "HIV", "until": now.AddDate(0, 1, 0), "why": "mendampingi pengobatan"}, nil)
@@ -61,7 +64,9 @@ var privacyPages = []pageRow{
 	{name: "who looked, printout", as: "worker", path: "/kasus/{case}/akses/cetak", says: "Nama petugas tidak dicantumkan"},
 	{name: "team", as: "supervisor", path: "/kasus/{case}/tim", says: "psikolog"},
 	{name: "team, none", as: "worker", path: "/kasus/{frozen}/tim", says: "Tim di balai"},
-	{name: "team, wrong", as: "supervisor", path: "/kasus/{case}/tim", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.click("Tambahkan") }},
+	{name: "team, wrong", as: "supervisor", path: "/kasus/{case}/tim", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
+		p.clickText("team.add.do")
+	}},
 	{name: "case of somebody else", as: "asing", path: "/kasus/{frozen}", says: "Keadaan darurat? Buka kasus ini"},
 	{name: "emergency", as: "asing", path: "/kasus/{frozen}/darurat", says: "Anda tidak menangani kasus ini"},
 	{name: "emergency, wrong", as: "asing", path: "/kasus/{frozen}/darurat", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -80,7 +85,7 @@ var privacyPages = []pageRow{
 	{name: "notices", as: "head", path: "/pemberitahuan", says: "Akses darurat ke berkas"},
 	{name: "today, of the officer", as: "dpo", path: "/", says: "Nilai akses darurat"},
 	{name: "privacy", as: "dpo", path: "/privasi", says: "Akses darurat"},
-	{name: "privacy, one kind", as: "dpo", path: "/privasi?jenis=permintaan", says: "Permintaan wali: Salinan data"},
+	{name: "privacy, one kind", as: "dpo", path: "/privasi?jenis=permintaan", says: "Salinan data · wali"},
 	{name: "privacy, forbidden", as: "admin", path: "/privasi", says: "Tidak diizinkan"},
 	{name: "review", as: "dpo", path: "/privasi/darurat/{case}/{glass}", says: "Simpan penilaian"},
 	{name: "review, wrong", as: "dpo", path: "/privasi/darurat/{case}/{glass}", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

@@ -31,7 +31,6 @@ func (w *world) lists() {
 	w.srk.CountFrom("2025-01")
 	w.ids["import"], w.ids["imported"] = string(checked.ID), string(done.ID)
 	w.ids["asking"] = string(w.srk.Upload(doubtfulFile).ID)
-	w.ids["complaint"] = time.Now().In(time.FixedZone("WIB", 7*3600)).Format("2006") + "-00001"
 	w.ids["last"] = string(report.MonthOf(time.Now().In(jakarta)).Add(-1))
 }
 
@@ -76,7 +75,7 @@ var reportPages = []pageRow{
 		p.submit()
 	}},
 	{name: "complaints", as: "head", path: "/pengaduan", says: "Baca dan jawab"},
-	{name: "complaint", as: "head", path: "/pengaduan/{complaint}", says: "Menunggu lama."},
+	{name: "complaint", as: "head", path: "/pengaduan/{complaint}", says: "atap bocor"},
 	{name: "behind a figure, no cases", as: "head", path: "/laporan/{month}/daftar?angka=staff", says: "Ibu Rekaan"},
 	{name: "imports", as: "head", path: "/impor", says: "daftar.csv"},
 	{name: "imports, none", as: "head", at: "mgl", path: "/impor", says: "Belum ada impor"},
