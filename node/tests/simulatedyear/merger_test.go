@@ -25,7 +25,6 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	successor.ApproveMerger()
 	for now := start; now.Stage != merger.Done; now = merged.Merger() {
 		r.cluster.WaitFor("the merger to go on", func() bool {
-			r.reopenNodes()
 			next := merged.Merger()
 			if next.Blocked > 0 {
 				r.Fatalf("the merger is blocked: %+v", next)
@@ -48,16 +47,6 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 		isWork := code == "in.new" || code == "in.again" || code == "settled" || strings.HasPrefix(code, "out.") || strings.HasPrefix(code, "got")
 		if isWork && value != before[code] || code == "in.handoff" && value > before[code]+float64(start.Open) {
 			r.Errorf("the merger changed the successor's %s from %v to %v", code, before[code], value)
-		}
-	}
-}
-
-// reopenNodes does what serasi run does for a node that has replaced its TLS key. The keys are a year
-// old by now, and a large merger lasts until the daily job notices that.
-func (r *run) reopenNodes() {
-	for _, b := range r.cluster.Balai {
-		if b.Gone() {
-			b.Start()
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"net/http"
 	"os"
 	"strconv"
 	"strings"
@@ -49,6 +50,7 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 		r := &run{T: t, year: simyear.Generate(seed, wholeYear, sizes...)}
 		r.cluster, r.clerk = nodetest.StartYear(t, func(cfg *node.Config) { cfg.Log = log }, r.year)
 		r.readHolidays()
+		r.rotateKeysInJanuary()
 		for i := range 12 {
 			r.signMonth(wholeYear.First.Month(i))
 			r.checkMornings()
@@ -103,6 +105,18 @@ func (r *run) readHolidays() {
 	r.year.Holidays = map[string]bool{}
 	for _, h := range append(calendar.Holidays, calendar.Expected...) {
 		r.year.Holidays[h.Day] = true
+	}
+}
+
+// rotateKeysInJanuary keeps the TLS keys under a year old until the test ends. Each node would otherwise
+// replace its key at some moment of the last checks, and stop until somebody opens it again.
+func (r *run) rotateKeysInJanuary() {
+	r.must(r.clerk.WorkUntil(r.Context(), wholeYear.First.Month(0).Last))
+	for _, b := range r.cluster.Balai {
+		b.Must("admin", http.MethodPost, "/membership/keys", map[string]string{"use": "tls"}, nil)
+		r.cluster.WaitFor(b.Code+" to stop for its new key", b.Gone)
+		b.Start()
+		b.WaitLevel()
 	}
 }
 
