@@ -17,6 +17,7 @@ type MergerRows struct {
 	from  *Balai
 	cases map[string]string // the handle of each open or closed case, by its id
 	rows  map[movingRow]json.RawMessage
+	forms map[string]string // the JSON of the balai's own forms, by their reference
 }
 
 // A movingRow names a row alike at both balai.
@@ -29,7 +30,7 @@ type movingRow struct {
 // RowsBeforeMerger reads the rows of b's cases. It restarts b.
 func (b *Balai) RowsBeforeMerger() MergerRows {
 	b.c.T.Helper()
-	m := MergerRows{from: b, cases: map[string]string{}, rows: map[movingRow]json.RawMessage{}}
+	m := MergerRows{from: b, cases: map[string]string{}, rows: map[movingRow]json.RawMessage{}, forms: map[string]string{}}
 	b.Stop()
 	b.Inside(m.read)
 	b.Start()
@@ -61,7 +62,15 @@ func (m MergerRows) read(tx casework.Tx) error {
 			return err
 		}
 	}
-	return nil
+	return stored.All(tx, table.Forms, func(_, ref string, form json.RawMessage) error {
+		m.forms[ref] = string(form)
+		return nil
+	})
+}
+
+// has reports whether a row of another balai is here. A case needs no copy of this balai's own form.
+func (m MergerRows) has(name movingRow, row json.RawMessage) bool {
+	return m.rows[name] != nil || name.table == table.FormsThere && m.forms[name.id] == string(row)
 }
 
 // commonID replaces what each balai names for itself.
@@ -88,7 +97,7 @@ func (m MergerRows) CheckMovedTo(successor *Balai) map[string]string {
 	lost, filled := map[table.Name]int{}, map[table.Name]bool{}
 	for name, row := range m.rows {
 		filled[name.table] = true
-		if there.rows[name] == nil && (name.table.Table().Fate.Lost == "" || !m.mayStay(name, row, successor)) {
+		if !there.has(name, row) && (name.table.Table().Fate.Lost == "" || !m.mayStay(name, row, successor)) {
 			lost[name.table]++
 		}
 	}
