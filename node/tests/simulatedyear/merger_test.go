@@ -4,8 +4,12 @@ import (
 	"strconv"
 	"strings"
 
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/simyear/truth"
+	"serasi/node/nodetest"
 )
 
 // checkMerger moves a whole year's cases to another balai. No past figure may change at either.
@@ -19,6 +23,7 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	}
 	before := figures()
 	merged, successor := r.cluster.Of(from.Code), r.cluster.Of(to.Code)
+	before["out.died"] += r.diedTodayInOpenCases(merged)
 	r.cluster.Merge(merged, successor)
 	start, rows := merged.Merger(), merged.RowsBeforeMerger()
 	merged.ApproveMerger()
@@ -46,7 +51,24 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	for code, value := range figures() {
 		isWork := code == "in.new" || code == "in.again" || code == "settled" || strings.HasPrefix(code, "out.") || strings.HasPrefix(code, "got")
 		if isWork && value != before[code] || code == "in.handoff" && value > before[code]+float64(start.Open) {
-			r.Errorf("the merger changed the successor's %s from %v to %v", code, before[code], value)
+			r.Errorf("after the merger the successor's %s is %v, want %v", code, value, before[code])
 		}
 	}
+}
+
+// diedTodayInOpenCases returns the deaths that move in a merger: one on the day of an arrival counts at the destination.
+// It reads the store, because nobody here may open every confidential case.
+func (r *run) diedTodayInOpenCases(b *nodetest.Balai) (deaths float64) {
+	b.Stop()
+	b.Inside(func(tx casework.Tx) error {
+		return stored.All(tx, table.Cases, func(_, _ string, c casework.Case) error {
+			if c.State == casework.Open && string(c.Died) == r.today.String() {
+				deaths++
+			}
+			return nil
+		})
+	})
+	b.Start()
+	b.WaitLevel()
+	return deaths
 }
