@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -37,32 +39,68 @@ func (svc *Queue) Outbox(
 	return page, err
 }
 
-// outRows walks the rows down by number, those that wait and those that ended.
+// outRows returns a page of the rows whose number is below before.
 func (svc *Queue) outRows(tx casework.Tx, state string, before uint64, limit int) (page casework.Page[referral.Queued], err error) {
-	var last uint64
-	if _, err := tx.Get(table.Settings, casework.NodeOwner, counterRow, &last); err != nil {
-		return page, fmt.Errorf("read the outbox counter: %w", err)
+	keys, err := keysInState(tx, state)
+	if err != nil {
+		return page, fmt.Errorf("list the outbox: %w", err)
 	}
-	for n := last; n > 0; n-- {
-		id := fmt.Sprintf("%016x", n)
-		r, found, err := Load(tx, id)
-		if err == nil && !found {
-			found, err = tx.Get(table.Outbox, sentOwner, id, &r)
-		}
-		switch {
-		case err != nil:
+	page.Total = len(keys)
+	keys = slices.DeleteFunc(keys, func(k rowKey) bool { return k.number >= before })
+	slices.SortFunc(keys, func(a, b rowKey) int { return cmp.Compare(b.number, a.number) })
+	if len(keys) > limit {
+		page.Next = listing.CursorAt(keys[limit].number + 1)
+		keys = keys[:limit]
+	}
+	for _, k := range keys {
+		r, err := stored.Row[Row](tx, table.Outbox, k.owner, rowID(k.number))
+		if err != nil {
 			return page, err
-		case !found || state != "" && r.State != state:
-			continue
-		case n >= before: // on an earlier page
-		case len(page.Items) < limit:
-			page.Items = append(page.Items, svc.queued(r))
-		case page.Next == "":
-			page.Next = listing.CursorAt(n + 1)
 		}
-		page.Total++
+		page.Items = append(page.Items, svc.queued(r))
 	}
 	return page, nil
+}
+
+type rowKey struct {
+	owner  string
+	number uint64
+}
+
+// keysInState finds the rows in one state, or all. Ended rows are kept for ever,
+// so it decodes them only to tell the committed from the rejected.
+func keysInState(tx casework.Tx, state string) (keys []rowKey, err error) {
+	owners := []string{casework.NodeOwner}
+	if state != Pending && state != Undecided {
+		owners = append(owners, sentOwner)
+	}
+	for _, owner := range owners {
+		ids, err := idsInState(tx, owner, state)
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range ids {
+			number, err := strconv.ParseUint(id, 16, 64)
+			if err != nil {
+				return nil, err
+			}
+			keys = append(keys, rowKey{owner, number})
+		}
+	}
+	return keys, nil
+}
+
+func idsInState(tx casework.Tx, owner, state string) (ids []string, err error) {
+	if state == "" {
+		return stored.IDs(tx, table.Outbox, owner)
+	}
+	err = stored.Each(tx, table.Outbox, owner, "", func(id string, q referral.Queued) error {
+		if q.State == state {
+			ids = append(ids, id)
+		}
+		return nil
+	})
+	return ids, err
 }
 
 // queued is a row as people see it, with what the sender knows of it by now.

@@ -69,6 +69,8 @@ const counterRow = "outbox counter"
 // sentOwner owns the outbox rows that have ended.
 const sentOwner = "sent"
 
+func rowID(number uint64) string { return fmt.Sprintf("%016x", number) }
+
 func (r Row) LedgerAct() ledger.Act {
 	a, _ := ledger.ParseAct(r.Act)
 	return a
@@ -98,7 +100,7 @@ func (svc *Queue) Enqueue(tx casework.Tx, r *Row) error {
 	if err := tx.Put(table.Settings, casework.NodeOwner, counterRow, last); err != nil {
 		return fmt.Errorf("write the outbox counter: %w", err)
 	}
-	r.ID, r.State, r.Created = fmt.Sprintf("%016x", last), Pending, svc.cfg.Records.Now()
+	r.ID, r.State, r.Created = rowID(last), Pending, svc.cfg.Records.Now()
 	tx.After(svc.Kick)
 	return Put(tx, *r)
 }
