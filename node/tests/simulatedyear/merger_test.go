@@ -4,12 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/internal/merger"
 	"serasi/node/internal/simyear/truth"
-	"serasi/node/nodetest"
 )
 
 // checkMerger moves a whole year's cases to another balai. No past figure may change at either.
@@ -23,7 +19,7 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	}
 	before := figures()
 	merged, successor := r.cluster.Of(from.Code), r.cluster.Of(to.Code)
-	before["out.died"] += r.diedTodayInOpenCases(merged)
+	before["out.died"] += r.deathsToday(from)
 	r.cluster.Merge(merged, successor)
 	start, rows := merged.Merger(), merged.RowsBeforeMerger()
 	merged.ApproveMerger()
@@ -56,19 +52,12 @@ func (r *run) checkMerger(from, to *truth.Balai) {
 	}
 }
 
-// diedTodayInOpenCases returns the deaths that move in a merger: one on the day of an arrival counts at the destination.
-// It reads the store, because nobody here may open every confidential case.
-func (r *run) diedTodayInOpenCases(b *nodetest.Balai) (deaths float64) {
-	b.Stop()
-	b.Inside(func(tx casework.Tx) error {
-		return stored.All(tx, table.Cases, func(_, _ string, c casework.Case) error {
-			if c.State == casework.Open && string(c.Died) == r.today.String() {
-				deaths++
-			}
-			return nil
-		})
-	})
-	b.Start()
-	b.WaitLevel()
+// deathsToday returns the deaths that move in a merger: one on the day of an arrival counts at the destination.
+func (r *run) deathsToday(b *truth.Balai) (deaths float64) {
+	for _, e := range b.Episodes {
+		if e.Exit == truth.Died && e.Left == r.today {
+			deaths++
+		}
+	}
 	return deaths
 }
