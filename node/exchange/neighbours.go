@@ -159,8 +159,8 @@ func (j *columnJudge) afterSomebodyElse(i, owner int, before map[int]suspicion) 
 	return suspicion{WhyNeighbour, (kin || guessed && !ofHousehold) && !rival && c.target != "nik" && owner > j.name}, true
 }
 
-// cannotBeOf reports whether the cells rule out that a column is about the name before it: one name has
-// several values in it, or a parent would be a child.
+// cannotBeOf reports whether the cells rule out that a column is about the name before it: a parent would be
+// a child, or a few people look after many who differ in it.
 func (j *columnJudge) cannotBeOf(i, owner int) bool {
 	c, name := &j.columns[i], j.columns[owner]
 	isChild := func(s string) bool {
@@ -173,11 +173,21 @@ func (j *columnJudge) cannotBeOf(i, owner int) bool {
 	if (c.target == "born" || c.target == "age") && grownUps.any(name.words) && len(c.cells) > 0 && c.most(isChild) {
 		return true
 	}
+	if c.target == "nik" || c.target == "born" { // these identify the person, so a repeated name is too little proof
+		return false
+	}
+	// Offenders often share a description for a name, so this holds only for parents and staff.
+	return grownUps.any(name.words) && j.variesWithinNames(i, owner)
+}
+
+// variesWithinNames reports whether one name usually stands in several rows, with different values in column i.
+// A few repeated names show nothing, because every long register has namesakes.
+func (j *columnJudge) variesWithinNames(i, owner int) bool {
 	valueOf, same, other := map[string]string{}, 0, 0
 	for _, cells := range j.rows[:min(len(j.rows), enoughCells)] {
 		who, value := foldKey(cellAt(cells, owner)), foldKey(cellAt(cells, i))
 		switch had := valueOf[who]; {
-		case who == "" || value == "":
+		case value == "" || namesNobody(cellAt(cells, owner)):
 		case had == "":
 			valueOf[who] = value
 		case had == value:
@@ -186,9 +196,16 @@ func (j *columnJudge) cannotBeOf(i, owner int) bool {
 			other++
 		}
 	}
-	// Offenders share "Tidak diketahui" or "Ayah" for a name, so this holds only for parents and staff.
-	return grownUps.any(name.words) && other > 0 && 3*other >= same
+	return other > 0 && 3*other >= same && same+other >= len(valueOf)
 }
+
+// namesNobody finds the cells that many people share in place of a name, such as "Ibu kandung" and "Tidak diketahui".
+func namesNobody(cell string) bool {
+	isName := func(w string) bool { return !family[w] && !strangers[w] && !relationWords[w] }
+	return standsForNoName(cell) || !slices.ContainsFunc(foldWords(cell), isName)
+}
+
+var relationWords = wordsOf("orang anak cucu paman bibi om tante kerabat tetangga teman kandung tiri angkat asuh")
 
 var grownUps = wordsOf("ibu ayah bapak wali ortu tua pendamping petugas peksos penanggung pengasuh")
 
