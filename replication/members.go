@@ -186,8 +186,9 @@ func (l *Log) seat(ctx context.Context) error {
 	})
 	if err != nil {
 		l.housekeeping.seatRest = time.Now().Add(60 * l.conf.Timing.Housekeeping)
+		return err
 	}
-	return err
+	return l.reconcile(ctx) // members already see the new voters, and may rely on them
 }
 
 // grown is the voters with as many of the free as make an odd number within the

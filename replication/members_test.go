@@ -50,6 +50,52 @@ func testGroupGrowsFromOneToFive(t *testing.T) {
 	g.settled(first5)
 }
 
+func TestNewVotersOutliveTheFounder(t *testing.T) { virtual.Test(t, testNewVotersOutliveTheFounder) }
+
+func testNewVotersOutliveTheFounder(t *testing.T) {
+	g := start(t, nil, "AAA")
+	founder := g.leader()
+	g.join(founder, "BBB")
+	g.join(founder, "CCC")
+	for patience := wait.Patience(time.Hour); !g.nodes["CCC"].Status().Voter; { // wait.For rests for up to a round
+		if !patience.Rest(0, 100*time.Millisecond) {
+			t.Fatal("the ledger seats no voters")
+		}
+	}
+	virtual.Sleep(2 * time.Second) // less than a round of housekeeping
+	g.close("AAA")
+	if s := g.nodes["CCC"].Status(); !s.RaftVoter {
+		t.Fatalf("the ledger has three voters, but raft has not followed: %+v", s.Peers)
+	}
+	g.must(g.leader(), g.anchor(g.nodes["CCC"], 1))
+}
+
+func TestAVoteCountsOnlyInRaft(t *testing.T) { virtual.Test(t, testAVoteCountsOnlyInRaft) }
+
+func testAVoteCountsOnlyInRaft(t *testing.T) {
+	var held atomic.Bool
+	g := start(t, func(c *replication.Config) {
+		c.Timing.PromoteAfter = time.Minute
+		c.Point = func(name string) error {
+			if name == "leader.before-change" && held.Load() {
+				return errors.New("held back")
+			}
+			return nil
+		}
+	}, "AAA")
+	g.join(g.leader(), "BBB")
+	g.join(g.leader(), "CCC")
+	g.settled(7)
+	held.Store(true)
+	newcomer := g.nodes["CCC"]
+	wait.For(t, "its vote in the ledger", func() bool { return newcomer.Status().Voter })
+	if newcomer.Status().RaftVoter {
+		t.Error("its vote counts before raft has it")
+	}
+	held.Store(false)
+	wait.For(t, "its vote in raft", func() bool { return newcomer.Status().RaftVoter })
+}
+
 // first5 are the events of a group that grew to five: the genesis, three acts
 // for each newcomer, two seats, one anchor.
 const first5 = 1 + 4*3 + 2 + 1

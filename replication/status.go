@@ -46,6 +46,10 @@ type Status struct {
 	Head  ledger.Hash // H(Event)
 	Time  ledger.Time // its ledger time
 
+	// RaftVoter says that this node votes in the raft configuration, which follows the ledger
+	// once a new voter has the log. Only these votes make a majority.
+	RaftVoter bool
+
 	// LastContact is how long ago the leader was heard; zero at the leader,
 	// negative if never.
 	LastContact time.Duration
@@ -130,6 +134,7 @@ func (l *Log) Status() Status {
 	}
 	for _, srv := range l.configuration().Servers {
 		if string(srv.Address) == string(l.conf.Self) {
+			s.RaftVoter = srv.ID == serverID(l.conf.Raft) && srv.Suffrage == raft.Voter
 			continue
 		}
 		s.Peers = append(s.Peers, l.peer(srv))

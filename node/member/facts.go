@@ -119,7 +119,7 @@ func (c *Connection) hasStaleKey() (stale bool) {
 // countVoters counts the voters and the reachable ones by the rule of the health
 // checks. It adds the telephone number of each balai that people may have to call.
 func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
-	if st.Voter {
+	if st.RaftVoter {
 		f.Group.Voters, f.Group.Reachable = 1, 1
 	}
 	for i := range f.Peers {

@@ -48,7 +48,9 @@ func TestTheGuideOnThePackage(t *testing.T) {
 	survives(srk.loseOfficer)
 	survives(gwa.loseMachineButNotDisk)
 	survives(func() { mgl.burn(gwa) })
-	w.until("three voters", func() bool { return strings.Count(srk.server.Run("serasi member list -o json"), `"voter": true`) == 3 })
+	for _, b := range all { // the ledger's list of members names a voter before raft does
+		w.until("three voters at "+b.code, b.hasThreeVoters)
+	}
 	survives(func() { srk.burn(mgl) })
 	survives(func() { srk.handOver("Sumini Contoh", mgl) })
 }
@@ -122,6 +124,11 @@ func (b *pilotBalai) welcomeHead(setupScreen string) {
 func (b *pilotBalai) lacksHolidays() bool {
 	report, _ := b.server.Try("serasi doctor -o json")
 	return lastMatch(`"id": "holidays",\s+"state": "(\w+)"`, report) == "todo"
+}
+
+func (b *pilotBalai) hasThreeVoters() bool {
+	status, _ := b.server.Try("serasi status -o json") // the exit code is about health
+	return strings.Contains(status, `"voters": 3`)
 }
 
 func (b *pilotBalai) doctor() string {
