@@ -17,6 +17,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -52,6 +53,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			was.forgetLeft()
 			was.forgetPrograms()
 			was.forgetPlaceOfDrafts()
+			was.countReplayedCase(written)
 			_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Day: written}) // terms that ran out since are no loss
 			is := inquire(t, readDemo(t, dir))
 			is.addCharts(t, readDemo(t, dir), was)
@@ -172,6 +174,20 @@ func (t testimony) forgetPlaceOfDrafts() {
 	}
 }
 
+// countReplayedCase adds the case that the demo opens at MGL when it plays again. That case is dated two weeks back,
+// so in a folder from the first days of a month it belongs to the month's opening figure.
+func (t testimony) countReplayedCase(written time.Time) {
+	if written.In(format.WIB).Day() > 14 {
+		return
+	}
+	reports, _ := t["MGL /reports"].([]any)
+	for _, report := range reports {
+		if month, _ := report.(map[string]any); month["over"] == false {
+			month["opening"] = month["opening"].(float64) + 1
+		}
+	}
+}
+
 // missing says what of an old answer is not in today's. Today's may say more.
 func missing(was, is any, at string) (lost []string) {
 	if changes[at] {
@@ -221,6 +237,7 @@ func counterpart(v any, i int, list []any) any {
 var changes = map[string]bool{
 	".asOf": true, "[].applied": true, "[].leader": true, "[].heard": true, "[].in": true, "[].out": true, "[].closing": true, ".dues": true,
 	".packet": true, "[].packet": true, // a start tidies packets that are no longer needed
+	".copy.asOf": true, "[].copy.asOf": true, // the destination asks the sender for changes after each start
 	"[].corrections": true, // figures of a signed month that differ by now
 }
 
