@@ -195,11 +195,35 @@ func (svc *Service) noticeDone(tx casework.Tx, m courier.Message, outcome courie
 	return putBoth(tx, rec, p)
 }
 
-// screenNotice also lets in the notice about somebody who was erased here, because its author waits for an answer.
+// screenNotice also lets in the notice about a file that was erased here, or lost and is not coming back, because
+// its author waits for an answer. That confirms no entry, so the author keeps them.
 func (svc *Service) screenNotice(from casework.BalaiCode, n lateNotice) (wanted bool, err error) {
-	_, err = svc.screenLate(from, n)
+	if _, err = svc.screenLate(from, n); !errors.Is(err, errFileNotHere) {
+		return true, err
+	}
+	handle, err := svc.handleOfLate(from, n)
+	if err != nil {
+		return false, err
+	}
+	isExpected, err := svc.expectsFile(handle)
+	if err == nil && isExpected {
+		err = errFileNotHere
+	}
 	return true, err
 }
+
+// expectsFile reports whether a case is this balai's or on its way here, or the ledger here is too old to tell.
+func (svc *Service) expectsFile(handle string) (bool, error) {
+	known, err := svc.cfg.Replica.Custodies(handle)
+	if err != nil {
+		return false, err
+	}
+	self, custody := ledger.NodeID(svc.cfg.Balai), known[handle]
+	open, _, err := svc.cfg.Replica.Handoff(custody.Open)
+	return custody.Owner == self || open.To == self || !svc.cfg.Replica.Level(), err
+}
+
+var errFileNotHere = casework.Unavailable.Because("the file of this case is not here yet")
 
 func (svc *Service) receiveNotice(tx casework.Tx, from casework.BalaiCode, n lateNotice) error {
 	handle, err := svc.handleOfLate(from, n)
@@ -385,7 +409,7 @@ func (svc *Service) screenLate(from casework.BalaiCode, n lateNotice) (wanted bo
 	if err != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
 		return false, err
 	}
-	return false, casework.Unavailable.Because("the file of this case is not here yet")
+	return false, errFileNotHere
 }
 
 func (svc *Service) receiveLate(tx casework.Tx, from casework.BalaiCode, n lateNotice) error {
