@@ -17,7 +17,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof gate prove-year prove-races prove-deaths prove-histories prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test proof gate prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, one with 600 invented people and a year of history; stays up until Ctrl-C
 demo: build
@@ -73,7 +73,7 @@ bin/$(SUM)-$(SUM_VER):
 
 ## proof: every check, before a release; deploy/guide/development/testing.md describes the parts.
 ## PROOF=1 makes a test try all its cases instead of a sample.
-proof: prove-year prove-races prove-deaths prove-histories prove-doors prove-days prove-packages
+proof: prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-days prove-packages
 	$(SUMMED) serasi/node/internal/medicines -- $(TESTFLAGS) -run RandomTransfers -args -transfers 200
 	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
@@ -88,7 +88,7 @@ gate: prove-deaths prove-histories prove-guide
 	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
 
 SWEEPS := ^(TestWeeksOfOffices|TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
-prove-year prove-races prove-deaths prove-histories prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
+prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 ## TestPromisedNamesStay only reads source, which takes minutes with the race detector.
 prove-races: export PROOF = 1
 prove-races:
@@ -106,6 +106,14 @@ prove-deaths:
 SEEDS ?= 980024787 4 5
 prove-histories:
 	SEED='$(SEEDS)' $(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -run '^TestHistories$$'
+
+## prove-repairs: repairs in the middle of outages, in the ledger alone and at whole nodes; and damage to each block of the ledger's files
+SCHEDULES ?= 10000
+REPAIRS   ?= $(shell seq 1 10)
+prove-repairs:
+	$(IN_MEMORY) $(SUMMED) serasi/replication -- $(TESTFLAGS) -timeout 3h -run '^(TestRepairsOverlapWithFaults|TestNoDamage.*)$$' \
+	  -args -schedules $(SCHEDULES) -every-damage
+	REPAIRS='$(REPAIRS)' $(IN_MEMORY) $(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -run '^TestHistories$$'
 
 ## prove-year: compare every report of a simulated year with what happened, for each of YEAR_SEEDS at
 ## the small size and for each of FULL_SEEDS at the size of the largest balai

@@ -57,14 +57,14 @@ type Node struct {
 // is whole, what is in memory is not.
 var ErrAgain = member.ErrAgain
 
-// ErrRejoin means that the raft files of this node are of no use any more: call
-// Rejoin, which keeps all cases, and open it again.
+// ErrRejoin means that the raft files of this node are of no use any more, and that a majority
+// without it has all its events: call RejoinUnattended, which keeps all cases, and open it again.
 var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 
 // Open starts what a node needs to work alone, and its part in the federation
 // if it has been admitted. Nothing moves before Run. The error says what to do
-// if the folder holds no node, and is ErrRejoin if its raft files are lost or of
-// no use.
+// if the folder holds no node. A node whose raft files are lost or of no use opens
+// without a vote, and Run returns ErrRejoin once a rejoin would lose nothing.
 func Open(cfg Config) (*Node, error) { return open(cfg, nil) }
 
 func open(cfg Config, ground *practiceGround) (n *Node, err error) {
@@ -83,6 +83,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	n.public = port.NewPublic(n.folder, n.people, n.linkPort)
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
+		func() error { return member.RepairLedger(n.member) },
 		n.openRooms,
 		n.openAlerts,
 		n.openReleases,

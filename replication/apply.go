@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/hashicorp/raft"
@@ -56,11 +57,12 @@ func (b *book) command(s *stack, e *raft.Log) (a answer, err error) {
 		return a, ErrStopped
 	}
 	defer func() {
-		if p := recover(); p != nil {
+		if errors.Is(err, ErrDamaged) {
 			b.broken = true
-			err = fmt.Errorf("%w: applying entry %d: %v", ErrDisk, e.Index, p)
+			err = fmt.Errorf("%w: applying entry %d: %w", ErrDisk, e.Index, err)
 		}
 	}()
+	defer recoverDamage(&err, trapFaults())
 	state := ledger.New(s, b.check)
 	state.View = state.With(b.roster.Load().decoded)
 	r, err := state.Apply(e.Data)

@@ -46,7 +46,7 @@ func TestABacklogTravelsInBatches(t *testing.T) {
 					taken++
 				}
 			}()
-			tr := newTransport("AAA", Config{Network: peer, Timing: Timing{RPC: time.Minute}}, hclog.NewNullLogger())
+			tr := bareTransport("AAA", Config{Network: peer, Timing: Timing{RPC: time.Minute}}, hclog.NewNullLogger())
 			defer func() { _ = tr.Close() }()
 			tr.hello = func() preamble { return preamble{} }
 			for range calls {

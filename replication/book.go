@@ -62,6 +62,10 @@ type book struct {
 	fail  func(error) // fail-stop: nothing is written afterwards
 	rang  func()      // called after each flush
 
+	promises *promises
+	suspect  func() // a read has met damage
+	isOurs   bool   // this instance has run in the folder, so the file is of no other
+
 	db       atomic.Pointer[bbolt.DB]
 	slots    atomic.Pointer[fileSlots] // of db
 	retired  sync.WaitGroup            // files that a snapshot took the place of, until their last reader is done
@@ -79,8 +83,6 @@ type book struct {
 	hot      map[string][]byte
 	term     uint64
 	runs     []run
-	seen     map[ledger.RaftID]position
-	claimed  bool // seen changed
 	dirty    bool // something is to be flushed
 	broken   bool // never written again
 }
@@ -150,66 +152,68 @@ func moveInto(tmp, path string) error {
 	return errors.Join(dir.Sync(), dir.Close())
 }
 
-// open opens ledger.db and loads what is kept in memory. The error wraps
-// bolterrors.ErrInvalid if the file is damaged, also where bbolt or the ledger report the
-// damage by a panic.
-func (b *book) open() (err error) {
-	db, err := bbolt.Open(b.path, 0o600, bookOptions())
-	if errors.Is(err, bolterrors.ErrChecksum) {
-		err = errors.Join(bolterrors.ErrInvalid, err)
+// open opens ledger.db and loads what is kept in memory. The error wraps ErrDamaged if the file is damaged.
+func (b *book) open() error {
+	if err := checkBoltFile(b.path); err != nil {
+		return fmt.Errorf("open ledger.db: %w", err)
 	}
+	db, err := bbolt.Open(b.path, 0o600, bookOptions())
 	if err != nil {
 		return fmt.Errorf("open ledger.db: %w", err)
 	}
-	defer func() {
-		if p := recover(); p != nil {
-			err = errors.Join(fmt.Errorf("open ledger.db: %w: %v", bolterrors.ErrInvalid, p), db.Close())
-		}
-	}()
 	if err := b.load(db); err != nil {
 		return errors.Join(err, db.Close())
 	}
 	return nil
 }
 
+// checkHeader refuses a file that is not this node's to use. Only a later release writes a higher format.
+func (b *book) checkHeader(tx *bbolt.Tx) error {
+	meta := tx.Bucket(metaBucket)
+	if meta == nil {
+		return fmt.Errorf("%w: it has no header", ErrDamaged)
+	}
+	err := checkFormat(tx)
+	if format := meta.Get(formatKey); len(format) == 1 && format[0] > bookFormat {
+		return err
+	}
+	if err != nil || tx.Bucket(runsBucket) == nil || tx.Bucket(seenBucket) == nil {
+		return fmt.Errorf("%w: a bucket is missing", ErrDamaged)
+	}
+	switch owner := meta.Get(ownerKey); {
+	case bytes.Equal(owner, b.owner):
+		return nil
+	case len(owner) != len(b.owner) || b.isOurs:
+		return fmt.Errorf("%w: its owner is unreadable", ErrDamaged)
+	default:
+		return fmt.Errorf("ledger.db: %w", ErrForeign)
+	}
+}
+
 // load makes db the file of b and forgets what was applied on top of another.
-func (b *book) load(db *bbolt.DB) error {
+func (b *book) load(db *bbolt.DB) (err error) {
+	defer recoverDamage(&err, trapFaults())
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	var hot map[string][]byte
-	seen := map[ledger.RaftID]position{}
 	var at mark
 	var runs []run
 	slots := &fileSlots{of: db}
-	err := db.View(func(tx *bbolt.Tx) error {
-		if err := checkFormat(tx); err != nil {
+	err = db.View(func(tx *bbolt.Tx) error {
+		if err := b.checkHeader(tx); err != nil {
 			return err
-		}
-		if string(tx.Bucket(metaBucket).Get(ownerKey)) != string(b.owner) {
-			return fmt.Errorf("ledger.db: %w", ErrForeign)
 		}
 		at = readMark(tx)
 		runs = readRuns(tx)
 		rows := readerOn(tx, &slots.custodySlots)
 		rows.loadCustody()
 		hot = readHot(rows)
-		return tx.Bucket(seenBucket).ForEach(func(k, v []byte) error {
-			if len(k) == 8 && len(v) == 16 {
-				seen[ledger.RaftID(k)] = position{
-					term:  binary.BigEndian.Uint64(v),
-					floor: binary.BigEndian.Uint64(v[8:]),
-				}
-			}
-			return nil
-		})
+		return b.promises.load(tx)
 	})
 	if err != nil {
 		return err
 	}
 	b.active, b.flushing, b.hot, b.runs, b.dirty = &layer{}, nil, hot, runs, false
-	if b.seen == nil {
-		b.seen = seen
-	}
 	b.term = at.term
 	b.roster.Store(newRoster(hot, at.event))
 	b.applied.Store(at.index)
@@ -219,10 +223,15 @@ func (b *book) load(db *bbolt.DB) error {
 	return nil
 }
 
-func readMark(tx *bbolt.Tx) (at mark) {
+func readApplied(tx *bbolt.Tx) (index, term uint64) {
 	if v := tx.Bucket(metaBucket).Get(appliedKey); len(v) == 16 {
-		at.index, at.term = binary.BigEndian.Uint64(v), binary.BigEndian.Uint64(v[8:])
+		return binary.BigEndian.Uint64(v), binary.BigEndian.Uint64(v[8:])
 	}
+	return 0, 0
+}
+
+func readMark(tx *bbolt.Tx) (at mark) {
+	at.index, at.term = readApplied(tx)
 	at.event, at.head, at.time = viewOnce(tx).Head()
 	return at
 }
@@ -254,7 +263,15 @@ func (b *book) view(f func(*bbolt.Tx) error) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(f(tx), tx.Rollback())
+	if err = readIn(tx, f); errors.Is(err, ErrDamaged) {
+		b.suspect()
+	}
+	return errors.Join(err, tx.Rollback())
+}
+
+func readIn(tx *bbolt.Tx, f func(*bbolt.Tx) error) (err error) {
+	defer recoverDamage(&err, trapFaults())
+	return f(tx)
 }
 
 func (b *book) begin() (*bbolt.Tx, error) {

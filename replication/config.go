@@ -103,7 +103,7 @@ func (b Budget) filled() Budget {
 // Config says how a node takes part. Zero values are defaults where a default
 // is named.
 type Config struct {
-	Dir        string // holds raft/, ledger.db, witness and time; nobody else's. Mode 0700
+	Dir        string // holds raft/, ledger.db and the small files of DESIGN.md; nobody else's. Mode 0700
 	Self       ledger.NodeID
 	Federation ledger.Hash
 	Raft       ledger.RaftID // random, one for each incarnation
@@ -114,6 +114,11 @@ type Config struct {
 
 	// Succeeds are earlier incarnations on this machine, if this one may follow only those.
 	Succeeds []ledger.RaftID
+
+	// Resumed says that this incarnation was opened before, so that an empty Dir is a loss.
+	Resumed bool
+	// Copied says that Dir may be an earlier copy of itself. The log remembers that until the others have confirmed it.
+	Copied bool
 
 	// Sign completes a command with version, federation, id and actor and
 	// signs it in the node's name. A leader needs it for ticks and seats.
@@ -156,6 +161,8 @@ type Config struct {
 	// Point is called at named moments of storing and applying, nil in
 	// production. An error it returns is taken as the error of that moment.
 	Point func(name string) error
+
+	omitted safeguards // none, except in tests
 }
 
 // Check returns all that is wrong with c.

@@ -71,8 +71,15 @@ func (c *contacts) noteCommit(code string, commit uint64) {
 	c.update(code, func(k *contact) { k.commit = commit })
 }
 
-func (c *contacts) noteVerdict(code string, v verdict) {
-	c.update(code, func(k *contact) { k.verdict, k.greeted = v, true })
+// noteVerdict reports whether this is the peer's first final verdict.
+func (c *contacts) noteVerdict(code string, v verdict, isFinal bool) (isFirst bool) {
+	c.update(code, func(k *contact) {
+		isFirst = isFinal && !k.greeted
+		if isFinal || !k.greeted {
+			k.verdict, k.greeted = v, isFinal
+		}
+	})
+	return isFirst
 }
 
 // steady notes whether a peer is well now, and returns since when it has been.

@@ -19,10 +19,12 @@ var (
 	// ErrRestart means that the state on disk is whole but raft's memory of it
 	// is not: close the log and open it again.
 	ErrRestart = errors.New("replication: must be opened anew")
-	// ErrRejoin means that this incarnation is over: its files were lost,
-	// rolled back or damaged. Wipe raft/ and ledger.db and join under a new
-	// raft id. The cases of the node are not touched by that.
+	// ErrRejoin means that this incarnation is over: its files were lost, rolled
+	// back or damaged, and a majority without it has its events. Call Wipe and
+	// join under a new raft id. The cases of the node are not touched by that.
 	ErrRejoin = errors.New("replication: must rejoin under a new raft id")
+	// ErrDamaged means that ledger.db is not what this node has written. Open rebuilds it.
+	ErrDamaged = errors.New("replication: the ledger's file is damaged")
 	// ErrStalled means that the disk did not answer in time.
 	ErrStalled = errors.New("replication: storage stalled")
 	// ErrDisk means that a write failed, after which nothing is written again.

@@ -3,7 +3,6 @@ package replication
 import (
 	"context"
 	"fmt"
-	"maps"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -106,9 +105,7 @@ func (b *book) take() (flushBatch, bool) {
 	}
 	b.flushing, b.active, b.dirty = b.active, &layer{}, false
 	h := flushBatch{rows: b.flushing, index: b.applied.Load(), term: b.term}
-	if b.claimed {
-		h.seen, b.claimed = maps.Clone(b.seen), false
-	}
+	h.seen = b.promises.take(h.index, h.term)
 	before := b.flushed.Load().index
 	for i := len(b.runs); i > 0 && b.runs[i-1].last > before; i-- {
 		h.runs = append(h.runs, b.runs[i-1])
@@ -117,6 +114,7 @@ func (b *book) take() (flushBatch, bool) {
 }
 
 func (b *book) write(h flushBatch) (at mark, err error) {
+	defer recoverDamage(&err, trapFaults())
 	defer b.dog.watch("writing ledger.db")()
 	if err := b.point("fsm.before-flush"); err != nil {
 		return at, err

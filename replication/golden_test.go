@@ -96,7 +96,7 @@ func unpackGolden(t *testing.T, format int) (dir string) {
 	return dir
 }
 
-func changeBook(t *testing.T, dir string, change func(*bbolt.Tx) error) {
+func changeBook(t testing.TB, dir string, change func(*bbolt.Tx) error) {
 	t.Helper()
 	db, err := bbolt.Open(filepath.Join(dir, "ledger.db"), 0o600, nil)
 	if err != nil {

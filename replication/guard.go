@@ -91,19 +91,27 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 		if err := g.entries(req); err != nil {
 			return nil, err
 		}
+		last := req.PrevLogEntry + uint64(len(req.Entries))
 		g.skipAppliedEntries(req)
-		return nothing, nil
+		return func(r raft.RPCResponse) {
+			if a, ok := r.Response.(*raft.AppendEntriesResponse); ok && a.Success {
+				g.notePromise(raft.ServerID(req.ID), peer, req.Term, last)
+			}
+		}, nil
 	case *raft.InstallSnapshotRequest:
 		return g.install(req)
 	case *raft.RequestVoteRequest:
 		if req.LeadershipTransfer && !g.isSuccessor(peer, req.Term) {
 			return nil, errors.New("leadership is not transferred")
 		}
-		if g.mustNotVote() {
-			return nil, errors.New("not voting before a majority was heard")
+		if g.voting.mustNotVote() {
+			return nil, errors.New("this node does not vote yet")
 		}
 		return nothing, nil
 	case *raft.RequestPreVoteRequest:
+		if g.voting.mustNotVote() && g.voting.abstention() != "" { // or the caller would raise its term for an election that it cannot win
+			return nil, errors.New("this node does not vote")
+		}
 		return nothing, nil
 	default:
 		return nil, fmt.Errorf("%T is not used here", cmd)
@@ -119,7 +127,14 @@ func (g *guard) caller(peer string, cmd any) error {
 	if string(h.GetRPCHeader().Addr) != peer || h.GetRPCHeader().ProtocolVersion != raft.ProtocolVersionMax {
 		return errors.New("the header is not the sender's")
 	}
-	return g.sender(peer, string(h.GetRPCHeader().ID))
+	if err := g.sender(peer, string(h.GetRPCHeader().ID)); err != nil {
+		return err
+	}
+	switch cmd.(type) {
+	case *raft.AppendEntriesRequest, *raft.InstallSnapshotRequest:
+		return g.mayAnswer(cmd)
+	}
+	return nil
 }
 
 // sender reports why a node with that raft id may not send raft calls: only
@@ -239,7 +254,7 @@ func (g *guard) refuseWrongStamp(e *raft.Log, req *raft.AppendEntriesRequest, co
 	}
 	now, committed := g.votersTime(), e.Index <= req.LeaderCommitIndex
 	switch {
-	case n.Stamp > now.Add(maxAhead) && !(committed && g.behindMostVoters()):
+	case n.Stamp > now.Add(maxAhead) && !(committed && g.others.behindMostVoters()):
 		return errors.New("its time has not come")
 	case n.Stamp < now.Add(-maxAhead) && !committed && e.Term == req.Term && setsBack(n.Signed):
 		return errors.New("it sets the time back beyond the voters' clocks")

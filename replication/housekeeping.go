@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"serasi/replication/ledger"
@@ -51,18 +50,18 @@ func (l *Log) runHousekeeping() {
 
 // housekeepAsMember is what every node does.
 func (l *Log) housekeepAsMember() {
-	if err := l.checkWitness(); err != nil {
-		l.fail(err)
-		return
-	}
+	l.checkWitness()
+	l.others.judgeClaims()
 	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
 		l.housekeeping.witnessed = now
 		if err := errors.Join(l.writeWitness(), l.writeSeenTime()); err != nil {
 			l.log.Warn("writing the witness and the time", "err", err)
 		}
-		if err := l.trans.arriving.tidy(); err != nil {
-			l.log.Warn("dropping what came of a snapshot", "err", err)
+		if err := errors.Join(l.trans.arriving.tidy(), l.files.dropFormer()); err != nil {
+			l.log.Warn("dropping files that are no longer needed", "err", err)
 		}
+		l.files.notePosition(0)
+		l.checks.followRepairRequest()
 	}
 	if now := time.Now(); l.haltedBy() == "" && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
 		first := l.housekeeping.asked.IsZero()
@@ -176,69 +175,10 @@ func (r refusal) Unwrap() error { return ErrRefused }
 
 func (r refusal) Error() string { return fmt.Sprintf("replication: %v refused: %v", r.act, r.why) }
 
-// mustNotVote reports whether this node must not vote yet.
-func (l *Log) mustNotVote() bool { return l.hearing.Load() }
-
-// confirmPosition makes a node that has run before greet the voters, and ends when a
-// majority, this node included if it is one, has said that it remembers no more of us than
-// we do. Until then the node neither votes nor stands: its disk may have been turned back.
-// Alone it could not win anyway.
-func (l *Log) confirmPosition() {
-	wait := l.pollInterval()
-	for l.hearing.Load() {
-		var wg sync.WaitGroup
-		others, need := l.otherVoters()
-		for _, code := range others {
-			if l.trans.peers.get(code).greeted {
-				continue
-			}
-			wg.Go(func() {
-				if c, err := l.trans.dial(code, l.conf.Timing.RPC); err == nil {
-					_ = c.Close() // the greeting was all
-				}
-			})
-		}
-		wg.Wait()
-		ok := 0
-		for _, code := range others {
-			if k := l.trans.peers.get(code); k.greeted && k.verdict == welcome {
-				ok++
-			}
-		}
-		if ok >= need {
-			l.hearing.Store(false)
-			return
-		}
-		select {
-		case <-l.ctx.Done():
-			return
-		case <-time.After(wait):
-		}
-		wait = min(2*wait, l.conf.Timing.Heartbeat) // alone it may be for weeks
-	}
-}
-
-// otherVoters returns the other voters, and how many of them make a majority with us.
-func (l *Log) otherVoters() (others []string, need int) {
-	if c := l.configuration().Servers; len(c) == 1 && c[0].ID == serverID(l.conf.Raft) {
-		return nil, 0 // the only voter; the ledger may not say so yet, after a recovery
-	}
-	all := l.book.roster.Load().voters()
-	self := 0
-	for _, code := range all {
-		if code == l.conf.Self {
-			self = 1
-		} else {
-			others = append(others, string(code))
-		}
-	}
-	return others, len(all)/2 + 1 - self
-}
-
 // installed notes that a snapshot of the leader took the place of the log.
 func (l *Log) installed(index, term, last uint64) {
 	if l.installedBefore(index, term) >= 3 {
-		l.fail(fmt.Errorf("%w: the same snapshot came three times", ErrRejoin))
+		l.fail(fmt.Errorf("%w: the same snapshot came three times", errRaftFiles))
 		return
 	}
 	if last > index {

@@ -225,7 +225,7 @@ func TestInstalledSnapshotThatRaftCannotGoOnFrom(t *testing.T) {
 		{"in the place of a shorter log", 1, 40, nil},
 		{"twice", 2, 40, nil},
 		{"in the place of a longer log", 1, 60, ErrRestart},
-		{"three times", 3, 40, ErrRejoin},
+		{"three times", 3, 40, errRaftFiles},
 	}
 	for _, row := range rows {
 		t.Run(row.name, func(t *testing.T) {

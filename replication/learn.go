@@ -259,6 +259,9 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 	before, _, _ := state.Head()
 	listed := l.isListedIn(state.View)
 	r, err := state.Apply(entry)
+	if errors.Is(err, ledger.ErrNewer) && !l.voting.lists(l.configuration()) { // a new instance gets no entry that would tell it
+		l.halt(err.Error())
+	}
 	if err != nil {
 		return false, err
 	}

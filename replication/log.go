@@ -38,15 +38,25 @@ type Log struct {
 	seen         seenTime
 	housekeeping housekeeping
 	remembered   *mark // the witness, until the ledger has passed it
-	unsure       bool  // there was a witness, and it is damaged
+	instance     *instanceFile
+	voting       abstainer
+	checks       checker
+	files        logFiles
+	others       comparer
+	damage       error // why the stores are spare ones
 
 	started  atomic.Bool   // raft is set
 	hearing  atomic.Bool   // a node with a past has not heard a majority yet
+	admitted atomic.Bool   // a new instance has found itself among the members
 	untimely atomic.Bool   // it stands back for a while: see reviewStanding
 	stalled  atomic.Bool   // it gave up leading, and nothing was committed since
 	settled  atomic.Uint64 // term in which a barrier passed, at the leader
 	lacking  chan struct{} // has a token when we met a leader we do not know
 	doubt    atomic.Bool   // perhaps there is another group now
+
+	suspicion chan struct{} // has a token when the ledger should be checked
+	requested chan struct{} // and when that cannot wait
+	checking  chan struct{} // is full during a check
 
 	// Of intake a proposal holds one share while it enters the log, and the leader all
 	// while it changes the raft configuration: nothing may come between the state it
@@ -64,7 +74,7 @@ type Log struct {
 	fault  error      // fail-stop
 	halted string     // why the ledger is not followed
 	bells  map[chan struct{}]struct{}
-	claims map[string]*claim // what others say their history is
+	claims map[string]claim // what others say their history is
 	closed bool
 
 	endedAt    atomic.Pointer[ledger.Time] // of the act that ended this incarnation, if a member has told of one
@@ -76,8 +86,8 @@ type Log struct {
 // allShares is more than there can be proposals at once.
 const allShares = 1 << 40
 
-// Open starts taking part. Nothing listens or votes before the files are found
-// to be whole: the error wraps ErrRejoin if this incarnation is over, and
+// Open starts taking part. A damaged ledger.db is rebuilt first. If Raft's files cannot be trusted,
+// the ledger can be read and the node abstains: see Status.Abstains and ErrRejoin. The error wraps
 // ErrForeign if the files are another's.
 func Open(c Config) (*Log, error) {
 	err := c.Check()
@@ -101,11 +111,13 @@ func Open(c Config) (*Log, error) {
 		l.wg.Wait()
 		return nil, errors.Join(err, l.trans.Close(), l.book.close(), l.stores.close())
 	}
-	l.trans.start()
 	l.refuseOld()
+	l.voting.abstainIfUnfit()
+	l.trans.start()
+	l.wg.Go(l.checks.runChecker)
 	l.wg.Go(func() { l.book.runFlusher(l.ctx) })
 	l.wg.Go(l.runHousekeeping)
-	l.wg.Go(func() { l.confirmPosition(); l.leadIfOnlyVoter() })
+	l.wg.Go(func() { l.voting.confirmPosition(); l.leadIfOnlyVoter() })
 	l.wg.Go(l.runLearner)
 	if len(l.introduced) > 0 && l.notInRoster() {
 		l.Learn()
@@ -118,19 +130,23 @@ func Open(c Config) (*Log, error) {
 func newLog(c Config) *Log {
 	l := &Log{
 		conf: c, log: c.Log, verified: &signatureCache{}, introduced: c.Introduced, lacking: make(chan struct{}, 1),
-		bells: map[chan struct{}]struct{}{}, claims: map[string]*claim{},
+		bells: map[chan struct{}]struct{}{}, claims: map[string]claim{}, instance: newInstanceFile(c),
+		suspicion: make(chan struct{}, 1), requested: make(chan struct{}, 1), checking: make(chan struct{}, 1),
 	}
+	l.voting, l.checks, l.files, l.others = abstainer{l}, checker{l}, logFiles{l}, comparer{l}
 	l.intake = semaphore.NewWeighted(allShares)
 	l.budgets.limit = c.Budget
 	l.leadership.Store(newLeadership())
 	l.ctx, l.stop = context.WithCancel(context.Background())
 	l.dog = newWatchdog(c.Timing.StallAfter, l.fail)
 	l.book = newBook(c, l.verified.check, l.dog, l.fail, l.ring)
+	l.book.suspect = l.checks.suspectDamage
 	return l
 }
 
 // fail stops the log for good: nothing is written after a fault of the disk.
 func (l *Log) fail(err error) {
+	err = l.files.prepareRepair(err)
 	l.mu.Lock()
 	first := l.fault == nil && !l.closed
 	if first {
@@ -148,11 +164,36 @@ func (l *Log) fail(err error) {
 	l.conf.Fatal(err)
 }
 
+// prepareRepair notes damage for the next Open, and returns the error that asks for it.
+func (l logFiles) prepareRepair(err error) error {
+	var noted error
+	switch {
+	case errors.Is(err, ErrRejoin):
+		return err
+	case errors.Is(err, errRaftFiles):
+		noted = l.instance.update(func(s *instanceState) { s.Damaged = true })
+	case errors.Is(err, ErrDamaged):
+		noted = RequestRepair(l.conf.Dir)
+	default:
+		return err
+	}
+	if noted != nil { // a restart would only meet the same damage again
+		return errors.Join(err, noted)
+	}
+	return fmt.Errorf("%w: %w", ErrRestart, err)
+}
+
+func (l checker) hasFailed() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.fault != nil || l.closed
+}
+
 // halt ends following the ledger and nothing else: what is applied stays
 // readable, and the node goes on with its own cases.
 func (l *Log) halt(why string) {
 	l.mu.Lock()
-	first := l.halted == ""
+	first := l.halted == "" || l.halted != why && why == ErrSuperseded.Error() // its remedy cures the others too
 	if first {
 		l.halted = why
 	}
@@ -190,8 +231,11 @@ func (l *Log) Close() error {
 	done := l.shutdown()
 	err := errors.Join(l.trans.Close(), done.Error())
 	l.wg.Wait()
+	l.checking <- struct{}{}
+	defer func() { <-l.checking }()
 	if fault == nil {
 		l.book.flush()
+		l.files.notePosition(l.files.storedEnd())
 		err = errors.Join(err, l.writeWitness(), l.writeSeenTime())
 	}
 	return errors.Join(err, l.book.shut(), l.stores.close())
@@ -286,7 +330,8 @@ func (l *Log) leader() string {
 
 // mustNotLead reports whether this node must neither lead nor stand for election.
 func (l *Log) mustNotLead() bool {
-	return !l.started.Load() || l.hearing.Load() || l.ways.yields.Load() || l.skewed() || l.untimely.Load()
+	isInDoubt := l.hearing.Load() || l.instance.get().abstention() != ""
+	return !l.started.Load() || isInDoubt || l.ways.yields.Load() || l.skewed() || l.untimely.Load()
 }
 
 func (l *Log) configuration() raft.Configuration {

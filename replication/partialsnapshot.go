@@ -80,7 +80,7 @@ func (a *partialSnapshot) copyOwn() error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(writeHistory(a.book.db.Load(), f), f.Close())
+	return errors.Join(a.book.writeHistory(f), f.Close())
 }
 
 // survey counts the whole events in the file, and tells how far they and all that

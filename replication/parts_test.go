@@ -45,10 +45,14 @@ func TestAnOlderProgramGetsASnapshotInOnePiece(t *testing.T) {
 				got <- b
 				return
 			}
+			if len(call.Command.(*raft.AppendEntriesRequest).Entries) == 0 {
+				call.Respond(&raft.AppendEntriesResponse{Success: true}, nil)
+				continue
+			}
 			call.Respond(nil, errors.New("refused: entry 0: type 224 is not used here"))
 		}
 	}()
-	tr := newTransport("AAA", Config{Network: peer, Timing: Timing{RPC: time.Minute, Heartbeat: time.Second}}, hclog.NewNullLogger())
+	tr := bareTransport("AAA", Config{Network: peer, Timing: Timing{RPC: time.Minute, Heartbeat: time.Second}}, hclog.NewNullLogger())
 	defer func() { _ = tr.Close() }()
 	tr.leads, tr.mute, tr.hello = func() bool { return true }, func() bool { return false }, func() preamble { return preamble{} }
 	whole := bytes.Repeat([]byte("x"), 100<<10)

@@ -74,15 +74,9 @@ func (b *book) admit(peer string, p preamble) verdict {
 	if m, known := b.roster.Load().members[ledger.NodeID(peer)]; !known || m.Raft != p.raft {
 		return welcome // the guard has the last word on what it may send
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	had := b.seen[p.raft]
-	if p.term < had.term || p.last < had.floor {
-		return regressed
+	v, isNews := b.promises.admit(p.raft, p.position)
+	if isNews {
+		b.flushPromises()
 	}
-	if p.term > had.term || p.floor > had.floor {
-		b.seen[p.raft] = position{term: p.term, floor: max(p.floor, had.floor)}
-		b.claimed, b.dirty = true, true
-	}
-	return welcome
+	return v
 }

@@ -20,6 +20,9 @@ type Remains struct {
 	Time  ledger.Time
 	Tail  uint64 // events at the end of which this node never heard that they were decided
 
+	// Abstains says that this node gives no vote as it is, so that it is part of no majority.
+	Abstains bool
+
 	Future uint64 // entries behind Last that do not count, because the first is stamped with the future
 }
 
@@ -32,16 +35,76 @@ type Remains struct {
 // the log, both or neither; the next Open leads alone and takes the others in
 // again as new incarnations. If it returns nil, nothing on disk is changed.
 //
-// The error wraps ErrRejoin if the raft files here are not whole: this node is
-// no survivor.
+// If Raft's files are damaged, the group begins at the end of ledger.db. The error
+// wraps ErrRejoin if that is empty too: this node is no survivor.
 func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
-	return withStoppedLog(c, func(l *Log) error {
+	var begun *Log
+	err := withStoppedLog(c, func(l *Log) error {
+		if err := l.files.seedSpare(); err != nil {
+			return err
+		}
 		last, err := l.lastEntry()
 		if err != nil {
 			return err
 		}
-		return l.beginGroup(last, look)
+		return l.beginGroup(last, func(at Remains, v ledger.View) (*ledger.Signed, error) {
+			signed, err := look(at, v)
+			if signed != nil {
+				begun = l
+			}
+			return signed, err
+		})
 	})
+	if err != nil || begun == nil {
+		return err
+	}
+	return begun.files.trustFiles()
+}
+
+// seedSpare makes ledger.db the snapshot of the spare files, if those are in use.
+func (l logFiles) seedSpare() error {
+	at := *l.book.flushed.Load()
+	if l.damage == nil || at.event == 0 {
+		return nil
+	}
+	_, peers := raft.NewInmemTransport("") // it only encodes addresses
+	alone := aloneConfiguration(l.conf)
+	sink, err := l.stores.snaps.FileSnapshotStore.Create(raft.SnapshotVersionMax, at.index, at.term, alone, at.index, peers)
+	if err != nil {
+		return err
+	}
+	if err := l.View(func(v ledger.View) error { return ledger.WriteSnapshot(sink, v, at.index, at.term) }); err != nil {
+		return errors.Join(err, sink.Cancel())
+	}
+	if err := sink.Close(); err != nil {
+		return err
+	}
+	return l.stores.disk.SetUint64(currentTermKey, max(at.term, l.instance.get().Term))
+}
+
+// trustFiles ends every doubt in this instance, since the officers have made its history the federation's.
+func (l logFiles) trustFiles() error {
+	if l.damage != nil {
+		if err := keepFormerRaft(l.conf.Dir); err != nil {
+			return err
+		}
+		if err := moveInto(sparePath(l.conf.Dir), raftPath(l.conf.Dir)); err != nil {
+			return err
+		}
+	}
+	if l.instance.get().Contradicted {
+		if err := Forget(l.conf.Dir); err != nil {
+			return err
+		}
+	}
+	return l.instance.update(func(s *instanceState) {
+		*s = instanceState{Format: s.Format, Federation: s.Federation, Raft: s.Raft, Repairs: s.Repairs}
+	})
+}
+
+func aloneConfiguration(c Config) raft.Configuration {
+	self := raft.Server{ID: serverID(c.Raft), Address: raft.ServerAddress(c.Self), Suffrage: raft.Voter}
+	return raft.Configuration{Servers: []raft.Server{self}}
 }
 
 // withStoppedLog opens the files of a node that does not run, calls f and closes them.
@@ -51,11 +114,12 @@ func withStoppedLog(c Config, f func(*Log) error) (err error) {
 	}
 	l := newLog(c.filled())
 	defer l.stop()
+	l.files.loadInstance()
 	if err := l.book.open(); err != nil { // also keeps others out
 		return err
 	}
 	defer func() { err = errors.Join(err, l.book.shut()) }() // unflushed: what is applied here is only looked at
-	if l.stores, err = openStores(l.conf, l.book, l.dog, l.fail); err != nil {
+	if err := l.files.openRaft(); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.stores.close()) }()
@@ -121,7 +185,7 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 	if err != nil || signed == nil {
 		return err
 	}
-	voted, err := l.stores.disk.GetUint64([]byte("CurrentTerm"))
+	voted, err := l.stores.disk.GetUint64(currentTermKey)
 	if err != nil {
 		return fmt.Errorf("read the term: %w", err)
 	}
@@ -134,9 +198,7 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 			Type:  raft.LogCommand,
 			Data:  ledger.Entry{Stamp: at.Time, Proposal: ledger.Proposal{Signed: *signed}}.Encode(),
 		},
-		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{
-			{ID: serverID(l.conf.Raft), Address: raft.ServerAddress(l.conf.Self), Suffrage: raft.Voter},
-		}})},
+		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(aloneConfiguration(l.conf))},
 	}
 	answers, err := l.book.apply(entries[:1])
 	if err != nil {
@@ -145,7 +207,7 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 	if a := answers[0].(answer); a.Refused != ledger.NotRefused {
 		return refusal{ledger.Recover, a.Refused}
 	}
-	if err := l.stores.disk.SetUint64([]byte("CurrentTerm"), term); err != nil {
+	if err := l.stores.disk.SetUint64(currentTermKey, term); err != nil {
 		return err
 	}
 	if last.Index < end.Index {
@@ -165,6 +227,7 @@ func (l *Log) showRemains(at Remains, flushed mark, look func(Remains, ledger.Vi
 	v := ledger.On(s)
 	at.Event, at.Head, at.Time = v.Head()
 	at.Tail = at.Event - flushed.event
+	at.Abstains = l.damage != nil || l.instance.get().abstention() != ""
 	signed, err = look(at, v)
 	return signed, at, err
 }

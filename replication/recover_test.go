@@ -266,13 +266,14 @@ func testNothingIsRecoveredFromHalf(t *testing.T) {
 	g := start(t, nil, "AAA")
 	g.must(g.leader(), g.anchor(g.nodes["AAA"], 1))
 	g.close("AAA")
-	if err := os.RemoveAll(g.nodes["AAA"].conf.Dir + "/raft"); err != nil {
-		t.Fatal(err)
-	}
+	remove(t, g.nodes["AAA"].conf.Dir+"/raft")
+	remove(t, g.nodes["AAA"].conf.Dir+"/ledger.db")
+	g.open("AAA")
+	g.close("AAA")
 	err := replication.Recover(g.nodes["AAA"].conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
 		return g.recovery("AAA", at, v), nil
 	})
 	if !errors.Is(err, replication.ErrRejoin) {
-		t.Errorf("recovered without a raft log: %v", err)
+		t.Errorf("recovered without a raft log and a ledger: %v", err)
 	}
 }

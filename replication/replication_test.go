@@ -256,13 +256,7 @@ func TestFilesThatDoNotFitAreRefused(t *testing.T) {
 		damage func(t *testing.T, c *replication.Config)
 		want   error
 	}{
-		"untouched": {func(*testing.T, *replication.Config) {}, nil},
-		"raft files lost": {func(t *testing.T, c *replication.Config) {
-			remove(t, filepath.Join(c.Dir, "raft"))
-		}, replication.ErrRejoin},
-		"raft files damaged": {func(t *testing.T, c *replication.Config) {
-			spoil(t, filepath.Join(c.Dir, "raft", "wal", "wal-meta.db"))
-		}, replication.ErrRejoin},
+		"untouched":                  {func(*testing.T, *replication.Config) {}, nil},
 		"ledger.db damaged":          {func(t *testing.T, c *replication.Config) { spoil(t, filepath.Join(c.Dir, "ledger.db")) }, nil},
 		"witness damaged":            {func(t *testing.T, c *replication.Config) { spoil(t, filepath.Join(c.Dir, "witness")) }, nil},
 		"note of a recovery damaged": {func(t *testing.T, c *replication.Config) { spoil(t, filepath.Join(c.Dir, "superseded")) }, nil},
@@ -272,11 +266,6 @@ func TestFilesThatDoNotFitAreRefused(t *testing.T) {
 		"another federation": {func(_ *testing.T, c *replication.Config) {
 			c.Federation = ledger.Hash{9}
 		}, replication.ErrForeign},
-		"a witness of another history": {func(t *testing.T, c *replication.Config) {
-			if err := os.WriteFile(filepath.Join(c.Dir, "witness"), []byte("2 "+ledger.Hash{7}.String()+"\n"), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}, replication.ErrRejoin},
 	}
 	for name, row := range rows {
 		virtual.Run(t, name, func(t *testing.T) {

@@ -106,8 +106,8 @@ func (b *book) restore(rc io.Reader) error {
 	b.turn <- struct{}{}
 	defer func() { <-b.turn }()
 	if ready := b.ready.Swap(nil); ready == nil || *ready != h {
-		accept := func(ledger.SnapshotHeader, *roster) error { return nil } // our own disk; judged when it came
-		if _, err := b.rebuild(b.path+".new", io.MultiReader(&head, rc), b.witness(h.Events), accept); err != nil {
+		// It is from our own disk, and was judged when it came.
+		if _, err := b.rebuild(b.path+".new", io.MultiReader(&head, rc), b.witness(h.Events), acceptAny); err != nil {
 			return err
 		}
 	}
@@ -118,9 +118,6 @@ func (b *book) restore(rc io.Reader) error {
 		return fmt.Errorf("exchange ledger.db: %w", err)
 	}
 	old := b.db.Load()
-	b.mu.Lock()
-	b.claimed = len(b.seen) > 0 // the new file does not hold them yet
-	b.mu.Unlock()
 	if err := b.open(); err != nil {
 		return err
 	}

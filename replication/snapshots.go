@@ -121,7 +121,8 @@ type capture struct {
 
 // Persist writes the capture. The snapshot carries its own index: raft does not
 // tell it to whoever restores.
-func (c capture) Persist(to raft.SnapshotSink) error {
+func (c capture) Persist(to raft.SnapshotSink) (err error) {
+	defer recoverDamage(&err, trapFaults())
 	k, ok := to.(*sink)
 	if !ok {
 		return errors.New("snapshot sink is not ours")

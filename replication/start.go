@@ -8,11 +8,10 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"syscall"
 
 	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 
 	"serasi/replication/ledger"
 )
@@ -85,70 +84,104 @@ func newBook(c Config, check ledger.Verify, dog *watchdog, fail func(error), ran
 		dog:   dog,
 		fail:  fail,
 		rang:  rang,
-		kick:  make(chan struct{}, 1),
-		turn:  make(chan struct{}, 1),
+
+		promises: newPromises(),
+		suspect:  func() {},
+
+		kick: make(chan struct{}, 1),
+		turn: make(chan struct{}, 1),
 	}
 }
 
-// openFiles opens all that is on disk. A node that has nothing yet is a
+// openFiles opens all that is on disk, and repairs what it can. A node that has nothing yet is a
 // newcomer and gets an empty ledger.
 func (l *Log) openFiles() error {
 	if err := os.MkdirAll(l.conf.Dir, 0o700); err != nil {
 		return err
 	}
-	for _, left := range []string{".new", ".tmp"} { // of a rebuild or a creation that a crash ended
-		if err := os.Remove(l.book.path + left); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return err
-		}
-	}
-	if _, err := os.Stat(l.book.path); errors.Is(err, os.ErrNotExist) {
-		if err := createBook(l.book.path, l.book.owner, func(*bbolt.Tx) error { return nil }); err != nil {
-			return err
-		}
-	}
-	err := l.book.open()
-	if errors.Is(err, bolterrors.ErrInvalid) { // raft's files have all that was in it, as when it is lost
-		l.log.Error("ledger.db is damaged and made anew", "err", err)
-		err = errors.Join(os.Rename(l.book.path, l.book.path+".damaged"), createBook(l.book.path, l.book.owner, func(*bbolt.Tx) error { return nil }))
-		if err == nil {
-			err = l.book.open()
-		}
-	}
-	if err != nil {
+	l.files.loadInstance()
+	if err := l.files.openBook(); err != nil {
 		return err
 	}
-	s, err := openStores(l.conf, l.book, l.dog, l.fail)
-	if errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, wal.ErrCorrupt) {
-		err = fmt.Errorf("%w: %w", ErrRejoin, err)
-	}
-	if err != nil {
+	if err := l.files.openRaft(); err != nil {
 		return errors.Join(err, l.book.shut())
 	}
-	l.stores = s
 	l.readSeenTime()
-	err = errors.Join(l.readGenesis(), l.readWitness())
-	if err != nil {
-		err = errors.Join(err, s.close(), l.book.shut())
+	l.readWitness()
+	err := l.instance.update(func(s *instanceState) {
+		s.Last, s.Damaged, s.Contradicted = 0, l.damage != nil, false
+		s.Copied = l.conf.has(copyWaits) && (s.Copied || l.conf.Copied)
+	})
+	if err != nil && !errors.Is(err, syscall.ENOSPC) { // on a full disk people can still read
+		return errors.Join(err, l.stores.close(), l.book.shut())
 	}
-	return err
+	return nil
 }
 
-// readGenesis makes the founders of a founder known to the guard.
-func (l *Log) readGenesis() error {
+func (l logFiles) loadInstance() {
+	if err := l.instance.load(); err != nil {
+		l.log.Error("the state of this instance is damaged; it votes when the others have confirmed it", "err", err)
+	}
+	l.book.isOurs = l.instance.found
+	for _, code := range l.instance.get().DivergedFrom {
+		l.claims[code] = claim{differs: true}
+	}
+}
+
+func (l logFiles) openBook() error {
+	for _, left := range []string{l.book.path + ".new", l.book.path + ".tmp", scratchPath(l.conf.Dir)} { // of work that a crash ended
+		if err := os.RemoveAll(left); err != nil {
+			return err
+		}
+	}
+	isNewcomer := !exists(l.book.path) && !exists(raftPath(l.conf.Dir))
+	if isNewcomer {
+		if err := createBook(l.book.path, l.book.owner, nothingMore); err != nil {
+			return err
+		}
+	}
+	if !isRepairRequested(l.conf.Dir) {
+		if err := l.openWholeBook(); !errors.Is(err, ErrDamaged) {
+			return err
+		}
+	}
+	if err := l.rebuildBook(nil); err != nil {
+		return err
+	}
+	clear(l.claims)
+	return l.openWholeBook()
+}
+
+// openWholeBook opens ledger.db, and makes the founders of a founder known to the guard.
+func (l logFiles) openWholeBook() error {
+	if err := l.book.open(); err != nil {
+		return err
+	}
 	var raw []byte
 	err := l.book.view(func(tx *bbolt.Tx) error {
 		raw = append(raw, tx.Bucket(metaBucket).Get(genesisKey)...)
 		return nil
 	})
-	if err != nil || len(raw) < 64 {
-		return err
+	if err == nil && len(raw) == 0 {
+		return nil
+	}
+	ch, err := genesisIn(raw)
+	if err != nil {
+		return errors.Join(fmt.Errorf("%w: %w", ErrDamaged, err), l.book.shut())
 	}
 	l.genesis = &ledger.Signed{Bytes: raw[64:], Sig: [64]byte(raw[:64])}
-	ch, err := charterOf(*l.genesis)
 	for _, f := range ch.Founders {
 		l.introduced = append(l.introduced, Introduced{f.Code, f.Raft, true})
 	}
-	return err
+	return nil
+}
+
+// genesisIn reads the charter from a founder's stored signature and command.
+func genesisIn(raw []byte) (ledger.Charter, error) {
+	if len(raw) < 64 {
+		return ledger.Charter{}, ledger.ErrMalformed
+	}
+	return charterOf(ledger.Signed{Bytes: raw[64:]})
 }
 
 // maxAppend is how many entries raft sends at once.
@@ -166,7 +199,7 @@ func (l *Log) raftConfig() *raft.Config {
 	return r
 }
 
-// startRaft checks that the files fit each other and starts raft on them.
+// startRaft starts raft on the files.
 func (l *Log) startRaft() error {
 	rc := l.raftConfig()
 	g := &guard{l}
@@ -174,7 +207,7 @@ func (l *Log) startRaft() error {
 	l.stores.snaps.newer = func() { l.halt(ledger.ErrNewer.Error()) }
 	l.trans = newTransport(string(l.conf.Self), l.conf, rc.Logger.Named("net"))
 	l.trans.judge, l.trans.mute, l.trans.leads, l.trans.admit, l.trans.hello, l.trans.parted = g, l.mustNotLead, l.leads, l.judgePreamble, l.hello, l.suspectRecovery
-	l.trans.rest = g.delayIdleCall
+	l.trans.rest, l.trans.answers = g.delayIdleCall, g
 	l.trans.arriving = &partialSnapshot{path: filepath.Join(l.conf.Dir, "raft", "arriving"), book: l.book}
 	past, err := l.startRule(rc)
 	if err != nil {
@@ -187,7 +220,7 @@ func (l *Log) startRaft() error {
 	l.stores.disk.driven.Store(true)
 	l.down.Store(false)
 	l.shutdown = sync.OnceValue(func() raft.Future { l.down.Store(true); return l.raft.Shutdown() })
-	l.hearing.Store(past || l.unsure)
+	l.hearing.Store(past && l.conf.has(votersAreAskedAtStart))
 	l.reviewStanding()
 	l.started.Store(true)
 	return nil
@@ -211,41 +244,36 @@ func (l *Log) standNow(ctx context.Context) {
 	}
 }
 
-// startRule decides how raft begins on what is there, and refuses files that do
-// not fit each other. It reports whether this node has a past.
+// startRule decides how raft begins on what is there. It reports whether this node has a past.
 //
-// With a applied in ledger.db, s the newest snapshot and l the last log entry:
-// a beyond both means that raft lost its promises. A state at or beyond the
-// snapshot is kept, since raft would throw it back. A log that ends before the
-// snapshot is the rest of an installation that a crash ended, and is emptied,
-// for it will never take the entry after the snapshot.
+// A state at or beyond the snapshot is kept, since raft would throw it back. A log
+// that ends before the snapshot is the rest of an installation that a crash ended,
+// and is emptied, for it will never take the entry after the snapshot.
 func (l *Log) startRule(rc *raft.Config) (past bool, err error) {
-	list, err := l.stores.snaps.List()
+	b, err := l.stores.bounds()
 	if err != nil {
-		return false, fmt.Errorf("list snapshots: %w", err)
+		return false, fmt.Errorf("look at the raft log: %w", err)
 	}
-	s := uint64(0)
-	if len(list) > 0 {
-		s = list[0].Index
-		l.book.snapshot.Store(s)
-	}
-	first, err1 := l.stores.disk.FirstIndex()
-	last, err2 := l.stores.disk.LastIndex()
-	past, err3 := raft.HasExistingState(l.stores.logs, l.stores.disk, l.stores.snaps)
-	if err := errors.Join(err1, err2, err3); err != nil {
-		return past, fmt.Errorf("look at the raft log: %w", err)
-	}
-	a := l.book.flushed.Load().index
-	if a > max(s, last) || l.genesis != nil && !past {
-		return past, fmt.Errorf("%w: applied up to %d, but the raft log ends at %d", ErrRejoin, a, max(s, last))
-	}
-	if last > 0 && last < s {
-		if err := l.stores.logs.DeleteRange(first, last); err != nil {
-			return past, err
+	l.book.snapshot.Store(b.snapshot)
+	if b.last > 0 && b.last < b.snapshot {
+		if err := l.stores.logs.DeleteRange(b.first, b.last); err != nil {
+			return false, err
 		}
 	}
-	rc.NoSnapshotRestoreOnStart = a >= s
-	return past && a > 0, nil
+	rc.NoSnapshotRestoreOnStart = l.book.flushed.Load().index >= b.snapshot
+	return b.end() > 1, nil // a founder's first entry promises nothing
+}
+
+// abstainIfUnfit stops raft before it answers anybody, if the files show that it must not.
+func (l abstainer) abstainIfUnfit() {
+	switch s := l.instance.get(); {
+	case l.damage != nil:
+		l.haltAndLeave(l.damage.Error())
+		l.wg.Go(l.awaitMajority)
+	case s.RevertedBy != "":
+		l.haltAndLeave(errReverted.Error())
+	}
+	l.checkWitness()
 }
 
 // hello is what we say of ourselves on a new connection.

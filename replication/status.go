@@ -56,7 +56,12 @@ type Status struct {
 	Peers       []Peer // all other members in the raft group, by code
 
 	Halted string // why the ledger is not followed any more; empty if it is
-	Skewed bool   // this clock is off: the node neither leads nor stands
+	// Abstains says why this node gives no vote, whatever the configuration says.
+	Abstains Abstention
+	// Repaired is when this node last found its files damaged and rebuilt them.
+	Repaired time.Time
+
+	Skewed bool // this clock is off: the node neither leads nor stands
 	// Unanswered says that the last command for the present leader got no answer.
 	Unanswered bool
 
@@ -95,7 +100,7 @@ type Spread struct{ P50, P99 time.Duration }
 // Status says how the log stands.
 func (l *Log) Status() Status {
 	at, r := l.book.flushed.Load(), l.book.roster.Load()
-	self := r.members[l.conf.Self]
+	self, instance := r.members[l.conf.Self], l.instance.get()
 	s := Status{
 		Role:          l.role(),
 		Leader:        ledger.NodeID(l.leader()),
@@ -115,15 +120,20 @@ func (l *Log) Status() Status {
 		Stalled:       l.stalled.Load(),
 		Leap:          l.unconfirmed(),
 		Unanswered:    l.ways.unanswered.Load() == l.leadership.Load(),
-		Diverge:       l.Diverged(),
-		Odd:           l.divergentPeers(),
+		Abstains:      l.voting.abstention(),
+		Repaired:      instance.Repairs.Rebuilt,
+		Diverge:       l.Diverged() || instance.Contradicted,
+		Odd:           l.others.divergentPeers(),
 		Regress:       l.trans.peers.regressing(),
-		Newer:         r.realm.Version > ledger.Version,
+		Newer:         r.realm.Version > ledger.Version || l.haltedBy() == ledger.ErrNewer.Error(),
 		Fsync:         l.stores.disk.fsync.spread(),
 		CommitLatency: l.latency.spread(),
 		Pending:       l.book.pendingRows(),
 		SnapshotIndex: l.book.snapshot.Load(),
 		Hanging:       l.dog.longest(),
+	}
+	if by := instance.RevertedBy; by != "" && !slices.Contains(s.Regress, by) {
+		s.Regress = append(s.Regress, by)
 	}
 	s.First, _ = l.stores.disk.FirstIndex() // known without the disk; a closed log has none
 	s.Applied = l.skipNonCommands(s.Applied, s.Commit)
@@ -167,8 +177,7 @@ func (l *Log) skipNonCommands(applied, commit uint64) uint64 {
 }
 
 func (l *Log) peer(srv raft.Server) Peer {
-	p := Peer{Code: ledger.NodeID(srv.Address), Voter: srv.Suffrage == raft.Voter, Age: -1}
-	_ = p.Raft.UnmarshalText([]byte(srv.ID)) // zero if it is none; the guard lets no such id in
+	p := Peer{Code: ledger.NodeID(srv.Address), Raft: raftIDOf(srv.ID), Voter: srv.Suffrage == raft.Voter, Age: -1}
 	k := l.trans.peers.get(string(srv.Address))
 	if !k.at.IsZero() {
 		p.Age = time.Since(k.at)

@@ -29,11 +29,11 @@ type stores struct {
 	meta  *metadb.BoltMetaDB
 }
 
-// openStores opens the log and the snapshots under dir/raft. Whoever calls holds
+// openStores opens the log and the snapshots in dir. Whoever calls holds
 // ledger.db open, whose lock keeps a second process out: raft-wal itself would
 // wait for ever.
-func openStores(c Config, b *book, dog *watchdog, fail func(error)) (*stores, error) {
-	dir := filepath.Join(c.Dir, "raft")
+func openStores(dir string, c Config, b *book, dog *watchdog, fail func(error)) (_ *stores, err error) {
+	defer recoverDamage(&err, trapFaults())
 	if err := os.MkdirAll(filepath.Join(dir, "wal"), 0o700); err != nil {
 		return nil, err
 	}
@@ -119,10 +119,10 @@ func (g *guardedWAL) SetUint64(key []byte, val uint64) error {
 
 func (g *guardedWAL) GetLog(index uint64, e *raft.Log) error {
 	defer g.dog.watch("reading the log")()
-	err := g.wal.GetLog(index, e)
+	err := getEntry(g, index, e)
 	if err != nil && !errors.Is(err, raft.ErrLogNotFound) {
 		g.broken.Store(true)
-		err = fmt.Errorf("%w: reading entry %d of the log: %w", ErrDisk, index, err)
+		err = fmt.Errorf("%w: reading entry %d of the log: %w", ErrDisk, index, blameRaftFiles(err))
 		g.fail(err)
 		g.exitRaftGoroutine()
 	}

@@ -29,6 +29,7 @@ type transport struct {
 	parted                 func() // a peer is of another group
 	rest                   func(raft.ServerID, string, *raft.AppendEntriesRequest)
 	judge                  *guard
+	answers                answerChecker
 	mute                   func() bool // neither lead nor stand for election now
 	leads                  func() bool
 	peers                  contacts
@@ -52,6 +53,12 @@ type transport struct {
 	mu      sync.Mutex // guards inbound and open
 	inbound map[string]*inbound
 	open    map[net.Conn]struct{}
+}
+
+// An answerChecker decides which answers Raft gets. The guard is one.
+type answerChecker interface {
+	checkedCall(id raft.ServerID, term uint64, answer raft.WithRPCHeader, call func() error) error
+	notePromise(id raft.ServerID, peer string, term, last uint64)
 }
 
 // inbound is what one peer sends.
@@ -122,7 +129,7 @@ func (t *transport) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *
 func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	heartbeat := req.PrevLogEntry == 0 && len(req.Entries) == 0
 	made := time.Now()
-	err := t.sendEntries(id, to, req, resp)
+	err := t.answers.checkedCall(id, req.Term, resp, func() error { return t.sendEntries(id, to, req, resp) })
 	if err == nil && resp.Term == req.Term {
 		t.peers.follows(string(to), req.Term, made)
 	}
@@ -133,6 +140,7 @@ func (t *transport) append(id raft.ServerID, to raft.ServerAddress, req *raft.Ap
 	case resp.Success && !heartbeat:
 		match := req.PrevLogEntry + uint64(len(req.Entries))
 		t.peers.heard(string(to), match)
+		t.answers.notePromise(id, string(to), req.Term, match)
 		if match >= req.LeaderCommitIndex {
 			t.hold.end(string(to))
 		}
@@ -153,9 +161,12 @@ func (t *transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress, req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
 	t.away.wait(t.ctx, string(to), t.leads, t.beat)
-	if !t.away.gone(string(to)) {
-		t.hold.begin(string(to))
+	// The answer to a snapshot does not say who gave it, and that to a heartbeat does.
+	heartbeat := &raft.AppendEntriesRequest{RPCHeader: req.RPCHeader, Term: req.Term}
+	if err := t.append(id, to, heartbeat, new(raft.AppendEntriesResponse)); err != nil {
+		return err
 	}
+	t.hold.begin(string(to))
 	s := snapshotSender{t, id, to, req}
 	err := s.bring(data)
 	switch {
@@ -179,7 +190,7 @@ func (t *transport) RequestVote(id raft.ServerID, to raft.ServerAddress, req *ra
 	if t.mute() {
 		return errMute
 	}
-	return t.NetworkTransport.RequestVote(id, to, req, resp)
+	return t.answers.checkedCall(id, req.Term, resp, func() error { return t.NetworkTransport.RequestVote(id, to, req, resp) })
 }
 
 // RequestPreVote implements raft.WithPreVote, without which raft would drop
@@ -188,7 +199,7 @@ func (t *transport) RequestPreVote(id raft.ServerID, to raft.ServerAddress, req 
 	if t.mute() {
 		return errMute
 	}
-	return t.NetworkTransport.RequestPreVote(id, to, req, resp)
+	return t.answers.checkedCall(id, req.Term, resp, func() error { return t.NetworkTransport.RequestPreVote(id, to, req, resp) })
 }
 
 // TimeoutNow implements raft.Transport. Leadership is never transferred: a
@@ -458,14 +469,20 @@ func (t *transport) introduce(c net.Conn, code string, timeout time.Duration) er
 	if err := c.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
-	if _, err := c.Write(t.hello().encode()); err != nil {
+	said := t.hello()
+	if _, err := c.Write(said.encode()); err != nil {
 		return err
 	}
 	var v [1]byte
 	if _, err := io.ReadFull(c, v[:]); err != nil {
 		return fmt.Errorf("await the verdict of %s: %w", code, err)
 	}
-	t.peers.noteVerdict(code, verdict(v[0]))
+	// If this node has got further meanwhile, the peer may have heard of that first.
+	now := t.hello()
+	isFinal := verdict(v[0]) != regressed || now.term == said.term && now.last == said.last
+	if isFirst := t.peers.noteVerdict(code, verdict(v[0]), isFinal); isFirst && verdict(v[0]) == regressed {
+		t.judge.voting.accusedBy(code)
+	}
 	if verdict(v[0]) == foreign {
 		t.parted()
 	}

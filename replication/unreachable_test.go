@@ -39,7 +39,7 @@ func (quietListener) Close() error { return nil }
 func TestOneCallInFlight(t *testing.T) { virtual.Test(t, testOneCallInFlight) }
 
 func testOneCallInFlight(t *testing.T) {
-	tr := newTransport("AAA", Config{Network: &deadLine{ln: quietListener{}}}, hclog.NewNullLogger())
+	tr := bareTransport("AAA", Config{Network: &deadLine{ln: quietListener{}}}, hclog.NewNullLogger())
 	if _, err := tr.AppendEntriesPipeline("b", "BBB"); !errors.Is(err, raft.ErrPipelineReplicationNotSupported) {
 		t.Errorf("a pipeline: %v", err)
 	}
@@ -57,7 +57,7 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			line := &deadLine{ln: quietListener{}}
-			tr := newTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 10 * time.Millisecond}}, hclog.NewNullLogger())
+			tr := bareTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 10 * time.Millisecond}}, hclog.NewNullLogger())
 			var leads atomic.Bool
 			leads.Store(true)
 			tr.leads, tr.mute = leads.Load, func() bool { return false }
@@ -119,7 +119,7 @@ func TestAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 
 func testAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 	line := &deadLine{ln: quietListener{}}
-	tr := newTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 200 * time.Millisecond}}, hclog.NewNullLogger())
+	tr := bareTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 200 * time.Millisecond}}, hclog.NewNullLogger())
 	defer func() { _ = tr.Close() }()
 	tr.leads, tr.mute = func() bool { return true }, func() bool { return false }
 	tr.rest = func(raft.ServerID, string, *raft.AppendEntriesRequest) {}
@@ -137,4 +137,19 @@ func testAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 	if n := beat(); n != 1 {
 		t.Errorf("%d tries when it has been away", n)
 	}
+}
+
+// bareTransport is a transport without a log, which believes every answer.
+func bareTransport(self string, c Config, logger hclog.Logger) *transport {
+	t := newTransport(self, c, logger)
+	t.answers = uncheckedAnswers{}
+	return t
+}
+
+type uncheckedAnswers struct{}
+
+func (uncheckedAnswers) notePromise(raft.ServerID, string, uint64, uint64) {}
+
+func (uncheckedAnswers) checkedCall(_ raft.ServerID, _ uint64, _ raft.WithRPCHeader, call func() error) error {
+	return call()
 }

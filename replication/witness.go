@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"serasi/replication/ledger"
 )
@@ -25,7 +26,7 @@ func (l *Log) writeWitness() error {
 
 // writeMark writes a point of history into a file, whole or not at all.
 func writeMark(path string, event uint64, head ledger.Hash) error {
-	return writeWhole(path, fmt.Sprintf("%d %s\n", event, head))
+	return writeWhole(path, withChecksum(fmt.Sprintf("%d %s", event, head)))
 }
 
 func writeWhole(path, text string) error {
@@ -42,28 +43,29 @@ func writeWhole(path, text string) error {
 }
 
 // readWitness reads what this node has seen before. A file that cannot be read is
-// no witness: the balai needs its cases, and the next one is written soon. Until
-// most voters have said that they remember no more of this node than it does
-// itself, it does not vote.
-func (l *Log) readWitness() error {
-	b, err := os.ReadFile(l.witnessPath())
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
-	}
-	var w mark
+// no witness: the balai needs its cases, and the next one is written soon.
+func (l *Log) readWitness() {
+	w, err := readMarkFile(l.witnessPath())
 	if err == nil {
-		w, err = parseWitness(string(b))
+		l.remembered = &w
+	} else if !errors.Is(err, os.ErrNotExist) {
+		l.log.Error("the witness of the ledger is damaged", "err", err)
 	}
-	if err != nil {
-		l.log.Error("the witness of the ledger is damaged; this node votes when the others have confirmed how far it was", "err", err)
-		l.unsure = true
-		return nil
-	}
-	l.remembered = &w
-	return l.checkWitness()
 }
 
+func readMarkFile(path string) (mark, error) {
+	b, err := os.ReadFile(path)
+	if err != nil {
+		return mark{}, err
+	}
+	return parseWitness(string(b))
+}
+
+// parseWitness also reads the files of releases up to 0.6, which have no checksum.
 func parseWitness(s string) (w mark, err error) {
+	if line, checksum, _ := strings.Cut(s, "\n"); checksum != "" && s != withChecksum(line) {
+		return w, fmt.Errorf("witness file: %w", errChecksum)
+	}
 	var hex string
 	if _, err := fmt.Sscanf(s, "%d %s\n", &w.event, &hex); err != nil {
 		return w, fmt.Errorf("witness file: %w", err)
@@ -80,22 +82,24 @@ func (l *Log) pendingWitness() *mark {
 	return l.remembered
 }
 
-// checkWitness compares the history with the witness, once it is long enough.
-func (l *Log) checkWitness() error {
+// checkWitness compares the history with the witness, once it is long enough. If it is another, a rejoin would
+// only meet it again, and the witness may be the one that is right. So the node stops and keeps all files.
+func (l *Log) checkWitness() {
 	w := l.pendingWitness()
-	if w == nil || l.book.flushed.Load().event < w.event {
-		return nil
+	if w == nil || l.book.flushed.Load().event < w.event || l.instance.get().Contradicted {
+		return
 	}
-	err := l.View(func(v ledger.View) error {
-		if h, ok := v.HashAt(w.event); !ok || h != w.head {
-			return fmt.Errorf("%w: event %d is not the one this node has seen before", ErrRejoin, w.event)
-		}
-		return nil
-	})
-	if err == nil {
-		l.mu.Lock()
-		l.remembered = nil
-		l.mu.Unlock()
+	var ours ledger.Hash
+	if err := l.View(func(v ledger.View) error { ours, _ = v.HashAt(w.event); return nil }); err != nil {
+		return
 	}
-	return err
+	if ours != w.head {
+		l.files.noteInstance(func(s *instanceState) { s.Contradicted = true })
+		l.haltAndLeave(fmt.Sprintf("%v: event %d is not the one this node has seen before", ErrDiverged, w.event))
+		l.checks.suspectDamage()
+		return
+	}
+	l.mu.Lock()
+	l.remembered = nil
+	l.mu.Unlock()
 }

@@ -720,7 +720,8 @@ type PingResponse struct {
 	// then the highest entry, has all that was ever decided and is not lost.
 	Term          uint64 `protobuf:"varint,4,opt,name=term,proto3" json:"term,omitempty"`
 	Entry         uint64 `protobuf:"varint,5,opt,name=entry,proto3" json:"entry,omitempty"`
-	Version       string `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"` // of the program
+	Version       string `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"`    // of the program
+	Abstains      bool   `protobuf:"varint,7,opt,name=abstains,proto3" json:"abstains,omitempty"` // the node gives no vote as it is, even if its balai has one
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -795,6 +796,13 @@ func (x *PingResponse) GetVersion() string {
 		return x.Version
 	}
 	return ""
+}
+
+func (x *PingResponse) GetAbstains() bool {
+	if x != nil {
+		return x.Abstains
+	}
+	return false
 }
 
 // NotLeader goes with the error of a call that only the leader answers.
@@ -880,14 +888,15 @@ const file_serasi_proto_rawDesc = "" +
 	"\vTellRequest\x12\x18\n" +
 	"\amessage\x18\x01 \x01(\fR\amessage\"\x0e\n" +
 	"\fTellResponse\"\r\n" +
-	"\vPingRequest\"\xa4\x01\n" +
+	"\vPingRequest\"\xc0\x01\n" +
 	"\fPingResponse\x12\x14\n" +
 	"\x05event\x18\x01 \x01(\x04R\x05event\x12\x12\n" +
 	"\x04hash\x18\x02 \x01(\fR\x04hash\x12&\n" +
 	"\x0fwall_unix_milli\x18\x03 \x01(\x03R\rwallUnixMilli\x12\x12\n" +
 	"\x04term\x18\x04 \x01(\x04R\x04term\x12\x14\n" +
 	"\x05entry\x18\x05 \x01(\x04R\x05entry\x12\x18\n" +
-	"\aversion\x18\x06 \x01(\tR\aversion\"#\n" +
+	"\aversion\x18\x06 \x01(\tR\aversion\x12\x1a\n" +
+	"\babstains\x18\a \x01(\bR\babstains\"#\n" +
 	"\tNotLeader\x12\x16\n" +
 	"\x06leader\x18\x01 \x01(\tR\x06leader2\x90\x02\n" +
 	"\x06Ledger\x12V\n" +

@@ -250,5 +250,7 @@ func (c *Client) Ping(ctx context.Context, node string) (Position, error) {
 		Term:    r.GetTerm(),
 		Entry:   r.GetEntry(),
 		Version: r.GetVersion(),
+
+		Abstains: r.GetAbstains(),
 	}, nil
 }

@@ -35,6 +35,8 @@ type Position struct {
 	Term    uint64 // of the last entry in its raft log
 	Entry   uint64 // that entry
 	Version string // of the program
+
+	Abstains bool // it gives no vote as it is; releases up to 0.6 do not say
 }
 
 // HandleLedger returns the handlers of the service Ledger.
@@ -82,6 +84,7 @@ func HandlePing(position func(context.Context) Position) Handler {
 			Term:          at.Term,
 			Entry:         at.Entry,
 			Version:       at.Version,
+			Abstains:      at.Abstains,
 		}, nil
 	})
 }

@@ -16,6 +16,8 @@ const (
 	diskID     = "disk"   // row of Settings: the disk on which this store was last open
 	startsID   = "starts" // row of Settings: the times of the last starts
 	mostStarts = 20
+
+	newCopyID = "new copy" // row of Settings: the ledger has yet to learn that its files are a copy
 )
 
 // NoticeCopy finds out whether the data folder is a copy. A copy may be of an earlier
@@ -48,6 +50,9 @@ func (f *Folder) NoticeCopy() error {
 			if err := errors.Join(err, handoff.MarkCopied(tx)); err != nil {
 				return err
 			}
+			if err := tx.Put(table.Settings, casework.NodeOwner, newCopyID, true); err != nil {
+				return err
+			}
 		}
 		return tx.Put(table.Settings, casework.NodeOwner, diskID, now)
 	})
@@ -55,6 +60,19 @@ func (f *Folder) NoticeCopy() error {
 		return fmt.Errorf("note which disk this is: %w", err)
 	}
 	return nil
+}
+
+// IsNewCopy reports whether NoticeCopy has found a copy since the last SettleCopy.
+func (f *Folder) IsNewCopy() (is bool) {
+	return f.Setting(newCopyID, &is) != nil || is
+}
+
+// SettleCopy notes that the ledger knows of the copy, and remembers it by itself.
+func (f *Folder) SettleCopy() error {
+	if !f.IsNewCopy() {
+		return nil
+	}
+	return f.DB.Update(context.Background(), func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, newCopyID) })
 }
 
 // NoteStart remembers that the node started. A full disk is no reason not to start,

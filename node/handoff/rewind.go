@@ -54,7 +54,7 @@ const saidOwner = "said before"
 
 // RecordHistory records which history this node followed, for its next incarnation or for a node
 // restored from its backup. As far as is known, the two histories part after event base at the
-// earliest. If the ledger is behind the cursor, the earlier record stays.
+// earliest. If the ledger is behind the cursor, or another, the earlier record stays.
 func RecordHistory(tx casework.Tx, followed ledger.View, base uint64) error {
 	at, err := replica.LoadCursor(tx)
 	if err != nil {
@@ -64,7 +64,7 @@ func RecordHistory(tx casework.Tx, followed ledger.View, base uint64) error {
 	p := pastHistory{First: 1 + base - min(base, pastEvents)}
 	for n := p.First; n <= at.N; n++ {
 		e, ok := followed.Event(n)
-		if !ok {
+		if !ok || n == at.N && e.Hash != at.Hash {
 			return nil
 		}
 		effect := effectPrint(e)

@@ -17,17 +17,21 @@ const MaxAdminMails = 3
 
 // criticalWords are the causes for the critical checks that causeWords lacks, by code or by its first part.
 var criticalWords = map[EventCause]string{
-	"node":       "the program cannot start",
-	"network":    "the network connection failed",
-	"member":     "the federation refuses its key",
-	"group":      "the voters decide nothing",
-	"ledger":     "its ledger is not that of the others",
-	"peer.odd":   "its ledger is not that of the others",
-	"peer.torn":  "its node does not follow the ledger",
-	"peer":       "a fault that its own node can name",
-	"revocation": "an erasure or a withdrawal was not applied",
-	"version":    "its program is too old",
-	"release":    "its program is too old",
+	"node":           "the program cannot start",
+	"network":        "the network connection failed",
+	"member":         "the federation refuses its key",
+	"group":          "the voters decide nothing",
+	"ledger":         "its ledger is not that of the others",
+	"ledger.damaged": "the files of its ledger are damaged",
+	"ledger.failing": "the files of its ledger are damaged",
+	"ledger.copied":  "the voters decide nothing",
+	"node.returning": "the voters decide nothing",
+	"peer.odd":       "its ledger is not that of the others",
+	"peer.torn":      "its node does not follow the ledger",
+	"peer":           "a fault that its own node can name",
+	"revocation":     "an erasure or a withdrawal was not applied",
+	"version":        "its program is too old",
+	"release":        "its program is too old",
 }
 
 var silenceSteps = map[EventCause]string{

@@ -16,7 +16,7 @@ const (
 )
 
 // checks are all checks, in the order in which causes are looked for.
-var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, reachChecks, timeChecks, workChecks,
+var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, ledgerChecks, reachChecks, timeChecks, workChecks,
 	trustChecks, releaseChecks, copyChecks, keepingChecks, callerChecks, jobChecks)
 
 // strandedChecks are for a node that does not run.

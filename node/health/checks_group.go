@@ -209,7 +209,7 @@ var groupChecks = []check{
 		known:    grouped,
 		call:     true,
 		impact:   onlyLocal,
-		step:     "Phone the silent balai and have their nodes started. Only if they are permanently lost, the federation officers use serasi recover.",
+		step:     waitForVoters,
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
@@ -219,7 +219,7 @@ var groupChecks = []check{
 		code:     "group.leaderless",
 		severity: Grave,
 		after:    2 * time.Minute,
-		causes:   append([]string{"quorum.lost", "ledger.halted"}, connectionFaults...),
+		causes:   slices.Concat([]string{"quorum.lost", "ledger.halted"}, abstentionFaults, connectionFaults),
 		known:    grouped,
 		impact:   onlyLocal,
 		step:     "Wait for an election; if there is none, look at the voters.",
@@ -272,11 +272,12 @@ var groupChecks = []check{
 	{
 		code:     "ledger.halted",
 		severity: Grave,
-		causes:   []string{"ledger.superseded", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
-		known:    grouped,
-		impact:   onlyLocal,
-		step:     "Restart the node; if it halts again, keep a support bundle and ask for help.",
-		command:  "support",
+		causes: append([]string{"ledger.superseded", "ledger.diverged", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
+			abstentionFaults...),
+		known:   grouped,
+		impact:  onlyLocal,
+		step:    "Restart the node; if it halts again, keep a support bundle and ask for help.",
+		command: "support",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more",
 				"replication stopped; the log of the node has the cause")
@@ -287,7 +288,7 @@ var groupChecks = []check{
 		severity: Grave,
 		known:    grouped,
 		impact:   "Shared cases cannot be edited here.",
-		step:     "Do not restart. Keep a support bundle and tell the federation officers.",
+		step:     "Keep the data folder as it is, and do not rejoin: this history may be the right one. Tell the federation officers.",
 		command:  "support",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
@@ -299,7 +300,7 @@ var groupChecks = []check{
 		causes:   []string{"ledger.diverged"},
 		known:    peered,
 		impact:   nothingYet,
-		step:     "Tell the federation officers and that balai at once: its disk or its administrator is not to be trusted.",
+		step:     "Tell the federation officers and that balai at once. Either history may be the right one: compare with a third balai.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Odd,

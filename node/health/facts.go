@@ -125,6 +125,7 @@ type Peer struct {
 	MissedBy  casework.BalaiCode
 	Alive     bool // gossip, perhaps of others, considers it alive
 	Odd       bool // its history differs from ours
+	IsEmpty   bool // it was restored and has no ledger yet, so it is not the voter that it was
 	Forgot    bool // it remembers more of us than we do
 	RoundTrip time.Duration
 	Clock     time.Duration // ahead of ours
@@ -169,6 +170,9 @@ type Group struct {
 	Foreign    bool // the ledger is not the one these cases come from
 	Keyless    bool // the ledger names another signing key of this balai, which is not here
 	Unanswered bool // the last command for the leader got no answer
+
+	Abstains Abstention
+	Repaired time.Time // when the node last rebuilt a damaged file of the ledger
 }
 
 // Work is what waits between this node and others.

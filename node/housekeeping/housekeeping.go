@@ -107,7 +107,8 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	if !crashed {
 		h.checkAltered()
 	}
-	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: h.scrub, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})
+	check := func(ctx context.Context) error { return errors.Join(h.scrub(ctx), member.CheckLedger(ctx, h.Member)) }
+	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: check, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})
 }
 
 // runByAge runs a daily job that destroys or replaces things for their age. It waits while the

@@ -27,6 +27,8 @@ type Connection struct {
 	cert   []byte // of the TLS key in use
 	since  time.Time
 
+	resumed bool // an earlier start has opened the ledger of this incarnation
+
 	port   *link.Port
 	ledger *replication.Log
 	client *rpc.Client
@@ -59,7 +61,7 @@ func (c *Connection) Port() *link.Port { return c.port }
 // connect makes the node part of its federation.
 func (m *Member) connect(id folder.Identity) error {
 	c := &Connection{local: m.local, since: time.Now()}
-	c.id = id
+	c.id, c.resumed = id, m.id.Admitted && !id.Renew
 	c.done, c.stop = context.WithCancel(context.Background())
 	for _, step := range []func() error{c.openPort, c.openLedger, c.followMembers, c.serve, c.startGossip} {
 		if err := step(); err != nil {
@@ -75,6 +77,7 @@ func (m *Member) connect(id folder.Identity) error {
 	c.workers.Go(c.watchPreviousTLSKey)
 	c.workers.Go(func() { m.watchReplacement(c) })
 	m.conn.Store(c)
+	c.workers.Go(func() { rememberNewMembers(m, c) })
 	m.ledger.arrive(c.ledger)
 	return nil
 }
@@ -131,6 +134,7 @@ func (c *Connection) openLedger() (err error) {
 	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client, c.port}
 	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
 	conf.Hours, conf.Week, conf.PlannedGap = c.hoursOf, c.weekOf, c.rooms.Plan().ExplainsGap
+	conf.Resumed, conf.Copied = c.resumed, c.resumed && c.folder.IsNewCopy()
 	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
 	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files
@@ -141,7 +145,7 @@ func (c *Connection) openLedger() (err error) {
 	if err != nil {
 		return fmt.Errorf("open the ledger: %w", err)
 	}
-	return nil
+	return c.folder.SettleCopy()
 }
 
 // ledgerConfig describes the replicated log of a stopped node; openLedger adds what a

@@ -17,6 +17,7 @@
 //	rotate.go      the node replaces a key
 //	previouskey.go it ends its previous TLS key
 //	restore.go     it returns from a backup, or with new keys after a revocation
+//	repair.go      it checks its ledger, and rebuilds a damaged one
 //	rejoin.go      it returns after it lost its raft files
 //	renew.go       it tells the ledger that it has returned
 //	replaced.go    its former machine learns of that, and stops

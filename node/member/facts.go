@@ -33,6 +33,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		Restoring:  handoffs.Restoring,
 		Foreign:    handoffs.Diverged,
 		Unanswered: st.Unanswered,
+		Abstains:   health.Abstention(st.Abstains),
+		Repaired:   st.Repaired,
 	}
 	if st.Time != 0 {
 		g.Applied = casework.Since(f.Now, st.Time.Time())
@@ -58,6 +60,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Clock:     p.Clock,
 			Event:     p.Position.Event,
 			Degraded:  p.Position.Flags&federation.Degraded != 0,
+			IsEmpty:   p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0,
 			Address:   p.Addr,
 			Odd:       slices.Contains(st.Odd, p.ID),
 			Forgot:    slices.Contains(st.Regress, p.ID),
@@ -124,7 +127,7 @@ func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 	}
 	for i := range f.Peers {
 		p := &f.Peers[i]
-		lost := p.Silent(*f) || p.Astray(*f)
+		lost := p.Silent(*f) || p.Astray(*f) || p.IsEmpty && st.Leader == ""
 		if p.MayBeCalled(*f) {
 			p.Phone = c.rooms.Directory.Phone(p.Code)
 		}

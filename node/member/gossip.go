@@ -96,7 +96,8 @@ func (c *Connection) reachable() map[ledger.NodeID]bool {
 func (c *Connection) position() federation.Position {
 	st := c.ledger.Status()
 	p := federation.Position{Event: st.Event, Hash8: [8]byte(st.Head[:8]), Applied: st.Applied}
-	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring {
+	isReturning := c.id.Renew && st.Abstains == replication.NewInstance
+	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
 		p.Flags |= federation.Restored
 	}
 	// At its start no carried node has a line yet, and what it says then stands for minutes.
@@ -121,7 +122,7 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 		leaderSaid = c.followHandover(gossip, leaderSaid)
 		peers := gossip.Peers()
 		for _, p := range peers {
-			c.ledger.Compare(p.ID, p.Position.Event, p.Position.Hash8)
+			c.ledger.CompareAt(p.ID, p.Position.Applied, p.Position.Event, p.Position.Hash8)
 			if is := p.State != federation.Away; is != reached[p.ID] {
 				reached[p.ID] = is
 				if is {

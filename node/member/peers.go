@@ -202,5 +202,7 @@ func (s statusService) Position(context.Context) rpc.Position {
 		Term:    term,
 		Entry:   entry,
 		Version: s.version,
+
+		Abstains: st.Abstains != "",
 	}
 }

@@ -43,6 +43,9 @@ type Survivor struct {
 	Term    uint64 `json:"term,omitempty"`  // of the last entry in its log
 	Entry   uint64 `json:"entry,omitempty"` // that entry
 	Address string `json:"address"`
+
+	// Abstains says that it answers, and gives no vote: it was restored, or may have forgotten.
+	Abstains bool `json:"abstains,omitempty"`
 }
 
 // Affected is a handoff that is not over.
@@ -143,11 +146,11 @@ func survey(
 	if r.Members, err = pingMembers(ctx, f, v.Members()); err != nil {
 		return r, nil, err
 	}
-	return r, body, checkRecovery(r, self.Voter)
+	return r, body, checkRecovery(r, self.Voter, at.Abstains)
 }
 
 // checkRecovery refuses a recovery that is not needed, or not here.
-func checkRecovery(r Recovery, votes bool) error {
+func checkRecovery(r Recovery, votes, abstains bool) error {
 	voters, there := 0, 0
 	count := func(voter, answers bool) {
 		if voter {
@@ -157,9 +160,9 @@ func checkRecovery(r Recovery, votes bool) error {
 			}
 		}
 	}
-	count(votes, true)
+	count(votes, !abstains)
 	for _, m := range r.Members {
-		count(m.Voter, m.Answers)
+		count(m.Voter, m.Answers && !m.Abstains)
 		if m.Answers && m.aheadOf(r) {
 			return casework.Conflict.Because("%s has event %d, entry %d of term %d, and this node %d, %d of %d: recover there",
 				m.Code, m.Event, m.Entry, m.Term, r.Event, r.Last, r.Term)
@@ -218,6 +221,7 @@ func pingMembers(ctx context.Context, f *folder.Folder, members []ledger.Member)
 			}
 			if err == nil {
 				all[i].Answers, all[i].Event, all[i].Term, all[i].Entry = true, at.Event, at.Term, at.Entry
+				all[i].Abstains = at.Abstains || at.Event == 0 // an older program with an empty ledger
 			}
 		})
 	}

@@ -18,6 +18,7 @@ type Return struct {
 	Incarnation uint32     `json:"incarnation"`        // the one to come
 	Superseded  bool       `json:"superseded"`         // the federation was recovered without this node
 	Replaced    bool       `json:"replaced,omitempty"` // the balai runs on another machine, which a return would replace in turn
+	Diverged    bool       `json:"diverged,omitempty"` // its history differs from the federation's, and a return gives it up
 	Event       uint64     `json:"event"`              // the last event this node has
 	Base        uint64     `json:"base,omitempty"`     // the last that the recovered federation has in common with it, at most
 	Lost        []Affected `json:"lost"`               // handoffs that went on after that, here and not in the federation
@@ -30,6 +31,7 @@ func PlanReturn(f *folder.Folder, invitation string) (r Return, err error) {
 		return r, casework.Conflict.Because("this node was never admitted: it waits for the federation officers")
 	}
 	r = Return{Code: string(id.Code), Incarnation: id.Incarnation + 1, Lost: []Affected{}}
+	r.Diverged = replication.AbstentionIn(f.Config.Dir, id.Raft) == replication.Diverged
 	if r.Replaced, _, err = storedReplacement(f); err != nil {
 		return r, err
 	}
@@ -87,10 +89,16 @@ func rejoin(ctx context.Context, f *folder.Folder, invitation string, succeeds [
 		return Made{}, err
 	}
 	known := knownPeers(f.Config.Dir)
-	if r.Superseded {
-		if err := keepLostEvents(ctx, f, r.Base-min(r.Base, doubtfulEvents)); err != nil {
-			return Made{}, fmt.Errorf("keep what the federation lost: %w", err)
-		}
+	switch {
+	case r.Superseded:
+		err = keepLostEvents(ctx, f, r.Base-min(r.Base, doubtfulEvents))
+	case r.Diverged && succeeds == nil: // only a person gives up a history
+		err = keepLostEvents(ctx, f, r.Event-min(r.Event, divergedEvents))
+	default:
+		err = recordHistory(ctx, f)
+	}
+	if err != nil {
+		return Made{}, fmt.Errorf("keep what the federation may lack: %w", err)
 	}
 	return reincarnate(ctx, f, f.ID, known, invitation, succeeds...)
 }
@@ -98,6 +106,19 @@ func rejoin(ctx context.Context, f *folder.Folder, invitation string, succeeds [
 // doubtfulEvents is how many events before a recovery may differ at the survivor: it
 // had stored them, but not yet heard that they were decided.
 const doubtfulEvents = 64
+
+// divergedEvents is how far back two histories may part. A node stops following soon after it has found out.
+const divergedEvents = 1000
+
+// recordHistory lets the next incarnation find its place if the federation's history turns out to be another.
+func recordHistory(ctx context.Context, f *folder.Folder) (err error) {
+	_ = replication.Peek(f.Config.Dir, func(v ledger.View) error { // a ledger that cannot be read is why it returns
+		head, _, _ := v.Head()
+		err = f.DB.Update(ctx, func(tx casework.Tx) error { return handoff.RecordHistory(tx, v, head) })
+		return nil
+	})
+	return err
+}
 
 // keepLostEvents stores the commands after base for resendLost. It can be repeated,
 // because the files of the old incarnation go only afterwards.

@@ -386,15 +386,11 @@ func (b *Balai) Start() {
 	b.require("open the node", b.start())
 }
 
-// StartAsAdvised is Start by an operator who runs serasi rejoin if the error says so.
-func (b *Balai) StartAsAdvised() {
+// WaitReopened waits until the node ends by itself, and then does what serasi run does.
+func (b *Balai) WaitReopened() {
 	b.c.T.Helper()
-	err := b.start()
-	if errors.Is(err, node.ErrRejoin) {
-		b.Rejoin()
-		err = b.start()
-	}
-	b.require("open the node", err)
+	b.c.WaitFor(b.Code+" to end by itself", b.Gone)
+	b.Start()
 }
 
 func (b *Balai) start() error {

@@ -60,9 +60,31 @@ func ReadSnapshotHeader(r io.Reader) (h SnapshotHeader, err error) {
 func WriteSnapshot(w io.Writer, v View, index, term uint64) error {
 	realm, _ := v.Realm()
 	n, head, _ := v.Head()
+	return v.writeSnapshot(w, SnapshotHeader{realm.ID, index, term, n, head})
+}
+
+// WriteEvents is WriteSnapshot that takes its header from the events, for a state whose other rows may be damaged.
+func (v View) WriteEvents(w io.Writer, index, term uint64) error {
+	h := SnapshotHeader{Index: index, Term: term}
+	v.r.Scan(row(rowEvent), nil, func(_, _ []byte) bool {
+		h.Events++
+		return true
+	})
+	h.Head, _ = v.HashAt(h.Events)
+	if last, head, _ := v.Head(); last > h.Events && head != h.Head {
+		return fmt.Errorf("%w: its last events are missing", ErrSnapshot)
+	}
+	if first, found := v.Event(1); found {
+		genesis, _ := first.Command() // Event has decoded it
+		h.Federation = genesis.Federation
+	}
+	return v.writeSnapshot(w, h)
+}
+
+func (v View) writeSnapshot(w io.Writer, h SnapshotHeader) error {
 	sum := sha256.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 64<<10)
-	_, err := out.Write(SnapshotHeader{realm.ID, index, term, n, head}.encode())
+	_, err := out.Write(h.encode())
 	frame := func(b []byte) {
 		if err == nil {
 			_, err = out.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...))

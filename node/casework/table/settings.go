@@ -23,6 +23,7 @@ var _ = settings(
 	Setting{ID: "identity", Row: "folder.Identity"},
 	Setting{ID: "operator settings", Row: "map[string]string"},
 	Setting{ID: "disk", Row: "string"},
+	Setting{ID: "new copy", Row: "bool"},
 	Setting{ID: "starts", Row: "[]time.Time"},
 	Setting{ID: "not kept: jobs", Row: "map[string]schedule.Record"},
 	Setting{ID: "pulse", Row: "time.Time"},

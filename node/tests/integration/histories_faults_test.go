@@ -101,36 +101,6 @@ func (h *history) makeCopies() func() {
 	return nil
 }
 
-func (h *history) restoreBackup() func() {
-	h.awaitVoters()
-	h.unlucky.Stop()
-	h.unlucky.Restore(h.backups[h.dice.IntN(len(h.backups))])
-	h.unlucky.Start()
-	return nil
-}
-
-func (h *history) revertToImage() func() {
-	if len(h.images) == 0 {
-		h.t.Fatal("the plan has made no image")
-	}
-	i := h.dice.IntN(len(h.images))
-	h.awaitVoters()
-	h.unlucky.Stop()
-	h.unlucky.PutBack(h.images[i])
-	h.images = slices.Delete(h.images, i, i+1)
-	h.start(h.unlucky)
-	return nil
-}
-
-func (h *history) loseRaftFiles() func() {
-	h.awaitVoters()
-	b := h.dispensable()
-	b.Stop()
-	h.must(os.RemoveAll(filepath.Join(b.Dir, "raft")))
-	h.start(b)
-	return nil
-}
-
 func (h *history) damageWitness() func() {
 	b := h.any()
 	b.Stop()

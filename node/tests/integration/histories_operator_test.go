@@ -17,7 +17,7 @@ import (
 func (h *history) start(some ...*nodetest.Balai) {
 	for _, b := range some {
 		if !b.Alive() {
-			b.StartAsAdvised()
+			b.Start()
 		}
 	}
 }

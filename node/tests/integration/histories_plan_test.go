@@ -49,9 +49,6 @@ var solitary = []action{
 	{"three of five are off", func(h *history) func() { return h.stop(h.any(), h.any(), h.any()) }},
 	{"a node starts with a wrong clock", func(h *history) func() { return h.startWithWrongClock() }},
 	{"the power returns, and one clock is wrong", func(h *history) func() { return h.startWithWrongClock(historyBalai...) }},
-	{"a disk is lost, and a backup restored", (*history).restoreBackup},
-	{"a machine is reverted to an image", (*history).revertToImage},
-	{"the raft files are lost", (*history).loseRaftFiles},
 	{"the witness is damaged", (*history).damageWitness},
 	{"a signing key is rotated", func(h *history) func() { return h.rotate("sign") }},
 	{"a sealing key is rotated", func(h *history) func() { return h.rotate("seal") }},
@@ -100,7 +97,7 @@ func findAction(name string, among ...[]action) (action, bool) {
 }
 
 func (s step) find() (action, bool) {
-	return findAction(s.action, overlapping, solitary, opening, gaps, byHours, []action{endFaults, makeCopies, sendSlowly, checkAll})
+	return findAction(s.action, overlapping, solitary, opening, gaps, byHours, repairs, aroundRepairs, []action{endFaults, makeCopies, sendSlowly, checkAll})
 }
 
 // newPlan has every action in a random order, or if it is not whole a few of the overlapping ones.
@@ -135,6 +132,7 @@ func newPlan(seed uint64, whole bool) plan {
 	add(20, endFaults)
 	add(0, checkAll)
 	if whole {
+		p.addRepairs(dice)
 		add(30, gaps...)
 		add(0, checkAll)
 	}
@@ -160,7 +158,7 @@ func votersOf(seed uint64) int { return []int{5, 3, 1}[seed%3] }
 
 func (p plan) faults() (n int) {
 	for _, s := range p.steps {
-		if _, isFault := findAction(s.action, overlapping, solitary, gaps); isFault {
+		if _, isFault := findAction(s.action, overlapping, solitary, gaps, repairs, aroundRepairs[:3]); isFault {
 			n++
 		}
 	}

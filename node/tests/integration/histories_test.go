@@ -55,7 +55,7 @@ type history struct {
 }
 
 // TestHistories runs a short history. SEED="7 8" runs whole ones, HISTORY=1h new ones for that long, and
-// REPLAY=FILE the plan that a failed one has printed.
+// REPLAY=FILE the plan that a failed one has printed. REPAIRS="7 8" runs only the repairs of whole ones.
 func TestHistories(t *testing.T) {
 	t.Parallel()
 	var acts, faults, simulated atomic.Int64
@@ -87,6 +87,9 @@ func chosenPlans(t *testing.T) iter.Seq[plan] {
 	}
 	for seed := range strings.FieldsSeq(os.Getenv("SEED")) {
 		named = append(named, newPlan(okOf[uint64](t)(strconv.ParseUint(seed, 10, 64)), true))
+	}
+	for seed := range strings.FieldsSeq(os.Getenv("REPAIRS")) {
+		named = append(named, newRepairPlan(okOf[uint64](t)(strconv.ParseUint(seed, 10, 64))))
 	}
 	if named != nil {
 		return slices.Values(named)
@@ -181,13 +184,18 @@ func (h *history) any() *nodetest.Balai {
 	}
 }
 
-// dispensable chooses a balai that may lose its ledger. The only voter may not: then the
+// dispensable chooses a balai that may lose its ledger, if possible a voter. The only voter may not: then the
 // officers recover the federation, which other tests do.
 func (h *history) dispensable() *nodetest.Balai {
 	if h.voters == 1 {
 		return h.Balai[1+h.dice.IntN(len(h.Balai)-1)]
 	}
-	return h.Balai[h.dice.IntN(len(h.Balai))]
+	h.WaitFor("all seats to be taken", func() bool { return status(h.t, h.Leader()).Raft.Voters == h.voters })
+	for {
+		if b := h.Balai[h.dice.IntN(len(h.Balai))]; b.Member(b.Code).Voter {
+			return b
+		}
+	}
 }
 
 func (h *history) goToWork() {
@@ -226,7 +234,7 @@ func (h *history) checkAll() func() {
 	h.endFaults()
 	h.goHome()
 	quiet := time.Now()
-	for _, left := range slices.Concat(h.wanted, []func() []string{h.unfinished, h.post.undelivered, h.Missing}) {
+	for _, left := range slices.Concat(h.wanted, []func() []string{h.unfinished, h.post.undelivered, h.Missing, h.waitingMessages}) {
 		h.awaitNone(quiet, h.unrecovered)
 		h.awaitNone(quiet, left)
 	}
@@ -235,6 +243,15 @@ func (h *history) checkAll() func() {
 	h.checkLampsAndTime()
 	h.goToWork()
 	return nil
+}
+
+// waitingMessages lists the balai whose courier still tries to deliver something.
+func (h *history) waitingMessages() (left []string) {
+	for _, b := range h.Balai {
+		waited := courierWaited(h.t, b)
+		left = append(left, unless(waited == 0, fmt.Sprintf("a message of %s, which has waited for %v", b.Code, waited))...)
+	}
+	return left
 }
 
 func (h *history) unfinished() (left []string) {

@@ -388,7 +388,7 @@ var regrouped = []incident{
 					b.Start()
 				}
 			}
-			s.sees(s.at, []string{"group.leaderless"}, nil)
+			s.sees(s.at, []string{"node.returning"}, []string{"group.leaderless"})
 			s.Of("SRK").Start()
 			for _, b := range s.Balai {
 				b.WaitLevel()
@@ -550,6 +550,9 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "backup.expired", "job.failing")                                 // in periodic_test.go
 
 	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go
+
+	// These are in ledgerrepair_test.go.
+	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")
 	for name := range strandings {
 		code, _, _ := strings.Cut(name, ", ")
 		covered = append(covered, code)

@@ -155,6 +155,15 @@ func TestAnOlderStateIsMarkedAsBeingChecked(t *testing.T) {
 		page("/kasus/"+string(id), nil, "Masih diperiksa")
 		page("/rujukan/"+string(h.ID), nil, "Masih diperiksa")
 		r.Heal("KPG")
+		if how == "reverted" {
+			kpg.WaitReopened()
+			if slices.Contains(marks(), false) {
+				t.Error("it knows that it was reverted, and takes a mark away")
+			}
+			kpg.Stop()
+			kpg.Rejoin()
+			kpg.Start()
+		}
 		r.WaitFor("the marks to go", func() bool {
 			r.Revive()
 			return !slices.Contains(marks(), true) && kpg.Handoff(h.ID).Stage == "received"

@@ -27,11 +27,14 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 		given(c, srk, gwa, srk.Open("Dengan kunci baru", nil).ID)
 		gwa.Stop()
 		gwa.PutBack(before)
-		if gwa.TryStart() != nil {
-			gwa.Rejoin()
-		}
 		gwa.Start()
-		if use != "tls" { // no member speaks with the previous TLS key
+		if use != "tls" {
+			gwa.WaitReopened() // the voters remember more of it
+			gwa.Stop()
+			gwa.Rejoin()
+			gwa.Start()
+		}
+		if use == "seal" { // no member takes the previous signing or TLS key
 			c.WaitFor("it to be level again", func() bool { c.Revive(); return status(t, gwa).Ready })
 		}
 		if use != "seal" { // which only officers can put right
@@ -118,13 +121,11 @@ func testARevertedMachineDoesNotBlameItsPeers(t *testing.T) {
 	gwa.Start()
 	given(c, srk, c.Of("MGL"), srk.Open("Sesudah snapshot", nil).ID)
 	gwa.WaitLevel()
-	gwa.Stop()
-	gwa.Start() // a node tells its position to the voters when it starts
-	gwa.WaitLevel()
 
 	gwa.Stop()
 	gwa.PutBack(image)
 	gwa.Start()
+	gwa.WaitReopened()
 	c.WaitFor("it to say so", func() bool { return gwa.Checkup().Has("ledger.reverted") })
 	if gwa.Checkup().Has("peer.odd") {
 		t.Error("it tells its admin not to trust the other balai")

@@ -1,13 +1,11 @@
 package integration_test
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
@@ -23,15 +21,13 @@ func testDamagedOldMachine(t *testing.T) {
 		if err := os.RemoveAll(filepath.Join(b.Dir, "raft")); err != nil {
 			t.Fatal(err)
 		}
-		if err := b.TryStart(); !errors.Is(err, node.ErrRejoin) {
-			t.Fatalf("without its raft files the node says: %v", err)
-		}
-		b.RejoinUnattended()
 	}
 
 	t.Log("the only machine rejoins, also if the first try never reached the ledger")
 	mgl.Stop()
 	loseLedger(mgl)
+	mgl.Start()
+	c.WaitFor("it to ask for a rejoin", mgl.Gone)
 	mgl.RejoinUnattended()
 	mgl.Start()
 	mgl.WaitLevel()

@@ -1,14 +1,12 @@
 package integration_test
 
 import (
-	"errors"
 	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
@@ -170,14 +168,11 @@ func testTheRaftFolderIsLost(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(mgl.Dir, "raft")); err != nil {
 		t.Fatal(err)
 	}
-	if err := mgl.TryStart(); !errors.Is(err, node.ErrRejoin) {
-		t.Fatalf("without its raft files the node says: %v, want ErrRejoin", err)
-	}
 	srk.Act(h.ID, "accept", nil)
 	srk.WaitStage(h.ID, "accepted")
 
-	mgl.Rejoin()
 	mgl.Start()
+	mgl.WaitReopened()
 	mgl.WaitLevel()
 	if now := status(t, mgl).Raft.ID; now == raft {
 		t.Error("the node came back under its old raft id")

@@ -111,7 +111,7 @@ func (w *world) wake() {
 		return
 	}
 	for _, b := range w.stopped {
-		b.StartAsAdvised()
+		b.Start()
 		b.RenewTokens()
 	}
 	w.Leader().ConfirmTime()

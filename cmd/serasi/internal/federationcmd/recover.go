@@ -164,9 +164,10 @@ func (a Commands) showRecovery(p node.Recovery) error {
 	silent := false
 	for _, m := range p.Members {
 		silent = silent || !m.Answers
+		answers := format.Either(m.Abstains, a.T("menjawab, tanpa suara", "answers, without a vote"), a.T("menjawab", "answers"))
 		rows = append(rows, []string{
 			m.Code, format.Either(m.Voter, a.T("server inti", "voter"), ""),
-			format.Either(m.Answers, a.T("menjawab", "answers"), a.T("diam", "silent")),
+			format.Either(m.Answers, answers, a.T("diam", "silent")),
 			format.Either(m.Answers, format.Number(m.Event), ""), m.Address,
 		})
 	}
@@ -224,6 +225,11 @@ func (a Commands) RejoinCommand() *cobra.Command {
 				if err := a.showAffected(plan.Lost); err != nil {
 					return err
 				}
+			}
+			if plan.Diverged && !plan.Superseded {
+				a.Tell("%s", a.Paint(terminal.Amber, a.T(
+					"Riwayat server ini berbeda dari yang lain, dan mungkin justru yang benar. Bergabung ulang berarti melepaskannya: tunggu keputusan admin pusat.",
+					"This node's history differs from the others', and may be the right one. A rejoin gives it up: wait for the federation officers to decide.")))
 			}
 			if plan.Replaced {
 				a.Tell("%s", a.Paint(terminal.Amber, a.T(

@@ -1,0 +1,74 @@
+package health
+
+import (
+	"fmt"
+	"time"
+)
+
+// An Abstention says why this node gives no vote. The values are those of package replication.
+type Abstention string
+
+// The abstentions that have a check of their own.
+const (
+	AbstainsNew          Abstention = "new"
+	AbstainsCopied       Abstention = "copied"
+	AbstainsDamaged      Abstention = "damaged"
+	AbstainsDamagedAgain Abstention = "damaged again"
+)
+
+// abstentionFaults explain why this node has no leader.
+var abstentionFaults = []string{"ledger.damaged", "ledger.failing", "ledger.reverted", "ledger.copied", "node.returning"}
+
+// repairIsShown is how long a repair of the ledger stays among the findings.
+const repairIsShown = 3 * 24 * time.Hour
+
+var ledgerChecks = []check{
+	{
+		code: "ledger.damaged", severity: Grave, causes: []string{"ledger.superseded"}, known: grouped, call: true,
+		impact: onlyLocal, page: "/pantau",
+		step: "Keep the data folder as it is. The node returns by itself once most voters answer: phone the silent balai. " +
+			"If they are lost, or no other node votes, the federation officers use serasi recover.",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Group.Abstains == AbstainsDamaged, "The ledger's files are lost or damaged, so this node does not vote",
+				fmt.Sprintf("it keeps its %d events until a majority without it has them", f.Group.Event))
+		},
+	},
+	{
+		code: "ledger.failing", severity: Grave, causes: []string{"ledger.superseded"}, known: grouped,
+		impact: onlyLocal, command: "rejoin",
+		step: "Have the disk checked or replaced, and tell the federation officers. Then stop the node and run serasi rejoin.",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Group.Abstains == AbstainsDamagedAgain, "The ledger's files are damaged again",
+				"the node has already rejoined by itself within the last day")
+		},
+	},
+	{
+		code: "ledger.repaired", severity: Mild, causes: []string{"ledger.damaged", "ledger.failing"}, known: grouped,
+		impact: nothingYet, step: "Have the disk checked: it may be failing.",
+		find: func(f Facts, _ *History) []finding {
+			ago := f.Now.Sub(f.Group.Repaired)
+			return findingIf(ago.Abs() < repairIsShown, "The node has repaired its ledger",
+				fmt.Sprintf("it found a damaged file %s ago", span(ago.Abs())))
+		},
+	},
+	{
+		code: "ledger.copied", severity: Grave, after: 2 * time.Minute, causes: connectionFaults, known: grouped, call: true,
+		impact: onlyLocal, page: "/pantau", step: waitForVoters,
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Group.Abstains == AbstainsCopied && f.Group.Leader == "", "This data folder is a copy, so this node does not vote",
+				"it waits until the other voters have a leader, or until all of them answer")
+		},
+	},
+	{
+		code: "node.returning", severity: Grave, after: 2 * time.Minute, causes: connectionFaults, known: grouped, call: true,
+		impact: onlyLocal, page: "/pantau", step: waitForVoters,
+		find: func(f Facts, _ *History) []finding {
+			isWaiting := f.Group.Abstains == AbstainsNew && f.Group.Leader == "" && f.Group.Halted == ""
+			return findingIf(isWaiting, "The voters have not taken this node in yet",
+				"after a restore or rejoin it has no vote, so a majority must answer without it")
+		},
+	},
+}
+
+const waitForVoters = "Phone the silent balai and have their nodes started. " +
+	"Only if they are permanently lost, the federation officers use serasi recover."

@@ -1,0 +1,72 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"serasi/node/casework"
+	"serasi/node/handoff"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// RepairLedger rebuilds a ledger that was found damaged. Call it before package handoff opens. If the machine was
+// reverted, or damage has made it number events differently, its cases wait for the ledger as after a restore.
+func RepairLedger(m *Member) error {
+	if !m.id.Admitted {
+		return nil
+	}
+	if replication.AbstentionIn(m.cfg.Dir, m.id.Raft) == replication.Reverted {
+		if err := m.folder.DB.Update(context.Background(), handoff.MarkCopied); err != nil {
+			return fmt.Errorf("note that this machine was reverted: %w", err)
+		}
+	}
+	conf := ledgerConfig(m.folder, m.id)
+	conf.Log = m.log
+	err := replication.Repair(conf, func(followed ledger.View) error {
+		head, _, _ := followed.Head()
+		return m.folder.DB.Update(context.Background(), func(tx casework.Tx) error {
+			if err := handoff.RecordHistory(tx, followed, head); err != nil {
+				return err
+			}
+			return handoff.Rewind(tx, nil)
+		})
+	})
+	if err != nil && !errors.Is(err, replication.ErrForeign) { // openLedger removes the files of a former incarnation
+		return fmt.Errorf("repair the ledger: %w", err)
+	}
+	return nil
+}
+
+// CheckLedger replays the ledger and compares it with what is stored. Damage makes the node open again and repair it.
+func CheckLedger(ctx context.Context, m *Member) error {
+	c := m.Connection()
+	if c == nil {
+		return nil
+	}
+	if err := c.ledger.Check(ctx); err != nil && !errors.Is(err, replication.ErrDamaged) {
+		return fmt.Errorf("check the ledger: %w", err)
+	}
+	return nil
+}
+
+// rememberNewMembers stores the members whenever there are more. A node that loses its ledger knows no others.
+func rememberNewMembers(m *Member, c *Connection) {
+	news, cancel := c.ledger.Subscribe()
+	defer cancel()
+	remembered, serial := len(c.id.Introduced), uint64(0)
+	for {
+		if now := c.ledger.PresentSerial(); now != serial {
+			serial = now
+			if count := len(activePeers(c.members())); count > max(remembered, 1) && m.RememberMembers(c.done) == nil {
+				remembered = count
+			}
+		}
+		select {
+		case <-c.done.Done():
+			return
+		case <-news:
+		}
+	}
+}
