@@ -71,7 +71,8 @@ func (x *turn) shrinks(old, next []NodeID, gone int) bool {
 	return isAllowed && gone == 2 && len(next) == len(old)-2 && len(next) >= FewestByRule
 }
 
-// VotersAreChosen reports whether the voters are still those that the founders or the officers have named.
+// VotersAreChosen reports whether nothing has touched the voters or the council since the founders or the officers
+// named the voters. It is a rule of version 5. VoterHistory has the officers' choice, which lasts longer.
 func (r Realm) VotersAreChosen() bool { return r.SeatHead == r.SeatDocket }
 
 func (v View) voters() (codes []NodeID) {
