@@ -135,8 +135,8 @@ type Config struct {
 	Foremost func() (time.Duration, bool)
 
 	// Closed reports whether nobody can dial a member, this one included, so that it is
-	// reached through others at best. Such a member gives way to those that can be
-	// dialled, as leader and as voter. It must not block; nil means that all can.
+	// reached through others at best. Such a member leaves the lead to those that can be
+	// dialled, and scores less as a voter. It must not block; nil means that all can.
 	Closed func(ledger.NodeID) bool
 
 	// Hours reports whether a member is switched off regularly, and whether it may be off now by its own plan.
@@ -144,6 +144,8 @@ type Config struct {
 	Hours func(ledger.NodeID) (partTime, mayBeOff bool)
 	// Week returns the weekly hours of a member. It must not block; nil means that all stay on.
 	Week func(ledger.NodeID) Week
+	// Sites returns what else decides between possible voters. It must not block; nil means that all are alike.
+	Sites func() map[ledger.NodeID]Site
 	// PlannedGap reports whether this node planned to be off between two times. It may be nil.
 	PlannedGap func(from, until time.Time) bool
 
@@ -225,6 +227,9 @@ func (c Config) filled() Config {
 	}
 	if c.Week == nil {
 		c.Week = func(ledger.NodeID) Week { return Week{} }
+	}
+	if c.Sites == nil {
+		c.Sites = func() map[ledger.NodeID]Site { return nil }
 	}
 	c.Budget = c.Budget.filled()
 	c.SnapshotThreshold = cmp.Or(c.SnapshotThreshold, 20_000)

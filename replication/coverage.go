@@ -3,6 +3,7 @@ package replication
 import (
 	"slices"
 
+	"serasi/internal/voting"
 	"serasi/replication/ledger"
 )
 
@@ -10,64 +11,73 @@ import (
 // The zero value stays on.
 type Week [7 * 24 * 4]bool
 
-// worthAChange is how many quarters of an hour a week other voters must gain.
-const worthAChange = 4
-
-// coverage counts the quarters of an hour in which a majority of some voters is on.
-func (l *Log) coverage(voters []ledger.NodeID) (quarters int) {
-	var off [len(Week{})]int
-	for _, code := range voters {
-		for i, isOff := range l.conf.Week(code) {
-			if isOff {
-				off[i]++
-			}
-		}
-	}
-	for _, n := range off {
-		if 2*n < len(voters) {
-			quarters++
-		}
-	}
-	return quarters
+// A Site is what counts about a member as a voter, besides its hours and whether it can be dialled.
+type Site struct {
+	IsRelay bool   // it can be dialled, and relays for members that cannot
+	Island  string // any name for members that may fail together
+	IsOlder bool   // its release chooses voters by other rules
 }
 
-// betterByHours returns the voters, one step away, that have a majority for the longest time of the week; or nil.
-// It goes by declared hours alone, so no single stop changes anything. The leader keeps its vote, and all
-// that remain must follow now: a smaller group with an absent voter could not finish its own change.
-func (l *Log) betterByHours(r *roster, free []ledger.NodeID) (best []ledger.NodeID) {
-	voters := r.voters()
-	if r.realm.VotersAreChosen() || !slices.ContainsFunc(voters, l.isPartTime) {
+// VoterHistory returns the history of the voters as it is on disk here. Callers share its slices.
+func (l *Log) VoterHistory() (history ledger.VoterHistory, err error) {
+	err = l.View(func(v ledger.View) error {
+		realm, _ := v.Realm()
+		known := l.ways.voterHistory.Load()
+		if known == nil || known.Head != realm.SeatHead {
+			known = new(v.VoterHistory())
+			l.ways.voterHistory.Store(known)
+		}
+		history = *known
 		return nil
+	})
+	return history, err
+}
+
+// situation gathers what the next change of voters depends on.
+func (l *Log) situation(r *roster, history ledger.VoterHistory, candidates []ledger.NodeID) voting.Situation[ledger.NodeID] {
+	sites, servers := l.conf.Sites(), map[ledger.NodeID]voting.Server{}
+	for code, m := range r.members {
+		if m.Standing == ledger.Active || m.Voter {
+			site, off := sites[code], voting.TimesOf(l.conf.Week(code))
+			servers[code] = voting.Server{Off: off, NeedsRelay: l.conf.Closed(code), IsRelay: site.IsRelay, Island: site.Island}
+		}
 	}
-	slices.SortStableFunc(voters, func(a, b ledger.NodeID) int { return l.compareAsVoters(b, a) }) // among equals, the worst go
-	isAbsent := func(code ledger.NodeID) bool { return code != l.conf.Self && !l.caughtUp(string(code)) }
-	isDialable := func(code ledger.NodeID) bool { return !l.conf.Closed(code) }
-	most := l.coverage(voters) + worthAChange - 1
-	for _, next := range oneStepFrom(voters, free, r.realm.Version >= ledger.ShrinkVersion) {
-		if !slices.Contains(next, l.conf.Self) || slices.ContainsFunc(next, isAbsent) || !slices.ContainsFunc(next, isDialable) {
+	others := slices.DeleteFunc(r.voters(), func(code ledger.NodeID) bool { return code == l.conf.Self })
+	s := voting.Situation[ledger.NodeID]{
+		Federation:    voting.NewFederation(servers),
+		Seats:         int(r.realm.Seats),
+		Voters:        append(slices.Clone(others), l.conf.Self), // last, because the leader's own vote costs an election
+		Candidates:    candidates,
+		Chosen:        history.Chosen,
+		ChosenIsLimit: history.ChosenIsLimit,
+		MayExchange:   l.stamp() >= r.realm.Seated.Add(ledger.SeatCooldown),
+	}
+	for _, code := range others {
+		if l.astray(l.trans.peers.get(string(code))) > l.conf.Timing.AwayAfter && !l.mayBeAway(code, servers) {
+			s.Failed = append(s.Failed, code)
+		}
+	}
+	s.HasOlder = slices.ContainsFunc(slices.Concat(others, candidates), func(code ledger.NodeID) bool { return sites[code].IsOlder })
+	s.IsUnsettled = slices.ContainsFunc(s.Voters, func(code ledger.NodeID) bool {
+		return servers[code].NeedsRelay && l.ways.closedFor(code) <= l.conf.Timing.AwayAfter
+	})
+	return s
+}
+
+// mayBeAway reports whether a plan explains the absence of a member: its own, or those of all the relays.
+func (l *Log) mayBeAway(code ledger.NodeID, servers map[ledger.NodeID]voting.Server) bool {
+	if _, mayBeOff := l.conf.Hours(code); mayBeOff || !servers[code].NeedsRelay {
+		return mayBeOff
+	}
+	hasRelay := false
+	for relay, s := range servers {
+		if !s.IsRelay {
 			continue
 		}
-		if quarters := l.coverage(next); quarters > most {
-			best, most = next, quarters
+		if _, mayBeOff := l.conf.Hours(relay); !mayBeOff {
+			return false
 		}
+		hasRelay = true
 	}
-	return best
-}
-
-// oneStepFrom lists each exchange of one voter, and then each way to do with two fewer.
-func oneStepFrom(voters, free []ledger.NodeID, mayShrink bool) (steps [][]ledger.NodeID) {
-	for i := range voters {
-		for _, code := range free {
-			steps = append(steps, slices.Concat(voters[:i], []ledger.NodeID{code}, voters[i+1:]))
-		}
-	}
-	if !mayShrink || len(voters)-2 < ledger.FewestByRule {
-		return steps
-	}
-	for i := range voters {
-		for j := i + 1; j < len(voters); j++ {
-			steps = append(steps, slices.Concat(voters[:i], voters[i+1:j], voters[j+1:]))
-		}
-	}
-	return steps
+	return hasRelay
 }

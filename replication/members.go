@@ -112,8 +112,7 @@ func (l *Log) caughtUp(code string) bool {
 	return time.Since(k.obeyed) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
 }
 
-// candidates are the members that have been well for PromoteAfter: the best voters
-// first, and among them the longest.
+// candidates are the members that have been well for PromoteAfter, the longest first.
 func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	type steady struct {
 		code  ledger.NodeID
@@ -134,19 +133,13 @@ func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
 	for _, s := range all {
 		codes = append(codes, s.code)
 	}
-	slices.SortStableFunc(codes, l.compareAsVoters)
 	return codes
 }
 
-func (l *Log) isPartTime(code ledger.NodeID) bool {
-	partTime, _ := l.conf.Hours(code)
-	return partTime
-}
-
-// compareAsVoters puts members that stay on first, and among equals those that can be dialled.
+// compareAsVoters orders the successors of a leader: those that stay on first, and among equals those that can be dialled.
 func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 	rank := func(code ledger.NodeID) (n int) {
-		if l.isPartTime(code) {
+		if partTime, _ := l.conf.Hours(code); partTime {
 			n += 2
 		}
 		if l.conf.Closed(code) {
@@ -157,31 +150,24 @@ func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 	return rank(a) - rank(b)
 }
 
-// seat proposes who votes: more, while seats are free and there are always an
-// odd number; or another in the place of one that has been away for long; or
-// those whose hours give a majority for more of the week.
+// seat proposes the next change of voters, if there is one.
 func (l *Log) seat(ctx context.Context) error {
 	r := l.book.roster.Load()
 	free := l.candidates(r)
-	if !r.members[l.conf.Self].Voter || time.Now().Before(l.housekeeping.seatRest) || l.nextChange() != nil {
+	mayPropose := r.members[l.conf.Self].Voter && !time.Now().Before(l.housekeeping.seatRest)
+	if len(free) == 0 || !mayPropose || l.nextChange() != nil {
 		return nil
 	}
-	// Beyond three voters, one that is off at night only makes a majority harder to reach.
-	seats := min(int(r.realm.Seats), max(3, len(r.voters())+len(slices.DeleteFunc(slices.Clone(free), l.isPartTime))))
-	next := grown(r.voters(), free, seats)
-	if next == nil && l.stamp() >= r.realm.Seated.Add(ledger.SeatCooldown) {
-		if len(free) > 0 {
-			next = l.exchanged(r, free[0])
-		}
-		if next == nil {
-			next = l.betterByHours(r, free)
-		}
+	history, err := l.VoterHistory()
+	if err != nil || history.Head != r.realm.SeatHead { // the last change is not on disk yet
+		return err
 	}
+	next := l.situation(r, history, free).Next()
 	if next == nil {
 		return nil
 	}
 	slices.Sort(next)
-	err := l.propose(ctx, ledger.Command{
+	err = l.propose(ctx, ledger.Command{
 		Act: ledger.Seat, Subject: ledger.Federation(), Prev: r.realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
 	})
 	if err != nil {
@@ -189,44 +175,4 @@ func (l *Log) seat(ctx context.Context) error {
 		return err
 	}
 	return l.reconcile(ctx) // members already see the new voters, and may rely on them
-}
-
-// grown is the voters with as many of the free as make an odd number within the
-// seats, or nil.
-func grown(voters, free []ledger.NodeID, seats int) []ledger.NodeID {
-	n := min(seats, len(voters)+len(free))
-	if n%2 == 0 {
-		n--
-	}
-	if n <= len(voters) {
-		return nil
-	}
-	return append(slices.Clone(voters), free[:n-len(voters)]...)
-}
-
-// exchanged returns the voters with by in place of one that has long not followed, or
-// else of one that is a worse voter than by; or nil. A planned absence alone changes nothing.
-func (l *Log) exchanged(r *roster, by ledger.NodeID) []ledger.NodeID {
-	voters, after := r.voters(), l.conf.Timing.AwayAfter
-	at := slices.IndexFunc(voters, func(code ledger.NodeID) bool {
-		_, mayBeOff := l.conf.Hours(code)
-		return code != l.conf.Self && !mayBeOff && l.astray(l.trans.peers.get(string(code))) > after
-	})
-	if at < 0 && !l.isPartTime(by) && !r.realm.VotersAreChosen() {
-		dialable := slices.DeleteFunc(append(slices.Clone(voters), by), l.conf.Closed) // one must remain, to lead
-		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool {
-			return code != l.conf.Self && l.isPartTime(code) && !slices.Equal(dialable, []ledger.NodeID{code})
-		})
-	}
-	if at < 0 && !l.conf.Closed(by) {
-		at = slices.IndexFunc(voters, func(code ledger.NodeID) bool {
-			return l.ways.closedFor(code) > after && l.compareAsVoters(by, code) < 0
-		})
-	}
-	if at < 0 {
-		return nil
-	}
-	next := slices.Clone(voters)
-	next[at] = by
-	return next
 }

@@ -380,3 +380,32 @@ func testHistoryThatDiffers(t *testing.T) {
 		})
 	}
 }
+
+// All the relays are off as planned, so a voter behind NAT is away without a fault of its own.
+func TestAVoterIsNotReplacedWhileItsRelaysAreOff(t *testing.T) { virtual.Test(t, testRelaysAreOff) }
+
+func testRelaysAreOff(t *testing.T) {
+	var isNight atomic.Bool
+	isNight.Store(true)
+	g := start(t, func(c *replication.Config) {
+		c.Timing.PromoteAfter, c.Timing.AwayAfter = time.Second, time.Minute
+		c.Closed = func(code ledger.NodeID) bool { return code == "CCC" }
+		c.Hours = func(code ledger.NodeID) (bool, bool) { return code == "EEE", code == "EEE" && isNight.Load() }
+		c.Sites = func() map[ledger.NodeID]replication.Site {
+			return map[ledger.NodeID]replication.Site{"EEE": {IsRelay: true}}
+		}
+	}, five[:3]...)
+	g.close("CCC")
+	n := g.leader()
+	g.decided(n, ledger.Seat, ledger.Federation(), func(a []ledger.Approval) ledger.Body { // or the score would prefer DDD
+		return &ledger.SeatBody{Voters: five[:3], Approvals: a}
+	})
+	g.invite(n, "EEE")
+	g.join(n, "DDD")
+	virtual.Sleep(ledger.SeatCooldown + 5*time.Minute)
+	if got := voters(g.leader()); !slices.Equal(got, five[:3]) {
+		t.Errorf("at night the voters are %v", got)
+	}
+	isNight.Store(false)
+	wait.For(t, "the replacement by day", func() bool { return slices.Contains(voters(g.leader()), "DDD") })
+}

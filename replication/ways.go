@@ -21,6 +21,8 @@ type ways struct {
 	unanswered atomic.Pointer[leadership] // in which the last forwarded command got no answer
 	handover   atomic.Pointer[Handover]   // the last that a leader has announced
 
+	voterHistory atomic.Pointer[ledger.VoterHistory] // as it was last read
+
 	mu     sync.Mutex // guards closed
 	closed map[ledger.NodeID]time.Time
 }
