@@ -3235,7 +3235,7 @@ type HealthEvent struct {
 	Balai      string    `json:"balai,omitempty"`  // Absent if it concerns the whole federation
 	Kind       string    `json:"kind"`             // Such as outage, planned, partition, no-majority, fault, leader or unknown
 	Cause      string    `json:"cause,omitempty"`  // The likely cause, such as power, shutdown or not-started; or the code of a check
-	Detail     string    `json:"detail,omitempty"` // The finding, the new version, the new instance, or the absent voters
+	Detail     string    `json:"detail,omitempty"` // The finding, the new version, the new instance, or the absent or new voters
 	Start      time.Time `json:"start"`
 	End        time.Time `json:"end,omitzero"`         // Absent while it lasts; the same as start for a single moment
 	EndUnknown bool      `json:"endUnknown,omitempty"` // It lasted at least until end, when this node lost sight of it
@@ -7437,20 +7437,21 @@ type StatedKeeper struct {
 
 // Statement is the schema Statement of the OpenAPI document.
 type Statement struct {
-	V        int             `json:"v,omitempty"`        // 1; fields may be added within a format
-	At       time.Time       `json:"at"`                 // When it was made, by the clock of that node
-	Grave    []StatedFinding `json:"grave,omitempty"`    // What that node finds grave
-	Mild     []StatedFinding `json:"mild,omitempty"`     // What else it finds wrong with itself
-	Term     uint64          `json:"term,omitempty"`     // In which that node leads and finds members astray
-	Astray   []string        `json:"astray,omitempty"`   // Members that do not follow the ledger, as the leader finds
-	Vitals   *Vitals         `json:"vitals,omitempty"`   // Its figures
-	Days     string          `json:"days,omitempty"`     // How it found itself on the last 90 days, a letter a day, ending on the day of at
-	Ready    *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if its program has no such list
-	Watches  Watches         `json:"watches,omitzero"`   // The other balai whose critical faults reach a person there
-	Plan     ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off
-	Shutdown *Shutdown       `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
-	Events   []HealthEvent   `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
-	Admins   []AdminMail     `json:"admins,omitempty"`
+	V            int             `json:"v,omitempty"`        // 1; fields may be added within a format
+	At           time.Time       `json:"at"`                 // When it was made, by the clock of that node
+	Grave        []StatedFinding `json:"grave,omitempty"`    // What that node finds grave
+	Mild         []StatedFinding `json:"mild,omitempty"`     // What else it finds wrong with itself
+	Term         uint64          `json:"term,omitempty"`     // In which that node leads and finds members astray
+	Astray       []string        `json:"astray,omitempty"`   // Members that do not follow the ledger, as the leader finds
+	Vitals       *Vitals         `json:"vitals,omitempty"`   // Its figures
+	Days         string          `json:"days,omitempty"`     // How it found itself on the last 90 days, a letter a day, ending on the day of at
+	Ready        *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if its program has no such list
+	Watches      Watches         `json:"watches,omitzero"`   // The other balai whose critical faults reach a person there
+	Plan         ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off
+	Shutdown     *Shutdown       `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
+	Events       []HealthEvent   `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
+	Admins       []AdminMail     `json:"admins,omitempty"`
+	ScoresVoters bool            `json:"scoresVoters,omitempty"`
 }
 
 // Status is the schema Status of the OpenAPI document.

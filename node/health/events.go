@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/internal/voting"
 	"serasi/node/casework"
 )
 
@@ -22,6 +23,7 @@ const (
 	EventWarning       EventKind = "warning"
 	EventBackupFailed  EventKind = "backup-failed"
 	EventLeader        EventKind = "leader"
+	EventVoters        EventKind = "voters" // they have changed
 	EventRestore       EventKind = "restore"
 	EventUpgrade       EventKind = "upgrade"
 	EventUpgradeFailed EventKind = "upgrade-failed"
@@ -46,6 +48,9 @@ const (
 	CauseVoters      EventCause = "voters"
 	CauseHandover    EventCause = "handover"
 	CauseElection    EventCause = "election"
+	CauseOfficers    EventCause = "officers"
+	CauseLeader      EventCause = "leader"
+	CauseVoterLeft   EventCause = "voter-left"
 	CauseNotWatching EventCause = "not-watching"
 	CauseNoRecord    EventCause = "no-record"
 )
@@ -55,7 +60,7 @@ type HealthEvent struct {
 	Balai  casework.BalaiCode `json:"balai,omitempty" doc:"Absent if it concerns the whole federation"`
 	Kind   EventKind          `json:"kind" doc:"Such as outage, planned, partition, no-majority, fault, leader or unknown"`
 	Cause  EventCause         `json:"cause,omitempty" doc:"The likely cause, such as power, shutdown or not-started; or the code of a check"`
-	Detail string             `json:"detail,omitempty" doc:"The finding, the new version, the new instance, or the absent voters"`
+	Detail string             `json:"detail,omitempty" doc:"The finding, the new version, the new instance, or the absent or new voters"`
 	Start  time.Time          `json:"start"`
 	End    time.Time          `json:"end,omitzero" doc:"Absent while it lasts; the same as start for a single moment"`
 
@@ -74,6 +79,7 @@ var eventTitles = map[EventKind]string{
 	EventWarning:       "Something to fix",
 	EventBackupFailed:  "A backup failed",
 	EventLeader:        "Became the leader",
+	EventVoters:        "The voters changed",
 	EventRestore:       "Restored, or rejoined as a new instance",
 	EventUpgrade:       "Changed to another version",
 	EventUpgradeFailed: "An upgrade failed",
@@ -95,6 +101,9 @@ var causeWords = map[EventCause]string{
 	CauseVoters:      "too few voters can be reached",
 	CauseHandover:    "the previous leader shut down",
 	CauseElection:    "the voters held an election",
+	CauseOfficers:    "the federation officers decided it",
+	CauseLeader:      "the leader filled or moved a seat",
+	CauseVoterLeft:   "a voter was restored or left",
 	CauseNotWatching: "this node was off or cut off",
 	CauseNoRecord:    "before the records of this node begin",
 
@@ -138,6 +147,9 @@ func (e HealthEvent) In(l casework.Language) HealthEvent {
 		reason = e.Detail
 	case e.Kind == EventPlanned && e.Balai == "":
 		title = "Handoffs paused as planned"
+	case e.Kind == EventVoters:
+		mayFail := voting.MayFail(1 + strings.Count(e.Detail, ","))
+		reason = fmt.Sprintf("%s; the voters are now %s, and %d of them may fail", reason, e.Detail, mayFail)
 	case e.Kind == EventNoMajority && e.Detail != "":
 		reason = fmt.Sprintf("these voters did not answer: %s", e.Detail)
 	}

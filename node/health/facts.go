@@ -26,7 +26,8 @@ type Facts struct {
 	Machine  *Machine
 	Peers    []Peer // all other active members; nil before admission
 	Address  *Address
-	Group    *Group // nil: not admitted, or the node does not run
+	Group    *Group  // nil: not admitted, or the node does not run
+	Voting   *Voting // nil: likewise
 	Work     *Work
 	Backup   *Backup
 	Release  *Release  // nil: this node has no signed release

@@ -210,29 +210,3 @@ func (p ServerPlan) ExplainsGap(from, until time.Time) bool {
 	}
 	return true
 }
-
-// plannedPauses returns the times of the next week in which no majority of the voters plans to be on.
-func plannedPauses(voters []ServerPlan, now time.Time) (pauses []TimeSpan) {
-	paused := false
-	for at := now; at.Before(now.Add(7*oneDay)) || paused && at.Before(now.Add(HolidaysAround*oneDay)); {
-		on, until := 0, at.Add(oneDay)
-		for _, plan := range voters {
-			off, next := plan.stateAt(at)
-			until = earliest(next, until)
-			if off == "" {
-				on++
-			}
-		}
-		switch {
-		case 2*on > len(voters) || len(voters) == 0:
-			paused = false
-		case paused:
-			pauses[len(pauses)-1].Until = until
-		default:
-			paused = true
-			pauses = append(pauses, TimeSpan{From: at, Until: until})
-		}
-		at = until
-	}
-	return pauses
-}

@@ -98,25 +98,6 @@ func TestADayCanHaveItsOwnHours(t *testing.T) {
 	}
 }
 
-func TestOfficersAreAdvisedOfThreeVoters(t *testing.T) {
-	for ledger, want := range map[int]bool{4: true, 5: false} {
-		f := ready()
-		f.Data, f.Group.Votes = &health.DataVersions{Ledger: ledger, Knows: 5}, true
-		for i := range f.Peers {
-			f.Peers[i].Voter = i < 4
-			if i < 3 {
-				f.Peers[i].Said = &health.Statement{At: f.Now, Plan: officeHours}
-			}
-		}
-		var w health.Watcher
-		c := new(health.History).Examine(f)
-		w.Look(f, c, true)
-		if advised := reminderOf(t, c, "voters.hours") != ""; advised != want || w.Watch().Completed(nil, nil).KeepOn == "" {
-			t.Errorf("with version %d: advised %t, keep on %q", ledger, advised, w.Watch().Completed(nil, nil).KeepOn)
-		}
-	}
-}
-
 func TestMaintenanceEnds(t *testing.T) {
 	plan := health.ServerPlan{Maintenance: health.TimeSpan{From: noon, Until: noon.Add(3 * aDay)}}
 	for after, want := range map[time.Duration]bool{-time.Hour: false, 0: true, 3 * aDay: true, 3*aDay + time.Hour: false} {

@@ -20,6 +20,7 @@ type recording struct {
 	pending map[eventKey]time.Time    // when each event that has not lasted yet was first seen
 	merged  map[casework.BalaiCode]time.Time
 	leader  casework.BalaiCode
+	voters  uint64 // the ledger event of the last change of voters that is recorded
 	pruned  dayNumber
 }
 
@@ -52,6 +53,7 @@ func (w *Watcher) record(f Facts, skew time.Duration, trusted bool) {
 	}
 	w.rec.pending = pending
 	w.recordLeader(f, now)
+	w.recordVoters(f, now)
 	w.recordFailedUpgrade(f, now)
 	w.recordMember(f.Balai, memberState{now, f.Version, f.Incarnation}, f.Group != nil && f.Group.Restoring)
 	for _, p := range f.Peers {
@@ -212,6 +214,26 @@ func (w *Watcher) recordLeader(f Facts, now time.Time) {
 		cause = CauseHandover
 	}
 	w.Events.add(&HealthEvent{Balai: f.Group.Leader, Kind: EventLeader, Cause: cause, Start: now, End: now})
+}
+
+// recordVoters takes the changes from the ledger, so that it also has those from while this node was off.
+func (w *Watcher) recordVoters(f Facts, now time.Time) {
+	if f.Voting == nil {
+		return
+	}
+	oldest := now.AddDate(0, -EventMonthsKept, 0)
+	for _, change := range f.Voting.Changes {
+		if change.Event <= w.rec.voters {
+			continue
+		}
+		w.rec.voters = change.Event
+		at := stamp(change.At)
+		e := HealthEvent{Kind: EventVoters, Cause: change.Cause, Detail: casework.Joined(change.Voters), Start: at, End: at}
+		isKnown := slices.ContainsFunc(w.Events.events[""], func(old *HealthEvent) bool { return old.key() == e.key() && old.Start.Equal(at) })
+		if !isKnown && at.After(oldest) {
+			w.Events.add(&e)
+		}
+	}
 }
 
 // recordFailedUpgrade notes each failed trial once. The other members get it with this node's events.

@@ -18,6 +18,7 @@ var reminders = []check{
 	tokenExpires,
 	hoursUndeclared,
 	fewerVoters,
+	moreVoters,
 	{
 		code:     "ledger.switch",
 		severity: Mild,

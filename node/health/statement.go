@@ -33,6 +33,8 @@ type Statement struct {
 	Events   []HealthEvent `json:"events,omitempty" doc:"Its last outages and faults that have ended, the newest first"`
 
 	Admins []AdminMail `json:"admins,omitempty" hidden:"true"` // for its backup peers; no page or call shows them
+
+	ScoresVoters bool `json:"scoresVoters,omitempty" hidden:"true"` // as leader it uses the score, and never reduces the voters
 }
 
 // A StatedFinding is an ailment as other nodes are told of it.

@@ -73,6 +73,7 @@ type Watched struct {
 
 	absence     *HealthEvent // its outage or planned absence
 	silentSince time.Time
+	isRelay     bool
 }
 
 // IsReady reports whether the whole readiness list of b is known to hold.
@@ -119,7 +120,7 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 	here.Plan = f.Plan
 	here.Voter = f.Group != nil && f.Group.Votes
 	if f.Address != nil {
-		here.Address = f.Address.At
+		here.Address, here.isRelay = f.Address.At, f.Address.Carries
 	}
 	if w.CutOff && !slices.ContainsFunc(connectionFaults, c.Has) {
 		here.ails(f, "wan.cut", Grave, "No other balai can be reached from here", f.Now.Add(-min(sinceLastContact(f), lease)),
@@ -144,7 +145,7 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 	b := Watched{
 		Balai: p.Code, Ailments: []Ailment{}, Heard: p.lastHeard(f), Voter: p.Voter, Event: p.Event, Version: releases.Numbered(p.Version),
-		Address: p.Address, Closed: p.Closed, Carriers: p.Carriers, Plan: p.plan(), Planned: p.plannedAbsence(f),
+		Address: p.Address, Closed: p.Closed, Carriers: p.Carriers, Plan: p.plan(), Planned: p.plannedAbsence(f), isRelay: p.Carries,
 	}
 	if s := p.Said; s != nil && s.Vitals != nil {
 		b.Stated, b.Vitals, b.Version = s.At, s.Vitals, releases.Numbered(s.Vitals.Version)
@@ -291,14 +292,8 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 		return cmp.Or(slices.Index(conditions, a.Condition)-slices.Index(conditions, b.Condition), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
 	})
 	w.Title = w.sentence()
-	var voters []ServerPlan
-	for _, b := range w.Balais {
-		if b.Voter {
-			voters = append(voters, b.Plan)
-		}
-	}
-	w.Pauses = plannedPauses(voters, stamp(w.At))
-	w.KeepOn = keepOn(w.Balais, stamp(w.At))
+	w.Pauses = plannedPauses(w.Balais, stamp(w.At))
+	w.KeepOn = keepOn(w.Balais)
 	return w
 }
 

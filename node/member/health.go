@@ -16,6 +16,7 @@ func (c *Connection) TellHealth(s health.Statement) error {
 	if gossip == nil {
 		return errors.New("gossip has not started")
 	}
+	s.ScoresVoters = true
 	body, err := json.Marshal(s)
 	if err != nil {
 		return fmt.Errorf("write the statement of health: %w", err)
@@ -69,7 +70,7 @@ func (c *Connection) addCarrying(a *health.Address) {
 	if a.Closed {
 		a.Reached = c.port.Relayed()
 	}
-	a.Carries = !a.Closed && c.way.offer.Load().Lines
+	a.Carries = c.isRelay()
 	for _, l := range c.port.Loads() {
 		a.Carried = append(a.Carried, health.Carried{Balai: casework.BalaiCode(l.ID), Line: l.Line, Bytes: l.Bytes, Spent: l.Spent})
 	}

@@ -23,6 +23,9 @@ func effectOf(v ledger.View, act ledger.Act, x membership.Matter, heard map[ledg
 	}
 	realm, _ := v.Realm()
 	e := &membership.Effect{Seats: int(realm.Seats), Before: quorumOf(now, heard), After: quorumOf(next, heard)}
+	if act == ledger.Seat && v.ChoiceWouldLimit(len(next)) {
+		e.Seats = len(next)
+	}
 	for _, code := range next {
 		if !slices.Contains(now, code) {
 			e.Gain = append(e.Gain, code)
