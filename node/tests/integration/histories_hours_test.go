@@ -12,15 +12,14 @@ import (
 	"serasi/node/nodetest/virtual"
 )
 
-// These actions need five seats. The voters go down to three and back up, and a fault comes in the middle of each change.
+// These actions need five seats. The officers name three voters and then five, and a fault comes in the middle of each change.
 var (
-	allowFewerVoters = action{"the officers activate ledger version 5", (*history).activateVersion5}
-	declareHours     = action{"three balai declare hours", (*history).declareHours}
+	declareHours     = action{"three balai declare hours, and the officers name three voters", (*history).declareHours}
 	closeForTheNight = action{"the three are off, and the other two go on", (*history).closeForTheNight}
-	withdrawHours    = action{"the three stay on again", (*history).withdrawHours}
-	awaitNewVoters   = action{"the voters follow the hours", (*history).awaitNewVoters}
+	withdrawHours    = action{"the three stay on again, and the officers name five voters", (*history).withdrawHours}
+	awaitNewVoters   = action{"the voters are those that the officers named", (*history).awaitNewVoters}
 
-	byHours = []action{allowFewerVoters, declareHours, closeForTheNight, withdrawHours, awaitNewVoters}
+	byHours = []action{declareHours, closeForTheNight, withdrawHours, awaitNewVoters}
 )
 
 var faultsWhileVotersChange = []string{
@@ -28,19 +27,14 @@ var faultsWhileVotersChange = []string{
 	"two nodes are killed at once", "one balai cannot dial another",
 }
 
-func (h *history) activateVersion5() func() {
-	h.awaitRecovery()
-	h.DecideMatter(h.leader(), membership.Matter{Act: "switch", Terms: &membership.MotionTerms{Version: 5}})
-	return nil
-}
-
 func (h *history) declareHours() func() {
-	h.skipDays(1) // voters are reduced at most once an hour
+	h.awaitRecovery()
 	for _, i := range h.dice.Perm(len(h.Balai))[:3] {
 		h.partTime = append(h.partTime, h.Balai[i])
 		h.logf("  at %s", h.Balai[i].Code)
 	}
 	h.setHours(earlyHours)
+	h.nameVoters(h.partTime[1:])
 	return nil
 }
 
@@ -48,16 +42,27 @@ func (h *history) withdrawHours() func() {
 	h.awaitRecovery()
 	h.setHours(health.ServerHours{})
 	h.partTime = nil
+	h.nameVoters(nil)
 	return nil
 }
 
-// setHours returns when the ledger has named other voters, while raft moves their votes one by one.
 func (h *history) setHours(hours health.ServerHours) {
-	leader := h.leader()
-	before := status(h.t, leader).Raft.Voters
 	for _, b := range h.partTime {
 		b.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
 	}
+}
+
+// nameVoters has the officers name all but some. It returns while raft moves their votes one by one.
+func (h *history) nameVoters(except []*nodetest.Balai) {
+	var voters []casework.BalaiCode
+	for _, b := range h.Balai {
+		if !slices.Contains(except, b) {
+			voters = append(voters, casework.BalaiCode(b.Code))
+		}
+	}
+	leader := h.leader()
+	before := status(h.t, leader).Raft.Voters
+	h.DecideMatter(leader, membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
 	for end := time.Now().Add(time.Minute); time.Now().Before(end); virtual.Sleep(10 * time.Millisecond) {
 		if now := status(h.t, leader).Raft.Voters; now != before {
 			h.logf("  %d voters have become %d", before, now)
@@ -72,7 +77,7 @@ func (h *history) awaitNewVoters() func() {
 	if h.partTime != nil {
 		want = 3
 	}
-	h.await("the voters to follow the hours", func() bool {
+	h.await("the voters that the officers named", func() bool {
 		leader := h.leader()
 		voters := watchAt(leader).Voters()
 		leftOut := slices.ContainsFunc(h.Balai, func(b *nodetest.Balai) bool {

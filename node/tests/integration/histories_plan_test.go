@@ -137,7 +137,6 @@ func newPlan(seed uint64, whole bool) plan {
 		add(0, checkAll)
 	}
 	if whole && votersOf(seed) == 5 {
-		add(0, allowFewerVoters)
 		for _, i := range dice.Perm(len(faultsWhileVotersChange))[:2] {
 			first, _ := findAction(faultsWhileVotersChange[i], faults)
 			second, _ := findAction(faultsWhileVotersChange[(i+1)%len(faultsWhileVotersChange)], faults)

@@ -13,7 +13,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
-	"serasi/node/membership"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
@@ -136,7 +135,7 @@ func testMembersThatStayOn(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 3, func(cfg *node.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.SwapAfter = 30 * time.Second
-	}, "TMG", "KPG", "PLU", "MND")
+	}, "TMG", "SRK", "MGL", "MND") // all on Java, because islands would outweigh the hours of one voter
 	tmg := c.Of("TMG")
 	tmg.Backup()
 	tmg.WaitKept()
@@ -157,36 +156,6 @@ func testMembersThatStayOn(t *testing.T) {
 		backsUp := slices.ContainsFunc(tmg.Keepers().Keepers, func(k health.Keeper) bool { return k.Balai == peer.Balai })
 		return !backsUp && !slices.Contains(watchAt(tmg).Voters(), peer.Balai)
 	})
-	c.Check()
-}
-
-func TestTwoBalaiThatStayOnCanTransferAtNight(t *testing.T) { virtual.Test(t, testTwoThatStayOn) }
-
-func testTwoThatStayOn(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 5, nil, "TMG", "KPG", "PLU", "MND", "SRK")
-	tmg, kpg, others := c.Of("TMG"), c.Of("KPG"), []*nodetest.Balai{c.Of("PLU"), c.Of("MND"), c.Of("SRK")}
-	setHours := func(hours health.ServerHours, ahead time.Duration, voters int) {
-		for _, b := range others {
-			b.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
-		}
-		for _, b := range c.Balai {
-			b.SetClock(ahead) // voters change at most once an hour
-		}
-		c.WaitFor("the voters to follow the hours", func() bool {
-			s, err := tmg.Status()
-			return err == nil && s.Raft.Voters == voters && len(watchAt(tmg).Voters()) == voters && len(watchAt(tmg).Pauses) == 0
-		})
-	}
-	c.DecideMatter(tmg, membership.Matter{Act: "switch", Terms: &membership.MotionTerms{Version: 5}})
-	setHours(earlyHours, 2*time.Hour, 3)
-	for _, b := range others {
-		b.Stop()
-	}
-	given(c, tmg, kpg, tmg.Open("Paimin", nil).ID)
-	for _, b := range others {
-		b.Start()
-	}
-	setHours(health.ServerHours{}, 4*time.Hour, 5)
 	c.Check()
 }
 
