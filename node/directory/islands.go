@@ -1,20 +1,23 @@
 package directory
 
-import "serasi/node/casework"
+import (
+	"encoding/json"
 
-// Islands names the island, or group of islands, of each balai that has said where it is.
+	"serasi/node/casework"
+)
+
+// IslandsOf names the island, or group of islands, of each balai that has said where it is.
 // The name is the first digit of the provinces' codes there.
-func (d *Directory) Islands() (map[casework.BalaiCode]string, error) {
-	kept, err := d.storedEntries()
-	if err != nil {
-		return nil, err
-	}
+func IslandsOf(entries []Entry) map[casework.BalaiCode]string {
 	islands := map[casework.BalaiCode]string{}
-	for code := range kept {
-		p, _ := d.profileOf(kept, code)
-		if region := p.withSentra().Region; region != "" {
-			islands[code] = region[:1]
+	for _, e := range entries {
+		var body entryBody
+		if json.Unmarshal(e.Body, &body) != nil {
+			continue
+		}
+		if region := body.withSentra().Region; region != "" {
+			islands[e.Owner] = region[:1]
 		}
 	}
-	return islands, nil
+	return islands
 }

@@ -41,7 +41,7 @@ type Connection struct {
 	trusted   trustedMembers
 	address   addressState
 	way       wayState
-	islands   knownIslands
+	voting    votingView
 	health    atomic.Pointer[map[string]heardHealth] // by code
 	versions  sync.Map                               // code -> version of its program, as it last said
 	asked     sync.Map                               // code -> when refreshVersions last asked it
@@ -136,7 +136,8 @@ func (c *Connection) openLedger() (err error) {
 	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
 	conf.Hours, conf.Week, conf.PlannedGap = c.hoursOf, c.weekOf, c.rooms.Plan().ExplainsGap
 	conf.Resumed, conf.Copied = c.resumed, c.resumed && c.folder.IsNewCopy()
-	conf.Sites = c.sites
+	c.voting.conn = c
+	conf.Sites = c.voting.sites
 	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
 	c.ledger, err = replication.Open(conf)
 	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files

@@ -93,7 +93,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	}
 	g.Keyless = c.hasStaleKey()
 	c.countVoters(st, f)
-	f.Voting = c.votingFacts()
+	f.Voting = c.voting.facts()
 	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
 	if c.id.Renew && !g.Keyless && g.Halted == "" && !c.ledger.IsCurrent(c.id.Code, c.id.Raft) {
 		g.Restoring = true

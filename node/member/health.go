@@ -70,7 +70,7 @@ func (c *Connection) addCarrying(a *health.Address) {
 	if a.Closed {
 		a.Reached = c.port.Relayed()
 	}
-	a.Carries = c.isRelay()
+	a.Carries = c.way.isRelay()
 	for _, l := range c.port.Loads() {
 		a.Carried = append(a.Carried, health.Carried{Balai: casework.BalaiCode(l.ID), Line: l.Line, Bytes: l.Bytes, Spent: l.Spent})
 	}
