@@ -50,7 +50,8 @@ func TestTheAdviceOnVotersShowsBothSides(t *testing.T) {
 		for _, apply := range tt.changes {
 			apply(&f)
 		}
-		a, _ := casework.First(new(health.History).Examine(f).Reminders, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
+		due := new(health.History).Examine(f).Reminders
+		a, _ := casework.First(due, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
 		if a.Code != tt.code {
 			t.Errorf("%s: %+v, want %q", name, a, tt.code)
 		}
