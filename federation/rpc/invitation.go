@@ -40,6 +40,7 @@ type Invitation struct {
 	Expires    time.Time // to the minute
 	Carriers   []Carrier // through which the inviter can be reached, 0 to 3
 	StandIn    *StandIn  // nil, unless the inviter dials the newcomer
+	Ledger     uint16    // ledger version that the newcomer must know. Unless it is 0, releases up to 0.6 cannot use the invitation
 }
 
 // A Carrier is a member that connects a newcomer to its inviter.
@@ -68,7 +69,7 @@ func (i Invitation) Check() error {
 			errs = append(errs, fmt.Errorf("%s: %w", what, err))
 		}
 	}
-	if len(i.Endpoints) < 1 || len(i.Endpoints) > maxEndpoints {
+	if len(i.Endpoints) < 1 || len(i.withUpgradeNotice().Endpoints) > maxEndpoints {
 		errs = append(errs, fmt.Errorf("an invitation has 1 to %d endpoints", maxEndpoints))
 	}
 	for _, e := range i.Endpoints {
@@ -102,6 +103,7 @@ func (i Invitation) Encode() (string, error) {
 	if err := i.Check(); err != nil {
 		return "", fmt.Errorf("invitation: %w", err)
 	}
+	i = i.withUpgradeNotice()
 	b := append([]byte{invitationVersion}, i.Federation[:]...)
 	b = putShort(b, i.Inviter)
 	b = append(b, byte(len(i.Endpoints)))
@@ -166,6 +168,7 @@ func ParseInvitation(text string) (Invitation, error) {
 	if version == withStandIn {
 		i.StandIn = readStandIn(&r)
 	}
+	i = i.withoutUpgradeNotice()
 	if !r.Done() || i.Check() != nil || (version == withCarriers) != (len(i.Carriers) > 0) {
 		return Invitation{}, Invalid.Because("the invitation makes no sense")
 	}

@@ -1,11 +1,14 @@
 package rpc_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"net"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -368,6 +371,33 @@ func swap(s string, at int) string {
 		b[at] = 'A'
 	}
 	return string(b)
+}
+
+// Releases up to 0.6 read the addresses and the pin as they are in the text.
+func TestAnInvitationDemandsALedgerVersion(t *testing.T) {
+	inv := rpc.Invitation{
+		Inviter: "SOE", Endpoints: []string{"soe.example:7443"}, Pin: link.Key(bytes.Repeat([]byte{8}, 32)), Code: "BUD",
+		Expires: time.Unix(6000, 0).UTC(), Ledger: 5,
+	}
+	text, err := inv.Encode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, err := rpc.ParseInvitation(text)
+	if err != nil || !reflect.DeepEqual(got, inv) {
+		t.Fatalf("read %v, %v", plain(got), err)
+	}
+	raw, err := base64.RawURLEncoding.DecodeString(strings.TrimPrefix(text, "serasi-inv-"))
+	if err != nil || raw[0] != 1 {
+		t.Fatalf("earlier releases cannot read it: %v", err)
+	}
+	if !bytes.Contains(raw, []byte("UPGRADE-SERASI-FIRST")) || bytes.Contains(raw, inv.Pin[:]) {
+		t.Errorf("it lacks the notice, or has the inviter's pin: %q", raw)
+	}
+	inv.Endpoints = slices.Repeat(inv.Endpoints, 8)
+	if _, err := inv.Encode(); err == nil {
+		t.Error("the notice became a ninth address")
+	}
 }
 
 func TestInvitationIsChecked(t *testing.T) {
