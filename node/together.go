@@ -111,6 +111,8 @@ func (n *Node) openReleases() error {
 		Every:   cfg.Tuning.GossipInterval,
 		Hurry:   cfg.Profile == replication.LAN,
 		Log:     n.folder.Log,
+
+		Sittings: n.member.Sittings,
 	})
 	n.doors.add(api.ReleaseCalls(n.releases))
 	return nil

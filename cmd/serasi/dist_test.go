@@ -15,6 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/installer"
 	"serasi/node/store"
 	"serasi/node/upgrade/upgradetest"
+	"serasi/replication/ledger"
 )
 
 // makeDist is dist DIR N [LINE]: DIR becomes what make dist leaves of version vN, which was made on
@@ -37,6 +38,7 @@ type testKey struct{}
 
 // behindScript makes this process the program of the script that has started it. With
 // TEST_LATER_FORMAT it is one that dies after it has brought that database to its format.
+// With TEST_LEDGER it knows the ledger only up to that version.
 func behindScript() {
 	script := os.Getenv("TEST_SCRIPT")
 	if script == "" {
@@ -44,6 +46,9 @@ func behindScript() {
 	}
 	version, committed = os.Getenv("TEST_VERSION"), os.Getenv("TEST_MADE")
 	installer.Executable = func() (string, error) { return filepath.Abs(script) }
+	if knows, err := strconv.ParseUint(os.Getenv("TEST_LEDGER"), 10, 16); err == nil {
+		ledger.Version = uint16(knows)
+	}
 	if path := os.Getenv("TEST_LATER_FORMAT"); path != "" {
 		db, err := bbolt.Open(path, 0o600, nil)
 		if err == nil {

@@ -21,6 +21,7 @@ import (
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/node/access"
+	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
 	"serasi/replication/ledger"
@@ -86,7 +87,7 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitsWith, "until": until, "value": value, "ports": ports, "spoil": spoil, "admit": admit,
 			"approve": approve, "review": passReview, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
-			"dist": makeDist,
+			"dist": makeDist, "released": buildRelease,
 		},
 		Condition: func(name string) (bool, error) {
 			proof := wait.Proof()
@@ -229,7 +230,7 @@ func onetime(ts *testscript.TestScript, _ bool, args []string) {
 // given counts the ports that scripts were given.
 var given atomic.Int64
 
-// before builds the program before this one, which knows only the initial version of the
+// before builds the program before this one, which knows only version 2 of the
 // ledger, and puts its path into BEFORE. NEWEST is the version that this program knows.
 func before(ts *testscript.TestScript, _ bool, _ []string) {
 	path := ts.MkAbs("serasi-before")
@@ -242,6 +243,11 @@ func before(ts *testscript.TestScript, _ bool, _ []string) {
 	}
 	ts.Setenv("BEFORE", path)
 	ts.Setenv("NEWEST", strconv.Itoa(int(ledger.Version)))
+}
+
+// buildRelease is released NAME COMMIT: it builds the program of a release, and puts its path into NAME.
+func buildRelease(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Setenv(args[0], release.Program(ts.Value(testKey{}).(testing.TB), args[1]))
 }
 
 // ports NAME...: each name becomes a port of this machine that no other script

@@ -1979,12 +1979,14 @@ type DecideInput struct {
 
 // Decision is the schema Decision of the OpenAPI document.
 type Decision struct {
-	Act      string `json:"act"`
-	Code     string `json:"code"`
-	Have     int    `json:"have"`
-	Need     int    `json:"need"`
-	Done     bool   `json:"done"`
-	Standing string `json:"standing"` // Of the member now
+	Act       string   `json:"act"`
+	Code      string   `json:"code"`
+	Have      int      `json:"have"`
+	Need      int      `json:"need"`
+	Done      bool     `json:"done"`
+	Standing  string   `json:"standing"`            // Of the member now
+	Needless  bool     `json:"needless,omitempty"`  // switch: the version was in force already, and nothing has changed
+	Unchecked []string `json:"unchecked,omitempty"` // switch: members that did not confirm a release that can follow
 }
 
 // Delegation is the schema Delegation of the OpenAPI document.
@@ -2330,14 +2332,16 @@ type EditReportEntriesInput struct {
 
 // Effect is the schema Effect of the OpenAPI document.
 type Effect struct {
-	Before   Quorum   `json:"before"`
-	After    Quorum   `json:"after"`
-	Gain     []string `json:"gain,omitempty"`     // Balai that get a vote
-	Lose     []string `json:"lose,omitempty"`     // Balai that lose theirs
-	Seats    int      `json:"seats"`              // Voters that the group grows to by itself
-	Silent   []string `json:"silent,omitempty"`   // Voters after it that this node does not hear now
-	Cases    int      `json:"cases,omitempty"`    // Cases in the ledger that the balai answers for
-	Handoffs int      `json:"handoffs,omitempty"` // Handoffs with it that are not over
+	Before    Quorum   `json:"before"`
+	After     Quorum   `json:"after"`
+	Gain      []string `json:"gain,omitempty"`      // Balai that get a vote
+	Lose      []string `json:"lose,omitempty"`      // Balai that lose theirs
+	Seats     int      `json:"seats"`               // Voters that the group grows to by itself
+	Silent    []string `json:"silent,omitempty"`    // Voters after it that this node does not hear now
+	Cases     int      `json:"cases,omitempty"`     // Cases in the ledger that the balai answers for
+	Handoffs  int      `json:"handoffs,omitempty"`  // Handoffs with it that are not over
+	Needless  bool     `json:"needless,omitempty"`  // switch: the federation began with this version or a later one
+	Unchecked []string `json:"unchecked,omitempty"` // switch: members that did not confirm a release that can follow
 }
 
 // End is the schema End of the OpenAPI document.
@@ -3621,6 +3625,7 @@ type Invitation struct {
 	Code    string    `json:"code"`
 	Text    string    `json:"text"` // What the other balai gives to serasi join; shown once
 	Expires time.Time `json:"expires"`
+	Needs   string    `json:"needs,omitempty"` // The earliest release that can join; absent if all can
 }
 
 // InviteInput is the schema InviteInBody of the OpenAPI document.
@@ -4820,6 +4825,7 @@ type MotionTerms struct {
 	Event     uint64    `json:"event,omitempty"`     // recover: the last event of the survivor; void: the event from which signatures are void
 	EventHash string    `json:"eventHash,omitempty"` // recover: its hash
 	EventTime time.Time `json:"eventTime,omitzero"`  // void: the time of that event; told by the node
+	Without   []string  `json:"without,omitempty"`   // switch: balai that are gone; not signed
 }
 
 // MoveStageInput is the schema StageInBody of the OpenAPI document.
@@ -5955,23 +5961,25 @@ type Profile struct {
 
 // ProgramRelease is the schema ProgramRelease of the OpenAPI document.
 type ProgramRelease struct {
-	Version   string            `json:"version"`
-	Made      time.Time         `json:"made"`
-	State     string            `json:"state"`
-	Text      string            `json:"text"`             // The manifest, which officers sign
-	Approvals []OfficerApproval `json:"approvals"`        // Of today's officers
-	Here      map[string]int64  `json:"here"`             // Bytes of its packages at this node, by platform
-	Fetched   []string          `json:"fetched"`          // Members that say they hold the package for their platform
-	Running   []string          `json:"running"`          // Members that say they run it
-	Failed    []string          `json:"failed,omitempty"` // Members that say it did not come up there
+	Version      string            `json:"version"`
+	Made         time.Time         `json:"made"`
+	State        string            `json:"state"`
+	Text         string            `json:"text"`                   // The manifest, which officers sign
+	Approvals    []OfficerApproval `json:"approvals"`              // Of today's officers
+	Here         map[string]int64  `json:"here"`                   // Bytes of its packages at this node, by platform
+	Fetched      []string          `json:"fetched"`                // Members that say they hold the package for their platform
+	Running      []string          `json:"running"`                // Members that say they run it
+	Failed       []string          `json:"failed,omitempty"`       // Members that say it did not come up there
+	BeforeSwitch int               `json:"beforeSwitch,omitempty"` // Approvals from before a switch, which releases up to 0.6 do not count
 }
 
 // ProgramReleases is the schema ProgramReleases of the OpenAPI document.
 type ProgramReleases struct {
-	Council Council          `json:"council"`       // Whose signatures count
-	Version string           `json:"version"`       // Of the program that this node runs
-	Made    time.Time        `json:"made,omitzero"` // Of that program
-	Items   []ProgramRelease `json:"items"`         // The newest first. Only the first that is signed travels
+	Council         Council          `json:"council"`                   // Whose signatures count
+	Version         string           `json:"version"`                   // Of the program that this node runs
+	Made            time.Time        `json:"made,omitzero"`             // Of that program
+	Items           []ProgramRelease `json:"items"`                     // The newest first. Only the first that is signed travels
+	EarlierSittings []string         `json:"earlierSittings,omitempty"` // Sittings that only a switch has ended; their signatures still count
 }
 
 // Programme is the schema Programme of the OpenAPI document.

@@ -13,6 +13,8 @@ type Sitting struct {
 	ID    string // see Council.Sitting
 	K     int
 	Began time.Time // zero for the founders' sitting
+
+	BySwitch bool // a new ledger version began it, so its officers are those of the sitting before
 }
 
 // Sittings are all of one federation, the oldest first.
@@ -30,6 +32,15 @@ func (all Sittings) Of(made time.Time, seenIn string) Sitting {
 		}
 	}
 	return Sitting{}
+}
+
+// BeforeSwitches returns the ids of the sittings from which nothing but new ledger versions led to the sitting id,
+// the latest first.
+func (all Sittings) BeforeSwitches(id string) (earlier []string) {
+	for i := slices.IndexFunc(all, func(s Sitting) bool { return s.ID == id }); i > 0 && all[i].BySwitch; i-- {
+		earlier = append(earlier, all[i-1].ID)
+	}
+	return earlier
 }
 
 // Today returns the sitting of c, without its date.

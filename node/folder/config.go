@@ -103,6 +103,7 @@ type Tuning struct {
 	LetAnybodyKey  bool          // allow a root key in a plain file without a warning
 	Silence        time.Duration // how long a balai may be silent before the node reports it; 0: as the profile says
 	Behind         uint64        // ledger entries that may be missing before the node reports it; 0: the default
+	LedgerVersion  uint16        // with which a new federation begins; 0: ledger.Initial
 	System         System
 	Network        link.Network // on which the node dials and listens
 

@@ -90,11 +90,13 @@ func (id Identity) RevocationSigner() revocation.Signer {
 	return revocation.Signer{Origin: id.Balai(), Incarnation: id.Raft.String(), Key: id.PrivateKey()}
 }
 
-// SignCommand completes a command in the node's name and signs it.
+// SignCommand completes a command in the node's name and signs it. A genesis keeps its version, if it has one.
 func (id Identity) SignCommand(c ledger.Command) (ledger.Signed, error) {
-	c.Version, c.Federation, c.Actor = ledger.Least(c.Act, c.Subject.Kind), id.Federation, id.Code
-	if c.Act == ledger.Genesis {
-		c.Version = ledger.Initial
+	c.Federation, c.Actor = id.Federation, id.Code
+	if c.Act != ledger.Genesis {
+		c.Version = ledger.Least(c.Act, c.Subject.Kind)
+	} else if c.Version == 0 {
+		c.Version = min(ledger.Initial, ledger.Version)
 	}
 	if c.ID.IsZero() {
 		c.ID = NewTimedID()

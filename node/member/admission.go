@@ -11,6 +11,7 @@ import (
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/casework"
+	"serasi/node/internal/releases"
 	"serasi/node/loop"
 	"serasi/node/membership"
 	"serasi/replication"
@@ -61,6 +62,14 @@ func (m *Member) Invite(
 	if standIn == nil {
 		inv.Carriers = carriersToName(c.port.Registry(), dialledAt, c.port.Carriers(), c.gossip.Load().Carriers())
 	}
+	var needs string
+	err = c.ledger.View(func(v ledger.View) error {
+		inv.Ledger, needs = neededToJoin(v)
+		return nil
+	})
+	if err != nil {
+		return membership.Invitation{}, err
+	}
 	text, err := inv.Encode()
 	if err != nil {
 		return membership.Invitation{}, fmt.Errorf("write the invitation: %w", err)
@@ -77,10 +86,35 @@ func (m *Member) Invite(
 	if err != nil {
 		return membership.Invitation{}, errors.Join(noMajority, err)
 	}
-	return membership.Invitation{Code: code, Text: text, Expires: expires}, nil
+	return membership.Invitation{Code: code, Text: text, Expires: expires, Needs: needs}, nil
 }
 
-// ParseInvitation reads the text of an invitation. The error is Invalid.
+// neededToJoin returns the ledger version that an invitation demands, and the earliest release that can join.
+//
+// A program that lacks the version of the genesis would skip every event without a word, so it must be kept out.
+// One that only lacks a later version stops at the switch, says so, and goes on after its upgrade.
+func neededToJoin(v ledger.View) (version uint16, release string) {
+	realm, _ := v.Realm()
+	if foundingVersion(v) > ledger.Common {
+		return realm.Version, releases.FirstToReadDemands
+	}
+	if realm.Version > ledger.Common {
+		return 0, releases.FirstToFollow(int(realm.Version))
+	}
+	return 0, ""
+}
+
+// foundingVersion is the ledger version with which the federation began, or 0 while this node has no event.
+func foundingVersion(v ledger.View) uint16 {
+	for _, genesis := range v.Since(0, 1) {
+		if cmd, err := genesis.Command(); err == nil {
+			return cmd.Version
+		}
+	}
+	return 0
+}
+
+// ParseInvitation reads the text of an invitation. The error is Invalid, or Conflict if this program is too old for it.
 func ParseInvitation(text string) (rpc.Invitation, error) {
 	inv, err := rpc.ParseInvitation(text)
 	if err != nil {
@@ -88,6 +122,11 @@ func ParseInvitation(text string) (rpc.Invitation, error) {
 			Field: "invitation",
 			Words: "is not an invitation, or not a whole one",
 		})
+	}
+	if inv.Ledger > ledger.Version {
+		return inv, casework.Conflict.Because(
+			"this federation uses ledger version %d, and this program knows versions up to %d: upgrade it first, then use the same invitation",
+			inv.Ledger, ledger.Version)
 	}
 	return inv, nil
 }

@@ -36,7 +36,7 @@ func (m *Member) Sittings() (all council.Sittings, err error) {
 			return nil
 		}
 		for i, s := range v.Sittings() {
-			sitting := council.Sitting{ID: s.Head.String(), K: int(s.K)}
+			sitting := council.Sitting{ID: s.Head.String(), K: int(s.K), BySwitch: s.BySwitch}
 			if i > 0 {
 				sitting.Began = s.Began.Time().UTC()
 			}

@@ -231,12 +231,15 @@ func (c *Connection) refreshVersions(ctx context.Context) {
 }
 
 // askVersion keeps the last known version of a member that does not answer in time.
-func (c *Connection) askVersion(ctx context.Context, code string, within time.Duration) {
+func (c *Connection) askVersion(ctx context.Context, code string, within time.Duration) (answered bool) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	if at, err := c.client.Ping(ctx, code); err == nil {
-		c.versions.Store(code, at.Version)
+	at, err := c.client.Ping(ctx, code)
+	if err != nil {
+		return false
 	}
+	c.versions.Store(code, at.Version)
+	return true
 }
 
 // versionOf is the version of a member's program as it last said, or empty.

@@ -208,7 +208,9 @@ func foundLedger(ctx context.Context, f *folder.Folder, id *folder.Identity, fou
 	id.Federation = charter.Federation()
 	body := &ledger.GenesisBody{Core: charter.Encode()}
 	body.Sigs = append(body.Sigs, [ed25519.SignatureSize]byte(id.SignBytes(ledger.CharterBytes(body.Core))))
-	genesis, err := id.SignCommand(ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+	genesis, err := id.SignCommand(ledger.Command{
+		Version: f.Config.Tuning.LedgerVersion, Act: ledger.Genesis, Subject: ledger.Federation(), Body: body,
+	})
 	if err != nil {
 		return fmt.Errorf("sign the charter: %w", err)
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/hex"
+	"errors"
 	"strings"
 
 	"serasi/node/casework"
@@ -23,11 +24,14 @@ type motion struct {
 	standing ledger.Standing
 	newcomer *ledger.Founding
 	effect   *membership.Effect
+
+	needless  bool                 // a switch to a version that the federation has had since its founding
+	unchecked []casework.BalaiCode // members of which a switch does not know that they can follow
 }
 
 // Motion returns what an officer signs to decide a matter as it stands now.
-func (m *Member) Motion(_ context.Context, matter membership.Matter) (membership.Motion, error) {
-	x, err := m.prepare(matter)
+func (m *Member) Motion(ctx context.Context, matter membership.Matter) (membership.Motion, error) {
+	x, err := m.prepare(ctx, matter)
 	if err != nil {
 		return membership.Motion{}, err
 	}
@@ -54,7 +58,7 @@ func (m *Member) Motion(_ context.Context, matter membership.Matter) (membership
 func (m *Member) Sign(
 	ctx context.Context, by casework.Actor, matter membership.Matter, s membership.Signature,
 ) (membership.Decision, error) {
-	x, err := m.prepare(matter)
+	x, err := m.prepare(ctx, matter)
 	if err != nil {
 		return membership.Decision{}, err
 	}
@@ -64,6 +68,9 @@ func (m *Member) Sign(
 	}
 	if err := m.record(ctx, by, x.Act.String()); err != nil {
 		return membership.Decision{}, err
+	}
+	if x.needless {
+		return m.signNeedless(x, a)
 	}
 	res, err := m.Connection().propose(ctx, ledger.Command{
 		Act:     ledger.Approve,
@@ -76,15 +83,17 @@ func (m *Member) Sign(
 	switch res.Refused {
 	case ledger.NotRefused, ledger.NotNow: // not now: this officer has signed it before
 	case ledger.TooFewOfficers:
-		return membership.Decision{}, casework.Faulty(casework.Fault{
-			Field: "signature",
-			Words: "is not that of an officer of this federation on this motion",
-		})
+		return membership.Decision{}, errNoOfficer
 	default:
 		return membership.Decision{}, refusal(res.Refused)
 	}
 	return m.carryOut(ctx, x)
 }
+
+var errNoOfficer = casework.Faulty(casework.Fault{
+	Field: "signature",
+	Words: "is not that of an officer of this federation on this motion",
+})
 
 // approvalOf reads a signature as REST carries it.
 func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
@@ -101,7 +110,10 @@ func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 
 // carryOut proposes what officers have decided, if enough of them have.
 func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision, error) {
-	x, err := m.prepare(was.matter)
+	x, err := m.prepare(ctx, was.matter)
+	if errors.Is(err, errCannotFollow) {
+		return membership.Decision{}, err
+	}
 	if err != nil || x.Motion != was.Motion { // another node was quicker
 		return m.decision(was, true)
 	}
@@ -128,6 +140,9 @@ func (m *Member) decision(x motion, done bool) (membership.Decision, error) {
 		Need:     x.need,
 		Done:     done,
 		Standing: x.standing.String(),
+
+		Needless:  x.needless,
+		Unchecked: x.unchecked,
 	}
 	err := m.view(func(_ *Connection, v ledger.View) error {
 		if member, ok := v.Member(ledger.NodeID(code)); ok {
@@ -143,7 +158,7 @@ var officerActs = []string{"activate", "suspend", "revoke", "succeed", "seat", "
 
 // prepare turns a matter into a motion. It refuses one that the ledger could not
 // carry out, so that nobody asks the officers in vain.
-func (m *Member) prepare(matter membership.Matter) (out motion, err error) {
+func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out motion, err error) {
 	c, err := m.connected()
 	if err != nil {
 		return motion{}, err
@@ -182,8 +197,14 @@ func (m *Member) prepare(matter membership.Matter) (out motion, err error) {
 		out.Motion = v.MotionFor(act, subject, ledger.ContentOf(out.body))
 		out.have = v.Approvals(out.Motion)
 		out.effect = effectOf(v, act, out.matter, heard)
+		out.effect.Needless = out.needless
 		return nil
 	})
+	if err != nil || act != ledger.Switch || out.needless {
+		return out, err
+	}
+	out.unchecked, err = c.checkPrograms(ctx, *out.matter.Terms) // outside the view, because it waits for the network
+	out.effect.Unchecked = out.unchecked
 	return out, err
 }
 
@@ -241,6 +262,10 @@ func (x *motion) withTerms(
 	case ledger.Succeed:
 		return s, succeedable(v, ledger.NodeID(x.matter.Code), ledger.NodeID(t.Successor))
 	case ledger.Switch:
+		x.needless = isNeedless(v, t.Version)
+		if x.needless {
+			return s, nil
+		}
 		return s, switchable(realm, t.Version)
 	case ledger.Reassign:
 		return s, reassignable(v, realm, s, ledger.NodeID(t.To), now)

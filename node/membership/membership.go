@@ -39,6 +39,7 @@ type Invitation struct {
 	Code    casework.BalaiCode `json:"code"`
 	Text    string             `json:"text" doc:"What the other balai gives to serasi join; shown once"`
 	Expires time.Time          `json:"expires"`
+	Needs   string             `json:"needs,omitempty" doc:"The earliest release that can join; absent if all can"`
 }
 
 // A Membership is this balai in the federation.

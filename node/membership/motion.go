@@ -65,6 +65,9 @@ type Effect struct {
 	Silent   []casework.BalaiCode `json:"silent,omitempty" doc:"Voters after it that this node does not hear now"`
 	Cases    int                  `json:"cases,omitempty" doc:"Cases in the ledger that the balai answers for"`
 	Handoffs int                  `json:"handoffs,omitempty" doc:"Handoffs with it that are not over"`
+
+	Needless  bool                 `json:"needless,omitempty" doc:"switch: the federation began with this version or a later one"`
+	Unchecked []casework.BalaiCode `json:"unchecked,omitempty" doc:"switch: members that did not confirm a release that can follow"`
 }
 
 // A Quorum is who must be there for the ledger to go on.
@@ -91,6 +94,8 @@ type MotionTerms struct {
 	Event     uint64               `json:"event,omitempty" doc:"recover: the last event of the survivor; void: the event from which signatures are void"`
 	EventHash string               `json:"eventHash,omitempty" doc:"recover: its hash"`
 	EventTime time.Time            `json:"eventTime,omitzero" doc:"void: the time of that event; told by the node"`
+
+	Without []casework.BalaiCode `json:"without,omitempty" maxItems:"64" nullable:"false" doc:"switch: balai that are gone; not signed"`
 }
 
 // A Signature is one officer's approval of a motion.
@@ -107,4 +112,7 @@ type Decision struct {
 	Need     int                `json:"need"`
 	Done     bool               `json:"done"`
 	Standing string             `json:"standing" doc:"Of the member now"`
+
+	Needless  bool                 `json:"needless,omitempty" doc:"switch: the version was in force already, and nothing has changed"`
+	Unchecked []casework.BalaiCode `json:"unchecked,omitempty" doc:"switch: members that did not confirm a release that can follow"`
 }

@@ -68,6 +68,12 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 	return StartWithSeats(t, 0, adjust, codes...)
 }
 
+// AtLedgerVersion is a change of settings for Start. The federation begins with an earlier ledger version, as
+// those do that releases up to 0.6 have founded.
+func AtLedgerVersion(version uint16) func(*node.Config) {
+	return func(cfg *node.Config) { cfg.Tuning.LedgerVersion = version }
+}
+
 // Copy is Start without changed settings.
 //
 // Deprecated: use Start.

@@ -192,7 +192,7 @@ func (r *Rogue) read() {
 
 // Sign signs a command with the stolen key. It fills the empty fields of c as the balai would.
 func (r *Rogue) Sign(c ledger.Command) ledger.Proposal {
-	c.Version, c.ID = ledger.Initial, ledger.ID(randomID())
+	c.Version, c.ID = ledger.Common, ledger.ID(randomID())
 	if c.Federation.IsZero() {
 		c.Federation = r.realm
 	}

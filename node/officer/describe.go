@@ -95,9 +95,7 @@ func (d *describer) motion(m membership.Motion) error {
 		d.say("%s melebur ke balai lain dan tidak menerima rujukan lagi. Penerus: %s",
 			"%s becomes part of another balai and takes no handoffs any more. Successor: %s", balai, body.Successor)
 	case *ledger.SwitchBody:
-		d.say("Berlakukan catatan antarbalai versi %d.", "Put version %d of the ledger in force.", body.Version)
-		d.say("Versi tidak pernah mundur; server yang belum dimutakhirkan berhenti tersinkron.",
-			"A version never goes back; nodes that were not upgraded stop following the ledger.")
+		d.switchVersion(body, *m.Terms)
 	case *ledger.ReassignBody:
 		if signed.Subject.Kind == ledger.OfHandoff {
 			d.say("Akhiri rujukan layanan %s. Kasusnya tetap di %s.",
@@ -145,6 +143,17 @@ func (d *describer) motionWithoutTerms(act ledger.Act, balai string) error {
 		return errUnknown
 	}
 	return nil
+}
+
+func (d *describer) switchVersion(body *ledger.SwitchBody, terms membership.MotionTerms) {
+	d.say("Berlakukan catatan antarbalai versi %d.", "Put version %d of the ledger in force.", body.Version)
+	d.say("Versi tidak pernah mundur; server yang belum dimutakhirkan berhenti tersinkron.",
+		"A version never goes back; nodes that were not upgraded stop following the ledger.")
+	if len(terms.Without) > 0 {
+		d.say("Menurut permintaan ini, balai berikut sudah hilang dan tidak ditunggu (tidak ikut ditandatangani): %s",
+			"The request says that these balai are gone, and does not wait for them (not part of the signature): %s",
+			strings.Trim(fmt.Sprint(terms.Without), "[]"))
+	}
 }
 
 func (d *describer) council(body *ledger.CouncilBody) {

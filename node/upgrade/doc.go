@@ -2,6 +2,7 @@
 //
 //	manifest.go  the text that officers sign: version, commit and checksums
 //	list.go      all such texts with their signatures, which every node keeps and none can forge
+//	approvals.go which signatures count
 //	service.go   how people sign, withdraw, hand in and look
 //	shelf.go     the packages on this node's disk
 //	travel.go    how list and packages go from member to member

@@ -39,7 +39,7 @@ type list []entry
 
 // merged returns what counts of all entries before a council. Nodes that have heard the same get
 // the same list, in whatever order they heard it.
-func merged(c council.Council, all list) (l list) {
+func merged(c council.Council, earlier []string, all list) (l list) {
 	byText := map[string]entry{}
 	for _, e := range all {
 		if len(e.Approvals)+len(e.Withdrawals) <= approvalsAnEntry {
@@ -48,7 +48,7 @@ func merged(c council.Council, all list) (l list) {
 		}
 	}
 	for _, e := range byText {
-		if e.judge(c) {
+		if e.judge(c, earlier) {
 			l = append(l, e)
 		}
 	}
@@ -57,14 +57,14 @@ func merged(c council.Council, all list) (l list) {
 }
 
 // judge keeps only the signatures of today's officers, and reports whether any is left.
-func (e *entry) judge(c council.Council) bool {
+func (e *entry) judge(c council.Council, earlier []string) bool {
 	var err error
 	if e.Manifest, err = ParseManifest(e.Text); err != nil {
 		return false
 	}
-	tally := c.Tally(c.Today(), ForRelease(c), e.Text, e.Approvals) // the purpose names the sitting
-	e.Approvals, e.Withdrawals = tally.Valid, c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
-	e.decided = tally.Outcome == council.Passed
+	e.Approvals = ValidApprovals(c, earlier, e.Text, e.Approvals)
+	e.Withdrawals = c.Valid(ForWithdrawal, e.Text, e.Withdrawals)
+	e.decided = len(e.Approvals) >= max(c.K, 1)
 	switch {
 	case len(e.Withdrawals) > 0:
 		e.state = Withdrawn

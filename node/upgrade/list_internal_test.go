@@ -22,7 +22,7 @@ func FuzzList(f *testing.F) {
 		sent, _ := json.Marshal(l)
 		f.Add(sent)
 	}
-	if len(merged(c, list{signed})) != 1 {
+	if len(merged(c, nil, list{signed})) != 1 {
 		f.Fatal("the release of the officer does not count")
 	}
 	f.Fuzz(func(t *testing.T, sent []byte) {
@@ -30,8 +30,8 @@ func FuzzList(f *testing.F) {
 		if json.Unmarshal(sent, &theirs) != nil {
 			return
 		}
-		l := merged(c, theirs)
-		if len(l) > 1 || len(l) == 1 && l[0].Text != text || !reflect.DeepEqual(l, merged(c, slices.Concat(theirs, l))) {
+		l := merged(c, nil, theirs)
+		if len(l) > 1 || len(l) == 1 && l[0].Text != text || !reflect.DeepEqual(l, merged(c, nil, slices.Concat(theirs, l))) {
 			t.Errorf("%+v", l)
 		}
 	})

@@ -16,8 +16,8 @@ import (
 // ForWithdrawal is what an officer signs a manifest for to hold it back. It counts while that officer sits.
 const ForWithdrawal = council.ForWithdrawal
 
-// ForRelease is what the officers of c sign a manifest for to set it off. Like a signature on a motion it ends with
-// their sitting. So it never outlives a withdrawal, whoever has kept it, and a withdrawn release does not return.
+// ForRelease is what the officers of c sign a manifest for to set it off. It ends when the officers change,
+// or the ledger is recovered. So it never outlives a withdrawal, whoever has kept it, and a withdrawn release does not return.
 func ForRelease(c council.Council) string { return council.ForReleaseIn + c.Sitting }
 
 // Platform is that of the running program, as a manifest names it.

@@ -31,6 +31,8 @@ type Config struct {
 	Every   time.Duration // between two looks at what the others have; 0: ten seconds
 	Hurry   bool          // all members are on one site, so no line needs to be spared
 	Log     *slog.Logger
+
+	Sittings func() (council.Sittings, error) // nil: only signatures of today's sitting count
 }
 
 // Members is the federation as this room needs it.
@@ -59,6 +61,7 @@ type Service struct {
 	text    []byte                           // the list as it is saved and sent; nil until a council has judged it
 	served  map[casework.BalaiCode]time.Time // when each was last given a piece
 
+	earlier    []string // sittings before the council's whose signatures still count
 	lastSigned entry
 }
 
@@ -91,7 +94,11 @@ func (s *Service) take(more ...entry) error {
 	if err != nil || len(more) == 0 && reflect.DeepEqual(c, s.council) {
 		return err
 	}
-	next := merged(c, slices.Concat(s.list, more))
+	earlier, err := s.earlierSittings(c)
+	if err != nil {
+		return err
+	}
+	next := merged(c, earlier, slices.Concat(s.list, more))
 	text, err := json.Marshal(next)
 	if err != nil {
 		return err
@@ -108,8 +115,16 @@ func (s *Service) take(more ...entry) error {
 		}
 		s.exchange.Ring()
 	}
-	s.council, s.list, s.text = c, next, text
+	s.council, s.earlier, s.list, s.text = c, earlier, next, text
 	return nil
+}
+
+func (s *Service) earlierSittings(c council.Council) ([]string, error) {
+	if s.cfg.Sittings == nil {
+		return nil, nil
+	}
+	all, err := s.cfg.Sittings()
+	return all.BeforeSwitches(c.Sitting), err
 }
 
 // Releases are what a node knows of new programs.
@@ -118,6 +133,8 @@ type Releases struct {
 	Version string          `json:"version" doc:"Of the program that this node runs"`
 	Made    time.Time       `json:"made,omitzero" doc:"Of that program"`
 	Items   []Release       `json:"items" doc:"The newest first. Only the first that is signed travels"`
+
+	EarlierSittings []string `json:"earlierSittings,omitempty" doc:"Sittings that only a switch has ended; their signatures still count"`
 }
 
 // A Release is a manifest, what the officers have said of it, and how far it has come.
@@ -131,6 +148,8 @@ type Release struct {
 	Fetched   []casework.BalaiCode `json:"fetched" doc:"Members that say they hold the package for their platform"`
 	Running   []casework.BalaiCode `json:"running" doc:"Members that say they run it"`
 	Failed    []casework.BalaiCode `json:"failed,omitempty" doc:"Members that say it did not come up there"`
+
+	BeforeSwitch int `json:"beforeSwitch,omitempty" doc:"Approvals from before a switch, which releases up to 0.6 do not count"`
 }
 
 // Releases returns what this node knows.
@@ -150,13 +169,14 @@ func (s *Service) Known() (Releases, error) {
 		return Releases{}, err
 	}
 	stocks[s.cfg.Self] = s.stock()
-	all := Releases{Council: s.council, Version: s.cfg.Version, Made: s.cfg.Made, Items: []Release{}}
+	all := Releases{Council: s.council, Version: s.cfg.Version, Made: s.cfg.Made, Items: []Release{}, EarlierSittings: s.earlier}
 	for _, e := range s.withLapsed(s.list) {
 		r := Release{
 			Version: e.Version, Made: e.Made, State: e.state, Text: e.Text, Approvals: append([]council.Approval{}, e.Approvals...),
 			Here: map[string]int64{}, Fetched: []casework.BalaiCode{}, Running: []casework.BalaiCode{},
 			Failed: failedAt(stocks, e.Version),
 		}
+		r.BeforeSwitch = len(e.Approvals) - len(ValidApprovals(s.council, nil, e.Text, e.Approvals))
 		for _, b := range e.Builds {
 			r.Here[b.Platform] = s.shelf.has(b)
 		}
@@ -234,10 +254,10 @@ func (s *Service) sign(ctx context.Context, by casework.Actor, sig ReleaseSignat
 	if err := s.take(); err != nil {
 		return err
 	}
-	if !e.judge(s.council) {
+	if !e.judge(s.council, s.earlier) {
 		return casework.Faulty(casework.Fault{Field: "approval", Words: "is not that of an officer of this federation on this release"})
 	}
-	next := merged(s.council, slices.Concat(s.list, list{e}))
+	next := merged(s.council, s.earlier, slices.Concat(s.list, list{e}))
 	switch i := slices.IndexFunc(next, func(x entry) bool { return x.Text == e.Text }); {
 	case i < 0:
 		return casework.Conflict.Because("federation officers have signed later releases than %s", m.Version)

@@ -39,6 +39,7 @@ type federation struct {
 	council council.Council
 	nodes   map[casework.BalaiCode]*balai
 	stated  map[casework.BalaiCode][]byte
+	sat     council.Sittings
 	moved   int                                                // bytes of packages
 	line    func(from casework.BalaiCode, piece []byte) []byte // what arrives of a piece
 }
@@ -68,13 +69,29 @@ func (f *federation) elect(officers ...byte) {
 	for _, n := range officers {
 		c.Officers = append(c.Officers, council.Text{}.Sign(officer(n)).Officer)
 	}
-	f.with(func() { c.Sitting = f.council.Sitting + "I"; f.council = c })
+	f.begin(c, false)
+}
+
+func (f *federation) switchVersion() { f.begin(f.council, true) }
+
+// begin starts the next sitting.
+func (f *federation) begin(c council.Council, bySwitch bool) {
+	f.with(func() {
+		c.Sitting = f.council.Sitting + "I"
+		f.council = c
+		f.sat = append(f.sat, council.Sitting{ID: c.Sitting, K: c.K, BySwitch: bySwitch})
+	})
+}
+
+func (f *federation) sittings() (all council.Sittings, _ error) {
+	f.with(func() { all = slices.Clone(f.sat) })
+	return all, nil
 }
 
 func (f *federation) start(code casework.BalaiCode, change ...func(*upgrade.Config)) *balai {
 	b := &balai{f: f}
 	b.cfg = upgrade.Config{
-		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Members: b, Node: b,
+		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Members: b, Node: b, Sittings: f.sittings,
 		Spare: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Hurry: true, Log: slog.New(slog.DiscardHandler),
 	}
 	for _, do := range change {
@@ -288,11 +305,36 @@ func TestANewCouncilSignsAnew(t *testing.T) {
 	mgl.fetches(v1)
 }
 
+func TestASwitchCancelsNoSignatureOfARelease(t *testing.T) {
+	f := newFederation(t)
+	srk, v1 := f.start("SRK"), f.build(1)
+	srk.release(v1, 1, 2)
+	f.switchVersion()
+	f.switchVersion()
+	f.start("MGL").fetches(v1)
+
+	old := f.start("GWA", func(c *upgrade.Config) { c.Sittings = nil }) // as releases up to 0.6 count
+	for i, n := range []byte{1, 2} {
+		if r := srk.of(v1); r.State != upgrade.Signed || r.BeforeSwitch != 2-i {
+			t.Fatalf("after %d new signatures: %+v", i, r)
+		}
+		f.must(srk.say(n, approves, v1))
+	}
+	old.fetches(v1)
+
+	f.elect(1, 2, 4)
+	f.switchVersion()
+	if r := srk.of(v1); len(r.Approvals) > 0 {
+		t.Errorf("a switch brought back the signatures of an earlier council: %+v", r)
+	}
+}
+
 func TestAWithdrawnReleaseDoesNotReturn(t *testing.T) {
 	t.Parallel()
 	for name, meanwhile := range map[string]func(*federation, *balai){
-		"its officer has left":         func(f *federation, _ *balai) { f.elect(1, 2, 4) },
-		"its officer left and is back": func(f *federation, srk *balai) { f.elect(1, 2, 4); srk.Known(); f.elect(1, 2, 3) },
+		"its officer has left":            func(f *federation, _ *balai) { f.elect(1, 2, 4) },
+		"its officer left and is back":    func(f *federation, srk *balai) { f.elect(1, 2, 4); srk.Known(); f.elect(1, 2, 3) },
+		"the ledger version was switched": func(f *federation, _ *balai) { f.switchVersion() },
 		"its officer withdrew many more": func(f *federation, srk *balai) {
 			for n := 2; n < 12; n++ {
 				f.must(srk.say(3, withdraws, f.build(n)))

@@ -165,7 +165,7 @@ func TestSittingsAreThoseThatMotionsName(t *testing.T) {
 	w.leap(400 * day)
 	w.switchTo(3)
 	w.must(w.setBack("BTR", w.officers...), nil)
-	want = append(want, ledger.Sitting{Head: w.setBackMotion().Council, K: 1, Began: w.now})
+	want = append(want, ledger.Sitting{Head: w.setBackMotion().Council, K: 1, Began: w.now, BySwitch: true})
 	if got := w.state.Sittings(); !slices.Equal(got, want) {
 		t.Errorf("%+v, want %+v", got, want)
 	}

@@ -6,6 +6,8 @@ type Sitting struct {
 	Head  Hash
 	K     uint8
 	Began Time // 0 for the founders' sitting
+
+	BySwitch bool // a new version began it, so its officers are those of the sitting before
 }
 
 // Sittings returns all sittings, the oldest first. It reads the history. The answer stays the same
@@ -33,6 +35,7 @@ func (v View) Sittings() (all []Sitting) {
 // after returns the sitting that an event begins.
 func (s Sitting) after(e Event, c Command) Sitting {
 	s.Head, s.Began = e.Outcome.Head, e.Time
+	s.BySwitch = c.Act == Switch
 	switch b := c.Body.(type) {
 	case *GenesisBody:
 		charter, _ := DecodeCharter(b.Core) // the ledger has accepted it

@@ -61,7 +61,12 @@ func Source(t testing.TB, release string) string {
 func Program(t testing.TB, release string) string {
 	t.Helper()
 	dir := Source(t, release)
-	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", "-s -w -X main.version="+release, "-o", "serasi", "./cmd/serasi")
+	committed, err := exec.CommandContext(t.Context(), "git", "-C", root(t), "show", "--no-patch", "--format=%cI", release).Output()
+	if err != nil {
+		t.Fatalf("the date of %s: %v", release, err)
+	}
+	flags := "-s -w -X main.version=" + release + " -X main.committed=" + strings.TrimSpace(string(committed))
+	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", flags, "-o", "serasi", "./cmd/serasi")
 	build.Dir, build.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build %s: %v\n%s", release, err, out)

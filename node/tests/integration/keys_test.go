@@ -61,7 +61,7 @@ func TestOfficersVoidTheMonthOfARevokedMember(t *testing.T) {
 }
 
 func testOfficersVoidTheMonthOfARevokedMember(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, nil, "SRK", "GWA")
+	c := nodetest.StartWithSeats(t, 1, nodetest.AtLedgerVersion(2), "SRK", "GWA")
 	srk, gwa := c.Of("SRK"), c.Of("GWA")
 	counts := func(people, statements int) {
 		t.Helper()

@@ -87,7 +87,10 @@ func testTheOnlyVoterAfterALongWeekend(t *testing.T) {
 func TestOfficersSetTheTimeBack(t *testing.T) { virtual.Test(t, testOfficersSetTheTimeBack) }
 
 func testOfficersSetTheTimeBack(t *testing.T) {
-	c := nodetest.Start(t, tellsAtOnce, "SRK", "MGL", "GWA")
+	c := nodetest.Start(t, func(cfg *node.Config) {
+		tellsAtOnce(cfg)
+		cfg.Tuning.LedgerVersion = 2 // which cannot set the time back
+	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	setBack := membership.Matter{Act: membership.SetBack}
 	refused(t, srk.Do("admin", http.MethodPost, "/motions", setBack, nil), http.StatusConflict, "")

@@ -11,6 +11,7 @@ import (
 
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
 	"serasi/node/client"
 )
@@ -23,7 +24,10 @@ func (a Commands) FederationCommand() *cobra.Command {
 		Use: "federation", Args: cobra.NoArgs,
 		Short: a.T("Siapa memutuskan, server inti, versi yang berlaku", "Show the federation officers, the voters and the ledger version"),
 		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
-			return a.showFederation(c.Federation(ctx))
+			if err := a.showFederation(c.Federation(ctx)); err != nil || a.Output == "json" {
+				return err
+			}
+			return a.showPrograms(ctx, c)
 		}),
 	}
 }
@@ -63,6 +67,22 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 	return a.Table(a.Columns("KEPUTUSAN|TENTANG|TANDA TANGAN|OLEH", "MOTION|ABOUT|SIGNATURES|BY"), rows)
 }
 
+func (a Commands) showPrograms(ctx context.Context, c *client.Client) error {
+	members, err := c.ListMembers(ctx)
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, m := range members.Items {
+		if m.Standing != "active" && m.Standing != "suspended" {
+			continue
+		}
+		program := cmp.Or(format.Plain(m.Version), a.T("tidak diketahui", "unknown"))
+		rows = append(rows, []string{m.Code, program, format.Either(m.Reachable, a.T("ya", "yes"), a.T("tidak", "no"))})
+	}
+	return a.Table(a.Columns("BALAI|PROGRAM (LAPORAN TERAKHIR)|TERHUBUNG", "BALAI|PROGRAM (LAST REPORTED)|CONNECTED"), rows)
+}
+
 func (a Commands) VotersCommand() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{
@@ -92,6 +112,7 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 
 func (a Commands) SwitchCommand() *cobra.Command {
 	var v vote
+	var without []string
 	cmd := &cobra.Command{
 		Use: "switch VERSION", Args: cobra.ExactArgs(1),
 		Short: a.T("Berlakukan versi catatan antarbalai yang baru, setelah semua server dimutakhirkan (k admin pusat)", "Activate a new ledger version after all nodes are upgraded (federation officers decide)"),
@@ -100,11 +121,37 @@ func (a Commands) SwitchCommand() *cobra.Command {
 			if err != nil || n < 1 {
 				return exit.Usagef("VERSION", "%s", a.T("harus angka", "must be a number"))
 			}
-			return a.decide(cmd.Context(), client.Matter{Act: "switch", Terms: &client.MotionTerms{Version: n}}, v)
+			return a.decide(cmd.Context(), client.Matter{Act: "switch", Terms: &client.MotionTerms{Version: n, Without: without}}, v)
 		},
 	}
 	a.voteFlags(cmd, &v)
+	cmd.Flags().StringSliceVar(&without, "without", nil,
+		a.T("balai yang sudah hilang, yang rilis lamanya tidak ditunggu", "a balai that is gone, whose old release is not waited for"))
 	return cmd
+}
+
+// tellOfSwitch says what the node could not check before a switch, or that there is nothing to switch.
+func (a Commands) tellOfSwitch(needless bool, unchecked []string) {
+	if needless {
+		a.Tell("%s", a.T("Versi ini sudah berlaku sejak federasi didirikan. Tidak ada yang berubah.",
+			"This version has been in force since the federation was founded. Nothing changes."))
+	}
+	if len(unchecked) == 0 {
+		return
+	}
+	warning := a.T("Belum pasti dapat mengikuti versi ini: %s. Balai itu tidak menjawab, atau programnya bukan rilis yang dikenal.",
+		"Not confirmed to follow this version: %s. They do not answer, or their program is no known release.")
+	a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(warning, format.Plain(format.List(unchecked)))))
+	a.Tell("%s", a.T("Telepon mereka, dan minta hasil serasi version.", "Phone them, and ask what serasi version shows."))
+}
+
+// tellAfterSwitch follows a signature on a switch.
+func (a Commands) tellAfterSwitch(d client.Decision) {
+	a.tellOfSwitch(d.Needless, d.Unchecked)
+	if d.Done && !d.Needless {
+		a.Tell("%s", a.T("Bila masih ada balai dengan rilis 0.6 atau sebelumnya, tanda tangani lagi rilis terbaru: serasi release sign VERSI",
+			"If a balai still runs release 0.6 or earlier, sign the newest release again: serasi release sign VERSION"))
+	}
 }
 
 func (a Commands) memberSuccessor() *cobra.Command {

@@ -79,6 +79,10 @@ func (a Commands) invite(ctx context.Context, c *client.Client, code string, fla
 		text = "@" + flags.out
 	}
 	a.Tell(a.T("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), format.Time(inv.Expires), inv.Code)
+	if inv.Needs != "" {
+		a.Tell(a.T("%s memerlukan SERASI %s atau yang lebih baru. Program yang lebih lama harus diperbarui dahulu.",
+			"%s needs SERASI %s or later. An older program must be upgraded first."), inv.Code, format.Plain(inv.Needs))
+	}
 	member, _ := findMember(ctx, c, code) // the invitation is shown only once, so advice must not fail it
 	if member.Since.IsZero() {
 		a.warnOfUnprovenAddress(ctx, c) // a returning member may be the very relay that is missing

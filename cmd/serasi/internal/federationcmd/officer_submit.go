@@ -200,6 +200,9 @@ func (s *submission) submitMotion(ctx context.Context, signed node.Motion, signa
 		return receipt{}, err
 	}
 	open, err := s.client.PrepareMotion(ctx, matter)
+	if err != nil && s.isOpenSwitch(ctx, matter) { // the same answer serves once the obstacle is gone
+		return receipt{}, err
+	}
 	if client.IsStatus(err, http.StatusConflict) || client.IsStatus(err, http.StatusUnprocessableEntity) {
 		s.app.Tell("%s", s.app.Explain(err)) // usually that it is done, but the node may also see a new obstacle
 		return receipt{}, errClosed
@@ -212,11 +215,23 @@ func (s *submission) submitMotion(ctx context.Context, signed node.Motion, signa
 	}
 	in := client.SignMotionInput{Act: matter.Act, Code: matter.Code, Terms: matter.Terms, Signature: client.Signature(signature)}
 	decision, err := s.client.SignMotion(ctx, in)
+	if err == nil && matter.Act == "switch" {
+		s.app.tellAfterSwitch(decision)
+	}
 	about := decision.Act
 	if decision.Code != "" {
 		about += " " + decision.Code
 	}
 	return receipt{About: about, Have: decision.Have, Need: decision.Need, Done: decision.Done}, err
+}
+
+// isOpenSwitch reports whether a matter is a switch to a version that is not in force yet.
+func (s *submission) isOpenSwitch(ctx context.Context, matter client.Matter) bool {
+	if matter.Act != "switch" || matter.Terms == nil {
+		return false
+	}
+	realm, err := s.client.Federation(ctx)
+	return err == nil && realm.Version < matter.Terms.Version
 }
 
 func (s *submission) submitCircular(ctx context.Context, text council.Text, file []byte, approval council.Approval) (receipt, error) {
@@ -232,7 +247,8 @@ func (s *submission) submitRelease(ctx context.Context, text council.Text, appro
 	}
 	withdraw := text.Purpose == council.ForWithdrawal
 	withdrawn := releaseOf(all, text.Body).State == upgrade.Withdrawn
-	if !withdraw && (withdrawn || text.Purpose != upgrade.ForRelease(CouncilOf(all))) {
+	counts := slices.Contains(upgrade.Purposes(CouncilOf(all), all.EarlierSittings), text.Purpose)
+	if !withdraw && (withdrawn || !counts) {
 		return receipt{}, errClosed
 	}
 	in := client.ReleaseSignature{Text: text.Body, Withdraw: withdraw, Approval: client.OfficerApproval(approval)}
@@ -246,6 +262,7 @@ func (s *submission) submitRelease(ctx context.Context, text council.Text, appro
 	}
 	r := receipt{About: "release " + release.Version, Have: len(release.Approvals), Need: all.Council.K}
 	r.Done = release.State == upgrade.Signed
+	s.app.tellOfEarlierSignatures(all, release)
 	return r, s.submitPackages(ctx, all, release)
 }
 

@@ -194,7 +194,8 @@ func (a Commands) choose(all client.ProgramReleases, installed time.Time) (*offe
 			approvals = append(approvals, council.Approval(one))
 		}
 		o := offer{Manifest: m, officers: federationcmd.CouncilOf(all), failedAt: r.Failed}
-		if o.signed = len(o.officers.Valid(upgrade.ForRelease(o.officers), r.Text, approvals)); o.signed < max(o.officers.K, 1) {
+		o.signed = len(upgrade.ValidApprovals(o.officers, all.EarlierSittings, r.Text, approvals))
+		if o.signed < max(o.officers.K, 1) {
 			waiting = exit.Errorf(a.T("%s baru ditandatangani %d dari %d admin pusat yang diperlukan",
 				"%s has %d of the %d signatures that it needs"), m.Version, o.signed, o.officers.K)
 			continue
