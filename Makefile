@@ -79,7 +79,7 @@ proof: prove-year prove-races prove-deaths prove-histories prove-repairs prove-d
 	$(MAKE) fuzz FUZZTIME=500x
 
 ## gate: the required checks, which every change must pass after lint and test
-GATE_DOORS := ^(TestReleasesSideBySide|TestAnEarlierLeaderStillReducesTheVoters|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^rollout$$
+GATE_DOORS := ^(TestReleasesSideBySide|TestAnEarlierLeaderStillReducesTheVoters|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^(rollout|restore-outage|switch-released)$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff/...
 gate: SEEDS = 980024787
 gate: prove-deaths prove-histories prove-guide

@@ -200,7 +200,7 @@ func pack(t *testing.T, program, version string) string {
 	from := t.TempDir()
 	must(t, os.MkdirAll(filepath.Join(from, "bin", "dist"), 0o755))
 	must(t, os.Link(program, filepath.Join(from, "bin", "dist", "serasi-linux-amd64")))
-	for _, name := range []string{"cmd", "deploy", "node", "federation", "replication", "internal", "README.md", "CHANGELOG.md"} {
+	for _, name := range []string{"cmd", "deploy", "node", "federation", "replication", "README.md", "CHANGELOG.md"} {
 		at, err := filepath.Abs("../" + name)
 		must(t, err)
 		must(t, os.Symlink(at, filepath.Join(from, name)))

@@ -3,8 +3,8 @@ package replication
 import (
 	"slices"
 
-	"serasi/internal/voting"
 	"serasi/replication/ledger"
+	"serasi/replication/voting"
 )
 
 // A Week says in which quarters of an hour a member is off by its declared hours, from Monday 00:00 UTC.

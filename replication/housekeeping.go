@@ -24,6 +24,8 @@ type housekeeping struct {
 	asked     time.Time // whether there is another group
 	ticked    time.Time
 	standing  standing
+
+	configured uint64 // no entry after this one has added a server
 }
 
 // runHousekeeping does the periodic work until the log ends.
@@ -108,6 +110,7 @@ func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) string {
 func (l *Log) housekeepAsLeader(ctx context.Context) error {
 	if term := l.raft.CurrentTerm(); term != l.housekeeping.term {
 		l.housekeeping.term, l.housekeeping.since = term, time.Now()
+		l.housekeeping.configured = l.raft.LastIndex()
 		l.trans.peers.resetForTerm()
 	}
 	if err := l.settle(ctx); err != nil {

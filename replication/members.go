@@ -77,7 +77,10 @@ func (l *Log) reconcile(ctx context.Context) error {
 }
 
 func (l *Log) nextChange() *change {
-	return nextChange(l.configuration(), l.book.roster.Load(), func(s raft.Server) bool { return l.caughtUp(string(s.Address)) })
+	isReady := func(s raft.Server) bool { // it gives no vote before it has the entry that added it
+		return l.caughtUp(string(s.Address)) && l.trans.peers.get(string(s.Address)).match >= l.housekeeping.configured
+	}
+	return nextChange(l.configuration(), l.book.roster.Load(), isReady)
 }
 
 // changeOnce makes one change on exactly the state that the entries before it
@@ -99,7 +102,12 @@ func (l *Log) changeOnce(ctx context.Context) error {
 		return err
 	}
 	l.log.Info("raft configuration", "change", c.what)
-	if err := l.await(ctx, c.do(l.raft)); err != nil {
+	before := len(l.configuration().Servers)
+	err := l.await(ctx, c.do(l.raft))
+	if len(l.configuration().Servers) > before {
+		l.housekeeping.configured = l.raft.LastIndex()
+	}
+	if err != nil {
 		return fmt.Errorf("%s: %w", c.what, err)
 	}
 	return nil

@@ -272,8 +272,8 @@ var groupChecks = []check{
 	{
 		code:     "ledger.halted",
 		severity: Grave,
-		causes: append([]string{"ledger.superseded", "ledger.diverged", "disk.full", "store.stopped", "disk.stalled", "disk.slow"},
-			abstentionFaults...),
+		causes: slices.Concat([]string{"ledger.superseded", "ledger.diverged", "version.old"}, abstentionFaults,
+			[]string{"disk.full", "store.stopped", "disk.stalled", "disk.slow"}),
 		known:   grouped,
 		impact:  onlyLocal,
 		step:    "Restart the node; if it halts again, keep a support bundle and ask for help.",
@@ -321,7 +321,7 @@ var groupChecks = []check{
 		after:    24 * time.Hour,
 		known:    peered,
 		impact:   nothingYet,
-		step:     "Upgrade the older of the two. A new ledger version can be activated only when all nodes have it.",
+		step:     "Upgrade the older of the two. A new ledger version is refused while a member is known to lack it.",
 		command:  "version",
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Version != "" && p.Version != f.Version,

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"serasi/internal/voting"
 	"serasi/node/casework"
+	"serasi/replication/voting"
 )
 
 // EventKind says what happened. Kinds are stored, and programs depend on them: never rename one.

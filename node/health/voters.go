@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"serasi/internal/voting"
 	"serasi/node/casework"
+	"serasi/replication/voting"
 )
 
 // Voting is how the voters came to be who they are.

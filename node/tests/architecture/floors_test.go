@@ -92,7 +92,7 @@ var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "l
 // It reads the files itself: `go list` in a child process would be invisible to
 // the test cache, and a broken plan would pass from cache.
 func TestFloors(t *testing.T) {
-	for _, part := range []string{"cmd", "node", "federation", "replication", "internal"} {
+	for _, part := range []string{"cmd", "node", "federation", "replication"} {
 		err := filepath.WalkDir(filepath.Join(top, part), func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 				return err

@@ -19,7 +19,7 @@ var layers = []struct {
 	packages []string
 }{
 	{"network", []string{"federation/..."}},
-	{"replication", []string{"replication/...", "internal/voting"}},
+	{"replication", []string{"replication/..."}},
 	{"rules", append([]string{"node/casework/...", "node/membership"}, caseworkParts...)},
 	{"services", []string{
 		"node/store/...", "node/vault", "node/search", "node/derived", "node/room", "node/loop", "node/peer", "node/once",
@@ -136,7 +136,7 @@ func importGraph(t *testing.T) map[string][]string {
 		graph[path.Dir(name)] = imports
 		return nil
 	}
-	for _, part := range []string{"cmd", "node", "federation", "replication", "internal"} {
+	for _, part := range []string{"cmd", "node", "federation", "replication"} {
 		if err := fs.WalkDir(os.DirFS(top), part, visit); err != nil {
 			t.Fatal(err)
 		}

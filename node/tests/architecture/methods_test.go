@@ -24,7 +24,7 @@ const maxMethods = 60
 func TestNoTypeHasTooManyMethods(t *testing.T) {
 	t.Parallel()
 	counts := map[string]int{}
-	for _, dir := range []string{"cmd", "node", "federation", "replication", "internal"} {
+	for _, dir := range []string{"cmd", "node", "federation", "replication"} {
 		found := countMethods(t, os.DirFS(filepath.Join(top, dir)))
 		if len(found) == 0 {
 			t.Errorf("no methods were found under %s", dir)

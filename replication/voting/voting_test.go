@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/voting"
+	"serasi/replication/voting"
 )
 
 var federations = flag.Int("federations", 300, "how many random federations are tried")
