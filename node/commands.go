@@ -154,26 +154,18 @@ func Recover(ctx context.Context, cfg Config, signatures []Signature) (Recovery,
 }
 
 // VerifyLedger replays the ledger in a data folder, whether its node runs or
-// not, compares the stored rows with the replay, and returns how far it goes. The error says what
-// is not true about it, and wraps ErrLedgerDamaged if RequestLedgerRepair can help.
+// not, and returns how far it goes. The error says what is not true about it. Damage is Conflict, and the node repairs it.
 func VerifyLedger(dir string) (Head, error) {
 	head, _, err := VerifyLedgerAt(dir, 0)
 	return head, err
 }
-
-// RequestLedgerRepair has the node in a data folder check its ledger and repair it: within a minute
-// if it runs, and else at its next start.
-func RequestLedgerRepair(dir string) error { return replication.RequestRepair(dir) }
-
-// ErrLedgerDamaged means that the file of the ledger is not what the node has written.
-var ErrLedgerDamaged = replication.ErrDamaged
 
 // VerifyLedgerAt is VerifyLedger that returns the hash at an event as well, or nothing
 // if the ledger does not go so far.
 func VerifyLedgerAt(dir string, event uint64) (head Head, hash string, err error) {
 	h, e, err := replication.VerifyAt(dir, event)
 	if err != nil {
-		return Head{}, "", fmt.Errorf("verify the ledger: %w", err)
+		return Head{}, "", member.ExplainVerify(dir, err)
 	}
 	if e.N > 0 {
 		hash = e.Hash.String()

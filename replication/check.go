@@ -270,14 +270,14 @@ func (l checker) checkRaftFiles(ctx context.Context, scratch string, at mark) er
 }
 
 // compactLog takes a snapshot of the whole ledger.db, and drops the log before it.
-func (l checker) compactLog(ctx context.Context) (err error) {
+func (l checker) compactLog(ctx context.Context) error {
 	usual := l.raft.ReloadableConfig()
 	short := usual
 	short.TrailingLogs = 1
 	if err := l.raft.ReloadConfig(short); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.raft.ReloadConfig(usual)) }()
+	defer func() { _ = l.raft.ReloadConfig(usual) }() // Raft has accepted it before
 	if err := l.await(ctx, l.raft.Snapshot()); err != nil {
 		return fmt.Errorf("replace damaged files of Raft by a snapshot: %w", err)
 	}

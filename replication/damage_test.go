@@ -178,7 +178,7 @@ func TestNoDamageToOneFileCrashesOrForksANode(t *testing.T) {
 func damagesTo(t *testing.T, dir string) map[string]func(dir string) error {
 	t.Helper()
 	const block = 4096
-	random, all := rand.New(rand.NewPCG(1, 1)), map[string]func(string) error{}
+	random, all := rand.New(rand.NewPCG(*firstSchedule, 1)), map[string]func(string) error{}
 	for _, pattern := range []string{"ledger.db", "witness", "instance", "raft/wal/*", "raft/snapshots/*/*"} {
 		paths, _ := filepath.Glob(filepath.Join(dir, pattern))
 		for _, path := range paths {

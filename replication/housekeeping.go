@@ -59,8 +59,11 @@ func (l *Log) housekeepAsMember() {
 		if err := errors.Join(l.writeWitness(), l.writeSeenTime()); err != nil {
 			l.log.Warn("writing the witness and the time", "err", err)
 		}
-		if err := errors.Join(l.trans.arriving.tidy(), l.files.dropFormer()); err != nil {
-			l.log.Warn("dropping files that are no longer needed", "err", err)
+		if err := l.trans.arriving.tidy(); err != nil {
+			l.log.Warn("dropping what came of a snapshot", "err", err)
+		}
+		if err := l.files.dropFormer(); err != nil {
+			l.log.Warn("dropping the files of the former instance", "err", err)
 		}
 		l.files.notePosition(0)
 		l.checks.followRepairRequest()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"time"
 
@@ -22,6 +23,9 @@ const (
 	branchPage       = 1
 	leafPage         = 2
 	bucketElement    = 1
+	freelistPage     = 0x10
+	metaFreelistAt   = 48
+	metaTxidAt       = 64
 	maxPageDepth     = 64
 )
 
@@ -62,13 +66,13 @@ func readBoltFile(path string, timeout time.Duration, f func(*bbolt.Tx) error) (
 
 // checkPages checks the tree that tx sees in file. The error wraps ErrDamaged.
 func checkPages(file io.ReaderAt, tx *bbolt.Tx) error {
-	return checkTree(file, uint64(tx.DB().Info().PageSize), uint64(tx.Size()), uint64(tx.Cursor().Bucket().Root()))
-}
-
-func checkTree(file io.ReaderAt, pageSize, size, root uint64) error {
-	w := pageWalk{file: file, pageSize: pageSize, used: make([]bool, size/pageSize)}
-	if err := w.page(root, nil, nil, 0); err != nil {
+	pageSize := uint64(tx.DB().Info().PageSize)
+	w := pageWalk{file: file, pageSize: pageSize, used: make([]bool, uint64(tx.Size())/pageSize)}
+	if err := w.page(uint64(tx.Cursor().Bucket().Root()), nil, nil, 0); err != nil {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	if err := w.freelist(uint64(tx.ID())); err != nil {
+		return fmt.Errorf("%w: the list of free pages: %w", ErrDamaged, err)
 	}
 	return nil
 }
@@ -112,6 +116,38 @@ func (w *pageWalk) read(id uint64) ([]byte, error) {
 	b = make([]byte, (end-id)*w.pageSize)
 	_, err := w.file.ReadAt(b, int64(id*w.pageSize))
 	return b, err
+}
+
+// freelist checks that no page of the tree is listed as free, if the file stores such a list.
+func (w *pageWalk) freelist(txid uint64) error {
+	meta := make([]byte, metaTxidAt+8)
+	if _, err := w.file.ReadAt(meta, int64(txid%2*w.pageSize)); err != nil {
+		return err
+	}
+	id := binary.NativeEndian.Uint64(meta[metaFreelistAt:])
+	if id == math.MaxUint64 || binary.NativeEndian.Uint64(meta[metaTxidAt:]) != txid { // none, or a writer has gone on
+		return nil
+	}
+	page, err := w.read(id)
+	if err != nil {
+		return err
+	}
+	count, ids := uint64(binary.NativeEndian.Uint16(page[10:])), page[pageHeaderSize:]
+	if count == math.MaxUint16 { // too many for the header
+		count, ids = binary.NativeEndian.Uint64(ids), ids[8:]
+	}
+	if binary.NativeEndian.Uint16(page[8:]) != freelistPage || count > uint64(len(ids)/8) {
+		return errPage
+	}
+	for i := range count {
+		free := binary.NativeEndian.Uint64(ids[8*i:])
+		isInFile := free >= 2 && free < uint64(len(w.used))
+		if !isInFile || w.used[free] {
+			return fmt.Errorf("page %d is not free", free)
+		}
+		w.used[free] = true
+	}
+	return nil
 }
 
 type pageElement struct {

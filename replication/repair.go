@@ -60,7 +60,7 @@ func (l logFiles) rebuildBook(parted func(ledger.View) error) error {
 	if err != nil {
 		return err
 	}
-	if err := ignore(os.Rename(l.book.path, l.book.path+".damaged"), os.ErrNotExist); err != nil {
+	if err := ignore(moveInto(l.book.path, l.book.path+".damaged"), os.ErrNotExist); err != nil {
 		return err
 	}
 	if err := moveInto(l.book.path+".new", l.book.path); err != nil {

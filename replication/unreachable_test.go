@@ -57,7 +57,8 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			line := &deadLine{ln: quietListener{}}
-			tr := bareTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 10 * time.Millisecond}}, hclog.NewNullLogger())
+			timing := Timing{RPC: time.Second, Heartbeat: 10 * time.Millisecond}
+			tr := bareTransport("AAA", Config{Network: line, Timing: timing}, hclog.NewNullLogger())
 			var leads atomic.Bool
 			leads.Store(true)
 			tr.leads, tr.mute = leads.Load, func() bool { return false }
@@ -119,7 +120,8 @@ func TestAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 
 func testAHeartbeatIsTriedAgainAtOnce(t *testing.T) {
 	line := &deadLine{ln: quietListener{}}
-	tr := bareTransport("AAA", Config{Network: line, Timing: Timing{RPC: time.Second, Heartbeat: 200 * time.Millisecond}}, hclog.NewNullLogger())
+	timing := Timing{RPC: time.Second, Heartbeat: 200 * time.Millisecond}
+	tr := bareTransport("AAA", Config{Network: line, Timing: timing}, hclog.NewNullLogger())
 	defer func() { _ = tr.Close() }()
 	tr.leads, tr.mute = func() bool { return true }, func() bool { return false }
 	tr.rest = func(raft.ServerID, string, *raft.AppendEntriesRequest) {}

@@ -80,7 +80,7 @@ func keepFormerRaft(dir string) error {
 	if err := os.RemoveAll(raftPath(former)); err != nil {
 		return err
 	}
-	return os.Rename(raftPath(dir), raftPath(former))
+	return moveInto(raftPath(dir), raftPath(former))
 }
 
 // formerKept is how long the files of a former incarnation stay if the federation's history is another.

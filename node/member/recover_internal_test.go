@@ -20,7 +20,7 @@ func TestWhichSurvivorGoesFirst(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tt.other.Answers = true
 			here.Members = []Survivor{tt.other, {Voter: true}, {Voter: true}}
-			if err := checkRecovery(here, true); (err != nil) != tt.beyond {
+			if err := checkRecovery(here, true, false); (err != nil) != tt.beyond {
 				t.Errorf("recover here: %v", err)
 			}
 		})

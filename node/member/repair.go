@@ -70,3 +70,16 @@ func rememberNewMembers(m *Member, c *Connection) {
 		}
 	}
 }
+
+// ExplainVerify returns the error of a failed replication.Verify for people. If it is damage, it has the node repair it.
+func ExplainVerify(dir string, err error) error {
+	if !errors.Is(err, replication.ErrDamaged) {
+		return fmt.Errorf("verify the ledger: %w", err)
+	}
+	if replication.RequestRepair(dir) != nil {
+		return errors.Join(casework.Conflict.Because(
+			"the ledger here is damaged: verify again as a user who may write to the data folder, and the node rebuilds it"), err)
+	}
+	return errors.Join(casework.Conflict.Because(
+		"the ledger here is damaged: the node rebuilds it within a minute, or at its next start. Verify again then, and check the disk"), err)
+}

@@ -16,7 +16,6 @@ var plainRenames = map[string]string{
 	"node/store/compact.go":            "must switch to the new file even if the flush fails",
 	"node/store/replay.go":             "moves documents that can be fetched again",
 	"replication/book.go":              "lies below package node, and has the same three steps in moveInto",
-	"replication/start.go":             "sets a damaged file aside; its replacement flushes the folder",
 }
 
 func TestFilesAreRenamedDurably(t *testing.T) {

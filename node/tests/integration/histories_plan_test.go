@@ -97,7 +97,8 @@ func findAction(name string, among ...[]action) (action, bool) {
 }
 
 func (s step) find() (action, bool) {
-	return findAction(s.action, overlapping, solitary, opening, gaps, byHours, repairs, aroundRepairs, []action{endFaults, makeCopies, sendSlowly, checkAll})
+	others := []action{endFaults, makeCopies, sendSlowly, checkAll}
+	return findAction(s.action, overlapping, solitary, opening, gaps, byHours, repairs, aroundRepairs, others)
 }
 
 // newPlan has every action in a random order, or if it is not whole a few of the overlapping ones.

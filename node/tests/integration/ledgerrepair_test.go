@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
@@ -115,7 +116,7 @@ func TestOneWrongBitInTheLedgerIsRepaired(t *testing.T) {
 		case ways[0]:
 			srk.SetClock(8 * 24 * time.Hour)
 		case ways[1]:
-			if err := node.RequestLedgerRepair(srk.Dir); err != nil {
+			if err := replication.RequestRepair(srk.Dir); err != nil {
 				t.Fatal(err)
 			}
 		case ways[2]:

@@ -2,7 +2,6 @@ package federationcmd
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -82,9 +81,6 @@ func (a Commands) ledgerVerify() *cobra.Command {
 				return err
 			}
 			h, here, err := node.VerifyLedgerAt(a.Dir, event)
-			if errors.Is(err, node.ErrLedgerDamaged) {
-				return damagedLedger(a, err)
-			}
 			if err := a.showHead(client.Head(h), err); err != nil {
 				return err
 			}
@@ -101,24 +97,13 @@ func (a Commands) ledgerVerify() *cobra.Command {
 				a.Tell("%s", a.T("Catatan antarbalai masih kosong.", "The ledger is still empty."))
 				return nil
 			}
-			a.Tell("%s", a.Paint(terminal.Green, a.T("Utuh: setiap perintah, hash dan baris tersimpan cocok.", "Whole: every command, hash and stored row fits.")))
+			whole := a.T("Utuh: setiap perintah dan hash cocok, juga setiap baris.", "Whole: every command and hash fits, and every stored row.")
+			a.Tell("%s", a.Paint(terminal.Green, whole))
 			return nil
 		},
 	}
 	cmd.Flags().StringVar(&told, "checkpoint", "", a.T("PERISTIWA:HASH dari balai lain", "EVENT:HASH of another balai"))
 	return cmd
-}
-
-// damagedLedger has the node repair its ledger, and says so.
-func damagedLedger(a Commands, cause error) error {
-	hint := a.T("Server membangunnya kembali dalam satu menit, atau saat dinyalakan. Sesudah itu periksa lagi, dan periksa disknya.",
-		"The node rebuilds it within a minute, or at its next start. Verify again then, and check the disk.")
-	if err := node.RequestLedgerRepair(a.Dir); err != nil {
-		hint = a.T("Jalankan lagi sebagai pengguna yang boleh menulis di folder data; server lalu membangunnya kembali.",
-			"Run this again as a user who may write to the data folder; the node then rebuilds it.")
-	}
-	message := a.T("catatan antarbalai di sini rusak: %v", "the ledger here is damaged: %v")
-	return &exit.Error{Code: exit.Failed, Message: fmt.Sprintf(message, cause), Hint: hint}
 }
 
 // checkpoint reads what another balai says of its ledger: an event, and at least the
