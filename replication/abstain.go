@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -128,12 +129,7 @@ func (l abstainer) confirmPosition() {
 		if welcomes >= need && disputes == 0 {
 			l.hearing.Store(false)
 		}
-		if welcomes < len(asked) {
-			allWelcomed = time.Time{}
-		} else if allWelcomed.IsZero() {
-			allWelcomed = time.Now()
-		}
-		l.confirmCopy(allWelcomed)
+		allWelcomed = l.confirmCopy(asked, allWelcomed)
 		nobodyIsLeft := welcomes == len(asked) || l.leader() != "" || l.onlyVoter()
 		if nobodyIsLeft && !l.hearing.Load() && !l.instance.get().Copied {
 			return
@@ -167,18 +163,7 @@ func (l abstainer) whomToAsk() (others []string, need int) {
 
 // greet dials those who have not given their verdict yet, and counts all verdicts.
 func (l abstainer) greet(codes []string) (welcomes, disputes int) {
-	var dialling sync.WaitGroup
-	for _, code := range codes {
-		if l.trans.peers.get(code).greeted {
-			continue
-		}
-		dialling.Go(func() {
-			if c, err := l.trans.dial(code, l.conf.Timing.RPC); err == nil {
-				_ = c.Close() // the greeting was all
-			}
-		})
-	}
-	dialling.Wait()
+	l.dialAll(slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return l.trans.peers.get(code).greeted }))
 	for _, code := range codes {
 		switch k := l.trans.peers.get(code); {
 		case k.verdict == regressed:
@@ -190,20 +175,44 @@ func (l abstainer) greet(codes []string) (welcomes, disputes int) {
 	return welcomes, disputes
 }
 
-// confirmCopy lets a copy vote again when it has all that a leader has committed. If all voters have welcomed it
-// and still elect nobody, they were probably moved together.
-func (l abstainer) confirmCopy(allWelcomed time.Time) {
+// dialAll greets some members at once, and counts those that welcome this node.
+func (l abstainer) dialAll(codes []string) int {
+	var dialling sync.WaitGroup
+	var welcomes atomic.Int64
+	for _, code := range codes {
+		dialling.Go(func() {
+			if c, err := l.trans.dial(code, l.conf.Timing.RPC); err == nil {
+				welcomes.Add(1)
+				_ = c.Close() // the greeting was all
+			}
+		})
+	}
+	dialling.Wait()
+	return int(welcomes.Load())
+}
+
+// confirmCopy lets a copy vote again when it has all that a leader has committed. If all voters keep welcoming it and
+// still elect nobody, they were probably moved together. It returns since when they have done so, or zero.
+func (l abstainer) confirmCopy(voters []string, since time.Time) time.Time {
 	if !l.instance.get().Copied {
-		return
+		return time.Time{}
 	}
 	ctx, cancel := context.WithTimeout(l.ctx, l.conf.Timing.RPC)
 	defer cancel()
 	_, err := l.Fresh(ctx)
-	waitedEnough := !allWelcomed.IsZero() && time.Since(allWelcomed) > copyWaitsFor*l.conf.Timing.Election
 	isAlone := l.onlyVoter() && !l.hearing.Load()
-	if err == nil || isAlone || waitedEnough && l.leader() == "" {
-		l.files.noteInstance(func(s *instanceState) { s.Copied = false })
+	isConfirmed := err == nil || isAlone
+	switch {
+	case isConfirmed:
+	case l.leader() != "" || l.dialAll(voters) < len(voters):
+		return time.Time{}
+	case since.IsZero():
+		return time.Now()
+	case time.Since(since) <= copyWaitsFor*l.conf.Timing.Election:
+		return since
 	}
+	l.files.noteInstance(func(s *instanceState) { s.Copied = false })
+	return time.Time{}
 }
 
 // accusedBy ends this instance, because a peer remembers a later state of it. Only the first verdict of each voter

@@ -168,7 +168,7 @@ func (l logFiles) storedEnd() uint64 {
 func (l logFiles) notePosition(last uint64) {
 	had := l.instance.get()
 	next := had
-	next.Term, next.Applied, next.Last = l.raft.CurrentTerm(), max(had.Applied, l.book.flushed.Load().index), last
+	next.Term, next.Applied, next.Last = max(had.Term, l.raft.CurrentTerm()), max(had.Applied, l.book.flushed.Load().index), last
 	end := l.raft.LastIndex()
 	// Raft stores an entry before it changes its configuration, so the disk is asked last.
 	if isCommitted, conf := end == l.raft.CommitIndex(), l.configuration(); isCommitted && end == l.storedEnd() {
@@ -178,7 +178,7 @@ func (l logFiles) notePosition(last uint64) {
 		return
 	}
 	l.noteInstance(func(s *instanceState) {
-		s.Term, s.Applied, s.Last = next.Term, next.Applied, next.Last
+		s.Term, s.Applied, s.Last = max(s.Term, next.Term), next.Applied, next.Last
 		s.Configuration, s.ConfigurationAt = next.Configuration, next.ConfigurationAt
 	})
 }

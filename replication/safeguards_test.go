@@ -93,6 +93,17 @@ func TestEachSafeguardIsNeeded(t *testing.T) {
 				})
 			},
 		},
+		"a copy waits although all have welcomed it": {
+			replication.CopyWaits, replication.OlderCaller,
+			func(s story) {
+				s.revert(s.victim)
+				s.nodes[s.victim].conf.Copied = true
+				s.switchOff(s.leader)
+				s.switchOn(s.codes...)
+				s.pass(trialTimeout / 2)
+				s.electWithout(func() {})
+			},
+		},
 		"a reverted node asks the voters": {replication.VotersAreAskedAtStart, 0, story.revertBesideAFollower},
 		"a voter remembers the answers":   {replication.AnswersAreRemembered, 0, story.revertBesideAFollower},
 	} {

@@ -203,7 +203,8 @@ func (s *schedule) hasImage(code ledger.NodeID) bool {
 }
 
 func (s *schedule) revertFiles(code ledger.NodeID) {
-	s.switchOff(code) // after a power cut, the node's own record may be a minute old
+	s.switchOn(code)
+	s.switchOff(code) // after a power cut, the node's own record may be as old as these files
 	if s.hasImage(code) {
 		s.revert(code, "raft", "ledger.db")
 	}

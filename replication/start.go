@@ -213,6 +213,8 @@ func (l *Log) startRaft() error {
 	if err != nil {
 		return err
 	}
+	// Raft promises nothing in a term before it has stored that term, so empty files never pass for a newcomer's.
+	l.stores.disk.termStored = func(term uint64) { l.files.noteInstance(func(s *instanceState) { s.Term = max(s.Term, term) }) }
 	l.raft, err = raft.NewRaft(rc, fsm{l}, l.stores.logs, l.stores.disk, l.stores.snaps, l.trans)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -69,6 +70,8 @@ type guardedWAL struct {
 	broken atomic.Bool
 	driven atomic.Bool // raft runs on this store
 	fsync  durations
+
+	termStored func(term uint64) // set before driven
 }
 
 // IsMonotonic makes raft empty the log after a snapshot instead of leaving a
@@ -110,7 +113,13 @@ func (g *guardedWAL) Set(key, val []byte) error {
 }
 
 func (g *guardedWAL) SetUint64(key []byte, val uint64) error {
-	err := g.write("storing a term", "wal.stable", func() error { return g.wal.SetUint64(key, val) })
+	err := g.write("storing a term", "wal.stable", func() error {
+		err := g.wal.SetUint64(key, val)
+		if err == nil && g.driven.Load() && bytes.Equal(key, currentTermKey) {
+			g.termStored(val)
+		}
+		return err
+	})
 	if err != nil {
 		g.exitRaftGoroutine()
 	}
