@@ -163,6 +163,7 @@ func TestADiskThatFailsTwiceWaitsForItsAdmin(t *testing.T) {
 		srk.Stop()
 		srk.Rejoin()
 		srk.Start()
+		srk.WaitLevel()
 		given(c, srk, c.Of("MGL"), srk.Open("Sesudahnya", nil).ID)
 		c.Check()
 	})
