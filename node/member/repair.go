@@ -76,10 +76,17 @@ func ExplainVerify(dir string, err error) error {
 	if !errors.Is(err, replication.ErrDamaged) {
 		return fmt.Errorf("verify the ledger: %w", err)
 	}
-	if replication.RequestRepair(dir) != nil {
-		return errors.Join(casework.Conflict.Because(
-			"the ledger here is damaged: verify again as a user who may write to the data folder, and the node rebuilds it"), err)
+	var explained error
+	switch {
+	case replication.RequestRepair(dir) != nil:
+		explained = casework.Conflict.Because(
+			"the ledger here is damaged: verify again as a user who may write to the data folder, and the node rebuilds it")
+	case errors.Is(err, ledger.ErrSnapshot):
+		explained = casework.Conflict.Because(
+			"the ledger here is not a true history: tell the federation officers. The node rebuilds it within a minute, or at its next start")
+	default:
+		explained = casework.Conflict.Because(
+			"the ledger here is damaged: the node rebuilds it within a minute, or at its next start. Verify again then, and check the disk")
 	}
-	return errors.Join(casework.Conflict.Because(
-		"the ledger here is damaged: the node rebuilds it within a minute, or at its next start. Verify again then, and check the disk"), err)
+	return errors.Join(explained, err)
 }
