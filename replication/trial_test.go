@@ -371,29 +371,38 @@ func (tr *trial) tryAll() {
 	tr.clients.Wait()
 }
 
-// hasMajority reports whether most voters of the longest log have forgotten nothing. All nodes must run.
+// hasMajority reports whether some node could win an election among the voters that have forgotten nothing.
+// All nodes must run.
 func (tr *trial) hasMajority() bool {
-	var longest *node
-	var end [2]uint64
-	for _, n := range tr.running() {
+	return slices.ContainsFunc(tr.running(), func(candidate *node) bool {
+		voters, votes := votersAt(candidate), 0
+		for code, id := range voters {
+			if voter := tr.nodes[code]; voter.conf.Raft == id && tr.wouldVote(voter, candidate) {
+				votes++
+			}
+		}
+		return tr.machines[candidate.conf.Self].intact && 2*votes > len(voters)
+	})
+}
+
+// wouldVote follows Raft, which also refuses a candidate that its own configuration does not have as a voter.
+func (tr *trial) wouldVote(voter, candidate *node) bool {
+	end := func(n *node) []uint64 {
 		term, index := n.End()
-		if tr.machines[n.conf.Self].intact && slices.Compare([]uint64{term, index}, end[:]) > 0 {
-			longest, end = n, [2]uint64{term, index}
-		}
+		return []uint64{term, index}
 	}
-	if longest == nil {
-		return false
-	}
-	s, voters, intact := longest.Status(), 0, 0
-	for _, p := range append(s.Peers, replication.Peer{Code: longest.conf.Self, Raft: s.Raft, Voter: s.RaftVoter}) {
+	knowsIt := votersAt(voter)[candidate.conf.Self] == candidate.conf.Raft
+	return tr.machines[voter.conf.Self].intact && knowsIt && slices.Compare(end(candidate), end(voter)) >= 0
+}
+
+func votersAt(n *node) map[ledger.NodeID]ledger.RaftID {
+	s, voters := n.Status(), map[ledger.NodeID]ledger.RaftID{}
+	for _, p := range append(s.Peers, replication.Peer{Code: n.conf.Self, Raft: s.Raft, Voter: s.RaftVoter}) {
 		if p.Voter {
-			voters++
-		}
-		if p.Voter && tr.machines[p.Code].intact && tr.nodes[p.Code].conf.Raft == p.Raft {
-			intact++
+			voters[p.Code] = p.Raft
 		}
 	}
-	return 2*intact > voters
+	return voters
 }
 
 // finish ends all faults. If a majority is left, every node must come to hold every acknowledged command.
