@@ -3,6 +3,8 @@ package health
 import (
 	"fmt"
 	"time"
+
+	"serasi/node/casework"
 )
 
 // An Abstention says why this node gives no vote. The values are those of package replication.
@@ -46,9 +48,9 @@ var ledgerChecks = []check{
 		code: "ledger.repaired", severity: Mild, causes: []string{"ledger.damaged", "ledger.failing"}, known: grouped,
 		impact: nothingYet, step: "Have the disk checked: it may be failing.",
 		find: func(f Facts, _ *History) []finding {
-			ago := f.Now.Sub(f.Group.Repaired)
-			return findingIf(ago.Abs() < repairIsShown, "The node has repaired its ledger",
-				fmt.Sprintf("it found a damaged file %s ago", span(ago.Abs())))
+			ago := casework.Elapsed(f.Now, f.Group.Repaired)
+			return findingIf(ago < repairIsShown, "The node has repaired its ledger",
+				fmt.Sprintf("it found a damaged file %s ago", span(ago)))
 		},
 	},
 	{

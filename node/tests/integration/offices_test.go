@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
@@ -118,7 +119,8 @@ func TestWeeksOfOffices(t *testing.T) {
 	}
 	virtual.TestAt(t, midnight.Add(7*time.Hour+30*time.Minute), func(t *testing.T) {
 		c, box := startWithMail(t, slices.Concat(stayOn, offAtNight)...)
-		c.DecideMatter(c.Balai[0], membership.Matter{Act: "switch", Terms: &membership.MotionTerms{Version: 5}})
+		voters := []casework.BalaiCode{"KPG", "PLU", "TMG"} // so that the two that stay on have a majority at night
+		c.DecideMatter(c.Balai[0], membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
 		for _, code := range offAtNight {
 			hours := client.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: "07:00", Until: "17:00"}
 			c.Of(code).Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
