@@ -433,7 +433,9 @@ func (tr *trial) finish() (hadMajority bool) {
 // followAdvice rejoins the nodes that wait for their IT admin.
 func (tr *trial) followAdvice() {
 	for _, n := range tr.running() {
-		if why := n.Status().Abstains; why == replication.Reverted || why == replication.DamagedAgain {
+		s := n.Status()
+		isToldReverted := len(s.Regress) > 0 // also after its start, when a leader has found its log shorter
+		if isToldReverted || s.Abstains == replication.DamagedAgain {
 			tr.rejoin(n.conf.Self)
 			tr.switchOn(n.conf.Self)
 		}
