@@ -83,10 +83,11 @@ func (l comparer) judgeClaim(code string) {
 		l.claims[code] = c
 	}
 	l.mu.Unlock()
-	if c.differs && !was.differs {
+	newlyDiffers, newlyLacks := c.differs && !was.differs, c.lacks && !was.lacks
+	if newlyDiffers {
 		l.log.Error("another node tells another history", "peer", code, "event", point.n)
 	}
-	if c.differs && !was.differs || c.lacks && !was.lacks {
+	if newlyDiffers || newlyLacks {
 		l.checks.suspectDamage()
 	}
 }

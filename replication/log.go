@@ -331,7 +331,11 @@ func (l *Log) leader() string {
 // mustNotLead reports whether this node must neither lead nor stand for election.
 func (l *Log) mustNotLead() bool {
 	isInDoubt := l.hearing.Load() || l.instance.get().abstention() != ""
-	return !l.started.Load() || isInDoubt || l.ways.yields.Load() || l.skewed() || l.untimely.Load()
+	if !l.started.Load() || isInDoubt {
+		return true
+	}
+	standsBack := l.ways.yields.Load() || l.untimely.Load()
+	return standsBack || l.skewed()
 }
 
 func (l *Log) configuration() raft.Configuration {

@@ -56,7 +56,9 @@ func keepFormer(dir string) error {
 	former := formerPath(dir)
 	witness, errWitness := readMarkFile(filepath.Join(dir, "witness"))
 	kept, errKept := readMarkFile(filepath.Join(former, "witness"))
-	isKept := exists(filepath.Join(former, "ledger.db")) && errKept == nil && (kept == witness || errWitness != nil)
+	hasFormer := exists(filepath.Join(former, "ledger.db")) && errKept == nil
+	gotNoFurther := kept == witness || errWitness != nil
+	isKept := hasFormer && gotNoFurther
 	if isKept || !exists(filepath.Join(dir, "ledger.db")) {
 		return nil
 	}

@@ -128,7 +128,8 @@ func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 	}
 	for i := range f.Peers {
 		p := &f.Peers[i]
-		lost := p.Silent(*f) || p.Astray(*f) || p.IsEmpty && st.Leader == ""
+		cannotElect := p.IsEmpty && st.Leader == ""
+		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
 		if p.MayBeCalled(*f) {
 			p.Phone = c.rooms.Directory.Phone(p.Code)
 		}
