@@ -149,6 +149,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Sessions:    n.pageSessions(),
 		Training:    n.training,
 		Practice:    n.ground != nil,
+		Demo:        f.Config.IsDemo(),
 		Replaced:    n.member.IsReplaced,
 		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,

@@ -295,13 +295,14 @@ func (n *Node) openLetters() (err error) {
 func (n *Node) openReports() (err error) {
 	f := n.folder
 	n.reports, err = report.New(report.Config{
-		Base: f.Base(), Spread: exchange.WriteSheets, Calendar: caseload.CalendarOf, Tell: n.accounts.Tell, BalaiName: n.BalaiName,
+		Base: f.Base(), Calendar: caseload.CalendarOf, Tell: n.accounts.Tell, BalaiName: n.BalaiName,
+		Spread: exchange.SheetWriter(f.Config.IsDemo()),
 	})
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)
 	}
 	n.waits.UseReports(n.reports)
-	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits})
+	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.waits, Invented: f.Config.IsDemo()})
 	f.DB.AfterShred(func() {
 		n.reports.Forget()
 		n.lists.Refresh()

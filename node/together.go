@@ -38,7 +38,7 @@ func (n *Node) openNational() (err error) {
 		Reports:    n.reports,
 		KeyHistory: func(ctx context.Context) (json.RawMessage, error) { return custody.KeyHistory(ctx, n.member.Ledger()) },
 		Directory:  n.directory.Roll,
-		Spread:     exchange.WriteSheets,
+		Spread:     exchange.SheetWriter(f.Config.IsDemo()),
 		ReadSheets: exchange.ReadSheets,
 		Poll:       5 * f.Config.Tuning.GossipInterval,
 	})

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/exchange/sheet"
+	"serasi/node/internal/xlsx"
 	"serasi/node/report"
 )
 
@@ -217,7 +218,6 @@ func tableFile(name string, like FileFormat, sheets ...report.Worksheet) (report
 		err := writeCSV(&b, separator, sheets)
 		return report.File{Name: name + ".csv", Media: "text/csv; charset=utf-8", Content: b.Bytes()}, err
 	}
-	const media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-	err := writeXLSX(&b, sheets, false)
-	return report.File{Name: name + ".xlsx", Media: media, Content: b.Bytes()}, err
+	err := writeXLSX(&b, xlsx.Book{DaysAsText: true}, sheets)
+	return report.File{Name: name + ".xlsx", Media: xlsx.Media, Content: b.Bytes()}, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
+	"serasi/node/internal/xlsx"
 	"serasi/node/report"
 )
 
@@ -18,20 +19,26 @@ func (svc *Service) TakeAway(ctx context.Context, by casework.Actor, t listing.T
 	}
 	sheet := report.Worksheet{Columns: t.Columns}
 	for _, row := range t.Rows {
-		cells := make([]report.Cell, len(row))
-		for i, text := range row {
-			cells[i] = report.TextCell(text)
-		}
-		sheet.Rows = append(sheet.Rows, cells)
+		sheet.Rows = append(sheet.Rows, report.TextCells(row...))
 	}
+	return svc.TakeAwaySheet(ctx, by, t.Name, "csv", sheet)
+}
+
+// TakeAwaySheet is TakeAway for a table with numbers and a layout. Its format is csv or xlsx.
+func (svc *Service) TakeAwaySheet(
+	ctx context.Context, by casework.Actor, name, format string, sheet report.Worksheet,
+) (report.File, error) {
 	var content bytes.Buffer
-	if err := writeCSV(&content, ';', []report.Worksheet{sheet}); err != nil {
-		return report.File{}, fmt.Errorf("write the list %s: %w", t.Name, err)
+	if err := WriteSheets(&content, format, []report.Worksheet{sheet}); err != nil {
+		return report.File{}, fmt.Errorf("write the list %s: %w", name, err)
 	}
-	name := fmt.Sprintf("%s-%s-%s.csv", t.Name, svc.cfg.Balai, svc.dayOf(svc.now()))
-	line := by.Did(casework.Export, fmt.Sprintf("list %s (%d)", t.Name, len(t.Rows)))
+	line := by.Did(casework.Export, fmt.Sprintf("list %s (%d)", name, len(sheet.Rows)))
 	if err := svc.cfg.RecordApart(ctx, line); err != nil {
 		return report.File{}, err
 	}
-	return report.File{Name: name, Media: "text/csv; charset=utf-8", Content: content.Bytes()}, nil
+	return report.File{
+		Name:    fmt.Sprintf("%s-%s-%s.%s", name, svc.cfg.Balai, svc.dayOf(svc.now()), format),
+		Media:   map[string]string{"csv": "text/csv; charset=utf-8", "xlsx": xlsx.Media}[format],
+		Content: content.Bytes(),
+	}, nil
 }

@@ -16,6 +16,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/alert"
 	"serasi/node/casework"
+	"serasi/node/settings"
 	"serasi/node/trace"
 	"serasi/node/trust"
 	"serasi/node/vault"
@@ -169,6 +170,12 @@ func (c Config) Check() error {
 
 // IsRehearsal reports whether the node is for practice: only then may its root key lie in a plain file.
 func (c Config) IsRehearsal() bool { return c.Tuning.LetAnybodyKey }
+
+// IsDemo reports whether all the node's data is invented. A node for real cases never is one, whatever its folder holds.
+func (c Config) IsDemo() bool {
+	_, err := os.Stat(filepath.Join(c.Dir, settings.DemoMarker))
+	return err == nil && c.IsRehearsal()
+}
 
 // Roots returns whom the node trusts when it dials a server of others.
 func (c Config) Roots() (*x509.CertPool, error) { return trust.Roots(c.TrustedAuthority) }

@@ -52,7 +52,7 @@ func TestTheExportHasNoLimitOfCases(t *testing.T) {
 
 	all, err := caselist.Parse("")
 	h.must(err)
-	file, err := r.Lists.Export(t.Context(), head, all, nil, casework.Indonesian)
+	file, err := r.Lists.Export(t.Context(), head, all, nil, caselist.WithServicesAndAnswers, casework.Indonesian)
 	h.must(err)
 	book, err := zip.NewReader(bytes.NewReader(file.Content), int64(len(file.Content)))
 	h.must(err)

@@ -58,7 +58,7 @@ type book struct {
 }
 
 func (b book) sheet(title casework.Label, columns ...[]described) report.Worksheet {
-	w := report.Worksheet{Title: title.In(b.lang)}
+	w := report.Worksheet{Title: title.In(b.lang), Header: "SERASI · " + string(b.month)}
 	for _, d := range slices.Concat(columns...) {
 		w.Columns = append(w.Columns, d.name.In(b.lang))
 	}
@@ -128,6 +128,7 @@ func (b book) sheets(c Country) []report.Worksheet {
 	for _, t := range c.Trend {
 		trend.Rows = append(trend.Rows, slices.Concat(texts(string(t.Month)), []report.Cell{number(c.TrendBalai)}, b.figures(t.Figures)))
 	}
+	balai.Labels = 4 // up to its name
 	return []report.Worksheet{sums, balai, routes, trend, b.meanings(ofSum, ofBalai, figures, ofRoute)}
 }
 

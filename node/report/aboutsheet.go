@@ -35,3 +35,16 @@ func (svc *Service) aboutSheet(r Report, l casework.Language) Worksheet {
 	add("SHA-256", r.Signed.Hash)
 	return sheet
 }
+
+// captionOf names the balai and the period of a report.
+func captionOf(r Report, cfg Config, l casework.Language) string {
+	balai := string(r.Balai)
+	if cfg.BalaiName != nil {
+		balai = cfg.BalaiName(r.Balai)
+	}
+	caption := balai + " · " + casework.Label{ID: "Laporan ", EN: "Report of "}.In(l.Base()) + string(r.Month)
+	if r.Signed == nil {
+		caption += casework.Label{ID: " (belum ditandatangani)", EN: " (not signed)"}.In(l.Base())
+	}
+	return caption
+}

@@ -33,7 +33,12 @@ func (svc *Service) Download(ctx context.Context, by casework.Actor, month Month
 	if err != nil {
 		return File{}, err
 	}
-	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, append(sheets(r, l), svc.aboutSheet(r, l)))
+	all, caption := append(sheets(r, l), svc.aboutSheet(r, l)), captionOf(r, svc.cfg, l)
+	for i := range all {
+		all[i].Header = caption
+	}
+	all[0].Beside = caption
+	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, all)
 }
 
 func (svc *Service) file(name, media, format string, sheets []Worksheet) (File, error) {
@@ -69,7 +74,8 @@ func sheets(r Report, l casework.Language) []Worksheet {
 		l, h = casework.Indonesian, headings[casework.Indonesian]
 	}
 	w := h["words"]
-	figures := Worksheet{Title: w[0], Columns: h["figures"]}
+	const codeColumn = 1
+	figures := Worksheet{Title: w[0], Columns: h["figures"], Hidden: []int{codeColumn}}
 	for _, f := range r.Figures {
 		i, _ := IndicatorOf(f.Code)
 		value, remark := NumberCell(f.Value), ""

@@ -406,3 +406,6 @@ var keys = []Key{
 		at:   func(s *Settings) value { return size{&s.MinFree} },
 	},
 }
+
+// DemoMarker is an empty file that serasi demo leaves in the folders of its nodes. Their pages then say that all is invented.
+const DemoMarker = "demo"

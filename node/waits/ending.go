@@ -131,7 +131,13 @@ func (x *Index) withoutDone(tx casework.Tx, by casework.Actor, list []candidate)
 			return nil, err
 		}
 		now := x.cfg.Clock()
-		list = slices.DeleteFunc(list, func(f candidate) bool { return f.isAcknowledged() && hidden[f.key()].After(now) })
+		isHidden := func(f candidate) bool { return f.isAcknowledged() && hidden[f.key()].After(now) }
+		for i, f := range list {
+			if f.Kind == BedAhead && isHidden(f) {
+				list[i] = f.awaitingArrival()
+			}
+		}
+		list = slices.DeleteFunc(list, isHidden)
 	}
 	if !slices.ContainsFunc(list, candidate.isHandoffStep) {
 		return list, nil
@@ -142,6 +148,18 @@ func (x *Index) withoutDone(tx casework.Tx, by casework.Actor, list []candidate)
 	}
 	err = addCommittedSteps(tx, list, taken)
 	return slices.DeleteFunc(list, func(f candidate) bool { return f.isHandoffStep() && taken[f.Handoff] }), err
+}
+
+// awaitingArrival follows a bed that is ready: the person stays on the list, even if the sender records no departure.
+func (f candidate) awaitingArrival() candidate {
+	f.Kind = Travels
+	if f.Count > 0 {
+		f.Path += groupPages[Travels]
+		f.Form = f.Path
+	} else {
+		f.Path = handoverPath(f.Handoff)
+	}
+	return f
 }
 
 // addCommittedSteps adds the steps that have left the outbox since the index was refreshed. Their tasks
@@ -155,7 +173,8 @@ func addCommittedSteps(tx casework.Tx, list []candidate, taken map[casework.Hand
 		if _, err := tx.Get(table.Handoffs, casework.NodeOwner, string(f.Handoff), &current); err != nil {
 			return err
 		}
-		if nextErrandKind(current.Handoff) != f.Kind {
+		next := nextErrandKind(current.Handoff)
+		if awaitsArrival := next == BedAhead && f.Kind == Travels; next != f.Kind && !awaitsArrival {
 			taken[f.Handoff] = true
 		}
 	}

@@ -95,12 +95,14 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 			e.Form = "/rujukan/" + string(h.ID) + step
 		}
 		if e.Kind == Travels || e.Kind == ToHandOver {
-			e.Path = "/rujukan/" + string(h.ID) + "/serah-terima"
+			e.Path = handoverPath(h.ID)
 		}
 		list = append(list, Wait{Errand: e, For: who})
 	}
 	return list
 }
+
+func handoverPath(id casework.HandoffID) string { return "/rujukan/" + string(id) + "/serah-terima" }
 
 // undelivered reports whether an offer is still in the outbox here, or in the ledger without a
 // sign that the other balai has it.

@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.c668131fbc6b.css"
+	styleFile  = "/aset/app.811e79068460.css"
 	scriptFile = "/aset/app.d55d055ab998.js"
 )
 
@@ -32,13 +32,13 @@ var PartFiles = map[string]string{
 	"papers.css":        "/aset/app-papers.817a823154b6.css",
 	"person.css":        "/aset/app-person.dd410cb89b97.css",
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
-	"practice.css":      "/aset/app-practice.d5c3e7c10e89.css",
+	"practice.css":      "/aset/app-practice.7647f35ae85f.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
 	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
-	"selection.css":     "/aset/app-selection.0ab5cecfc0c5.css",
-	"settings.css":      "/aset/app-settings.6dfdc8f1affe.css",
+	"selection.css":     "/aset/app-selection.7a2b8c65168e.css",
+	"settings.css":      "/aset/app-settings.595f8e765827.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",

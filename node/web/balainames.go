@@ -6,6 +6,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/web/ui"
+	"serasi/node/web/words"
 )
 
 // balaiNamer is the part of a Visit that names balai.
@@ -31,8 +32,10 @@ func (v balaiNamer) BalaiTown(code casework.BalaiCode) string {
 	return cmp.Or(plate.Town, plate.Spoken())
 }
 
-// WithBalaiNames replaces the codes of balai by their names in a text that the program wrote.
-func (v balaiNamer) WithBalaiNames(text string) string { return v.names.InText(text) }
+// WithBalaiNames fits a text that the program wrote to the pages: it has names for the codes of balai, and the pages' terms.
+func (v balaiNamer) WithBalaiNames(text string) string {
+	return v.names.InText(words.InPageTerms(text))
+}
 
 // Say translates a sentence of a use case, and names the balai in it.
 func (v *Visit) Say(english string) string { return v.WithBalaiNames(v.Lang.Words(english)) }

@@ -36,6 +36,7 @@ type Config struct {
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
+	Demo     bool           // all data is invented, and each page says so
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
 
 	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra

@@ -154,6 +154,14 @@ func (v *Visit) TakeAway(t listing.Table, err error) error {
 	return v.SendMade(v.site.cfg.Imports.TakeAway(v.Ctx, v.By, t))
 }
 
+// TakeAwayWorkbook sends a table of figures as XLSX.
+func TakeAwayWorkbook(v *Visit, name string, sheet report.Worksheet) error {
+	if v.site.cfg.Demo || v.Practice {
+		sheet.Footer = report.InventedFooter
+	}
+	return v.SendMade(v.site.cfg.Imports.TakeAwaySheet(v.Ctx, v.By, name, "xlsx", sheet))
+}
+
 // SendFile gives a file to the browser to keep. Its name must say nothing about a person.
 func (v *Visit) SendFile(name, media string, content []byte) error {
 	return v.Send(report.File{Name: name, Media: media, Content: content})

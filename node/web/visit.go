@@ -231,7 +231,7 @@ var caseNumberInSubject = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:
 
 // ShowStatus is Show with an HTTP status of the caller's choice.
 func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) error {
-	v.drawnAt, p.Practice = v.site.cfg.Clock(), v.practises()
+	v.drawnAt, p.Practice, p.Demo = v.site.cfg.Clock(), v.practises(), v.site.cfg.Demo
 	p.Replaced = v.site.cfg.Replaced != nil && v.site.cfg.Replaced()
 	p.Public, p.Help = v.PublicPort, v.helpForPage()
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.SiteName, styleFile, scriptFile
@@ -300,7 +300,8 @@ func (v *Visit) ErrorText(err error) string {
 // ShowWall writes the page of a wall display, which has no frame.
 func (v *Visit) ShowWall(wall templ.Component) error {
 	var page bytes.Buffer
-	if err := ui.WriteWallPage(v.Ctx, &page, styleFile, v.practises(), wall); err != nil {
+	p := ui.PageProps{Title: v.T("wall.title"), Style: styleFile, Practice: v.practises(), Demo: v.site.cfg.Demo}
+	if err := ui.WriteWallPage(v.Ctx, &page, p, wall); err != nil {
 		return err
 	}
 	return v.SendBytes("text/html; charset=utf-8", withParts(page.Bytes()))

@@ -74,7 +74,7 @@ var attributes = []*attribute{
 		fromTasks: (*request).risks},
 	{name: Worker, label: label("Petugas", "Worker"), kind: Choice, level: onCard, choices: workerChoices,
 		indexed: func(f *report.CaseFacts) []value { return codeValues(string(f.Case.Lead)) }},
-	{name: "house", label: label("Asrama", "House"), kind: Choice, level: inFile, choices: houseChoices,
+	{name: "house", label: label("Asrama", "Dormitory"), kind: Choice, level: inFile, choices: houseChoices,
 		indexed: func(f *report.CaseFacts) []value { return codeValues(string(f.House)) }},
 
 	{name: "sex", label: label("Jenis kelamin", "Sex"), kind: Choice, level: onCard, choices: wordChoices("sex"),

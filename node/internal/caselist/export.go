@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/standing"
+	"serasi/node/internal/xlsx"
 	"serasi/node/report"
 )
 
@@ -33,16 +34,26 @@ type workbook struct {
 	columns []*attribute
 	lines   []casework.Line
 
-	book                             xlsxBook
-	people, services, answers, notes *xlsxTable
+	contents                         Contents
+	book                             xlsx.Book
+	people, services, answers, notes *xlsx.Table
 }
 
-// Export returns a workbook of the matches, their services and their answers. If only names cases, the other matches are
-// left out. Each case needs the permission to export and gets its line in the audit trail. The fourth sheet lists the refused.
+// Contents says how much of each case an export has.
+type Contents int
+
+// The contents of an export.
+const (
+	WithServicesAndAnswers Contents = iota
+	PeopleOnly
+)
+
+// Export returns a workbook of the matches. If only names cases, the other matches are left out.
+// Each case needs the permission to export and gets its line in the audit trail. The last sheet lists the refused.
 func (s *Service) Export(
-	ctx context.Context, by casework.Actor, q Query, only []casework.CaseID, lang casework.Language,
+	ctx context.Context, by casework.Actor, q Query, only []casework.CaseID, contents Contents, lang casework.Language,
 ) (report.File, error) {
-	w := &workbook{Service: s, by: by, lang: lang, book: xlsxBook{maxRows: sheetRows}}
+	w := &workbook{Service: s, by: by, lang: lang, contents: contents}
 	var cases []exportedCase
 	err := s.ask(ctx, by, q, lang, "list", func(matches selection) (err error) {
 		if len(only) > 0 {
@@ -72,38 +83,47 @@ func (s *Service) Export(
 		return report.File{}, err
 	}
 	var content bytes.Buffer
-	if err := w.book.writeTo(&content); err != nil {
+	if err := w.book.Write(&content); err != nil {
 		return report.File{}, fmt.Errorf("write the workbook: %w", err)
 	}
 	return report.File{
 		Name:    fmt.Sprintf("kasus-%s-%s.xlsx", s.cfg.Balai, w.matches.today),
-		Media:   "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+		Media:   xlsx.Media,
 		Content: content.Bytes(),
 	}, nil
 }
 
-// sheet takes a title and the headings, separated by "|".
-func (w *workbook) sheet(indonesian, english string) *xlsxTable {
+// sheet takes a title and the headings, separated by "|", and further headings.
+func (w *workbook) sheet(indonesian, english string, further ...string) *xlsx.Table {
 	words := strings.Split(label(indonesian, english).In(w.lang), "|")
-	return w.book.table(words[0], words[1:])
+	sheet := report.Worksheet{
+		Title: words[0], Columns: append(words[1:], further...), Header: fmt.Sprintf("%s · %s", w.cfg.Balai, w.matches.today),
+	}
+	if w.cfg.Invented {
+		sheet.Footer = report.InventedFooter
+	}
+	return w.book.Table(sheet)
+}
+
+func (w *workbook) addSheets() {
+	var headings []string
+	for _, a := range w.columns {
+		headings = append(headings, a.label.In(w.lang))
+	}
+	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born", headings...)
+	if w.contents == WithServicesAndAnswers {
+		w.services = w.sheet(
+			"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
+			"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
+		w.answers = w.sheet(
+			"Jawaban|Nomor kasus|Nama|Tanggal|Formulir|Bagian|Pertanyaan|Jawaban",
+			"Answers|Case number|Name|Date|Form|Section|Question|Answer")
+	}
+	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
 }
 
 func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err error) {
 	w.matches = matches
-	w.people = w.sheet("Orang|Nomor kasus|Nama|NIK|Lahir", "People|Case number|Name|NIK|Born")
-	w.services = w.sheet(
-		"Layanan|Nomor kasus|Nama|Tanggal|Layanan|Kegiatan|Barang|Jumlah|Satuan|Nilai (Rp)",
-		"Services|Case number|Name|Date|Service|Activity|Item|Quantity|Unit|Value (Rp)")
-	w.answers = w.sheet(
-		"Jawaban|Nomor kasus|Nama|Tanggal|Formulir|Bagian|Pertanyaan|Jawaban",
-		"Answers|Case number|Name|Date|Form|Section|Question|Answer")
-	w.notes = w.sheet("Keterangan|Nomor kasus|Keterangan", "Notes|Case number|Note")
-	for _, filter := range matches.scope().Filters {
-		w.note("", filter.Label)
-	}
-	if q.LeavesOutAid() {
-		w.note("", noteOnlyBeneficiaries.In(w.lang))
-	}
 	var names []string
 	for _, a := range attributes {
 		if a.isExported() {
@@ -113,8 +133,15 @@ func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err 
 	if w.columns, err = matches.attributes(append(names, q.Columns...)); err != nil {
 		return nil, err
 	}
-	for _, a := range w.columns {
-		w.people.columns = append(w.people.columns, a.label.In(w.lang))
+	if w.contents == PeopleOnly { // a list may show an answer as a column
+		w.columns = slices.DeleteFunc(w.columns, func(a *attribute) bool { return a.form != casework.Label{} })
+	}
+	w.addSheets()
+	for _, filter := range matches.scope().Filters {
+		w.note("", filter.Label)
+	}
+	if q.LeavesOutAid() && w.contents == WithServicesAndAnswers {
+		w.note("", noteOnlyBeneficiaries.In(w.lang))
 	}
 	order, err := matches.sorted(q.Sort)
 	cells := matches.cells(w.columns)
@@ -124,15 +151,8 @@ func (w *workbook) begin(matches selection, q Query) (cases []exportedCase, err 
 	return cases, err
 }
 
-func textCells(texts ...string) (cells []report.Cell) {
-	for _, text := range texts {
-		cells = append(cells, report.TextCell(text))
-	}
-	return cells
-}
-
 func (w *workbook) note(number, text string) {
-	w.notes.add(textCells(number, text))
+	w.notes.Add(report.TextCells(number, text))
 }
 
 var (
@@ -161,6 +181,9 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 	line.Case, line.Person = c.ID, c.Person
 	w.lines = append(w.lines, line)
 	w.addPerson(c, person, exported.cells)
+	if w.contents == PeopleOnly {
+		return nil
+	}
 	levels := w.levelsIn(r, w.by, c, false)
 	if !slices.Contains(levels, inFile) {
 		w.note(c.Number, noteClosed.In(w.lang))
@@ -179,7 +202,7 @@ func (w *workbook) addCase(r *casework.Reader, exported exportedCase) error {
 }
 
 func (w *workbook) addPerson(c casework.Case, p casework.Person, cells []CaseListCell) {
-	line := textCells(c.Number, p.Name(), p.Value(casework.ClaimNIK), p.Value(casework.ClaimBorn))
+	line := report.TextCells(c.Number, p.Name(), p.Value(casework.ClaimNIK), p.Value(casework.ClaimBorn))
 	for i, cell := range cells {
 		if n, isNumber := parseNumber(cell.String()); isNumber && w.columns[i].kind == Number {
 			line = append(line, report.NumberCell(n.low))
@@ -187,7 +210,7 @@ func (w *workbook) addPerson(c casework.Case, p casework.Person, cells []CaseLis
 			line = append(line, report.TextCell(cell.String()))
 		}
 	}
-	w.people.add(line)
+	w.people.Add(line)
 }
 
 func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.Record[care.Service]) {
@@ -198,9 +221,9 @@ func (w *workbook) addServices(c casework.Case, p casework.Person, given []care.
 			continue
 		}
 		component := w.matches.labelOf(fixedAttribute("service"), s.Component)
-		line := textCells(c.Number, p.Name(), string(s.Day), component, s.Activity, s.Item)
+		line := report.TextCells(c.Number, p.Name(), string(s.Day), component, s.Activity, s.Item)
 		line = append(line, numberIfAny(float64(s.Amount)), report.TextCell(s.Unit), numberIfAny(float64(s.Value)))
-		w.services.add(line)
+		w.services.Add(line)
 	}
 }
 
@@ -209,9 +232,9 @@ func (w *workbook) addAnswers(c casework.Case, p casework.Person, s answeredSect
 	if !w.matches.inPeriod(begun.value()) {
 		return
 	}
-	start := textCells(c.Number, p.Name(), begun.String(), s.title(w.lang), s.section.Title.In(w.lang))
+	start := report.TextCells(c.Number, p.Name(), begun.String(), s.title(w.lang), s.section.Title.In(w.lang))
 	add := func(question casework.Label, answer report.Cell) {
-		w.answers.add(slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
+		w.answers.Add(slices.Concat(start, []report.Cell{report.TextCell(question.In(w.lang)), answer}))
 	}
 	open, answer := s.form.Open(s.section, s.answer, sees)
 	for _, field := range open.Fields {

@@ -14,11 +14,13 @@ import (
 	"serasi/node/waits"
 )
 
-// Config is what a Service needs. All of it is required.
+// Config is what a Service needs. Its services are required.
 type Config struct {
 	room.Base
 	Cases *caseload.Cases
 	Tasks *waits.Index
+
+	Invented bool // exports say that their data is invented
 }
 
 // Service holds the use cases. Its methods may be called concurrently.

@@ -305,7 +305,7 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = caseparts.CardActions(v.Visit, c).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = caseparts.AskColleague(v.Visit, c, v.ColleagueNames()[c.Lead]).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -177,5 +177,9 @@ func (v *listVisit) export() error {
 	if f.Value("semua") == "" {
 		only = ui.Chosen[casework.CaseID](f, "kasus")
 	}
-	return v.SendMade(v.lists.Export(v.Ctx, v.By, q, only, v.Lang))
+	contents := caselist.WithServicesAndAnswers // for a form of an earlier release, which had no choice
+	if f.Value("isi") == "orang" && f.Value("jawaban") == "" {
+		contents = caselist.PeopleOnly
+	}
+	return v.SendMade(v.lists.Export(v.Ctx, v.By, q, only, contents, v.Lang))
 }

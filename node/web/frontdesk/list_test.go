@@ -233,12 +233,14 @@ func TestTheExportHasNumbersDatesAndText(t *testing.T) {
 	q, head := w.query("served=this-quarter"), webtest.Head
 	head.StepUp = false
 	for _, by := range []casework.Actor{webtest.Ani, webtest.Supervisor, head} {
-		if _, err := w.Lists.Export(t.Context(), by, q, nil, casework.Indonesian); !errors.Is(err, casework.Forbidden) {
+		_, err := w.Lists.Export(t.Context(), by, q, nil, caselist.PeopleOnly, casework.Indonesian)
+		if !errors.Is(err, casework.Forbidden) {
 			t.Errorf("%s exports: %v", by.Name, err)
 		}
 	}
 	head.StepUp = true
-	file, err := w.Lists.Export(t.Context(), head, q, []casework.CaseID{w.cases[0].ID, w.cases[3].ID}, casework.Indonesian)
+	chosen := []casework.CaseID{w.cases[0].ID, w.cases[3].ID}
+	file, err := w.Lists.Export(t.Context(), head, q, chosen, caselist.WithServicesAndAnswers, casework.Indonesian)
 	w.OK(err)
 	book, err := zip.NewReader(bytes.NewReader(file.Content), int64(len(file.Content)))
 	w.OK(err)

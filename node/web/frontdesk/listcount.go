@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/internal/caselist"
 	"serasi/node/report"
+	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -33,10 +34,10 @@ func (v *listVisit) countPage(a listAddress) error {
 		if one.Form != "" && !inUse && !strings.HasPrefix(one.Name, caselist.ChangePrefix) {
 			continue // the hundreds of questions are on the filter page
 		}
-		option := ui.Option{Value: one.Name, Label: one.Label}
+		option := ui.Option{Value: one.Name, Label: distinctLabel(one, all)}
 		view.axes = append(view.axes, option)
 		if !caselist.IsSum(one.Name) {
-			option.Label = v.T("caselist.average", "what", one.Label)
+			option.Label = v.T("caselist.average", "what", option.Label)
 		}
 		if one.Kind == caselist.Number {
 			view.measures = append(view.measures, option)
@@ -48,7 +49,68 @@ func (v *listVisit) countPage(a listAddress) error {
 			v.nameMonths(rows)
 		}
 	}
+	if err == nil && v.Query("bentuk") == "xlsx" {
+		return web.TakeAwayWorkbook(v.Visit, "rekap", v.countSheet(view))
+	}
 	return v.Present(err, ui.PageProps{Title: v.T("caselist.count")}, countBody(v, view))
+}
+
+// distinctLabel names the form of a question or a score that several forms have.
+func distinctLabel(one caselist.CaseAttribute, all []caselist.CaseAttribute) string {
+	hasNamesake := slices.ContainsFunc(all, func(other caselist.CaseAttribute) bool {
+		return other.Label == one.Label && other.Form != one.Form
+	})
+	if hasNamesake {
+		return words.Dotted(one.Label, one.Form)
+	}
+	return one.Label
+}
+
+// countSheet has the table of the page, below all that the page says about it.
+func (v *listVisit) countSheet(view countView) report.Worksheet {
+	title := words.Dotted(v.T("caselist.count"), optionLabel(view.measures, view.address.measure()))
+	sheet := report.Worksheet{
+		Title: v.T("caselist.count"), Columns: v.countHeadings(view),
+		Above: []string{title, words.Dotted(v.SiteName, string(v.Today()))},
+	}
+	for _, filter := range view.Scope.Filters {
+		sheet.Above = append(sheet.Above, filter.Label)
+	}
+	sheet.Above = append(sheet.Above, v.countCaveats(view)...)
+	for _, row := range append(slices.Clip(view.Rows), v.totalRow(view)) {
+		line := report.TextCells(row.Group.Label)
+		for _, figure := range append(slices.Clip(row.Cells), row.Total) {
+			line = append(line, report.Cell{Number: figure.Value, IsNum: figure.People > 0})
+		}
+		sheet.Rows = append(sheet.Rows, line)
+	}
+	return sheet
+}
+
+// countCaveats say which cases the figures lack.
+func (v *listVisit) countCaveats(view countView) []string {
+	a, caveats := view.address, []string{v.closedCasesNote(view.address)}
+	if view.Scope.Partial {
+		caveats = append(caveats, v.T("caselist.partial"))
+	}
+	if view.Scope.Unjudged > 0 {
+		caveats = append(caveats, v.N("caselist.unjudged", view.Scope.Unjudged))
+	}
+	if view.Scope.Drafts > 0 {
+		caveats = append(caveats, v.N("caselist.drafts", view.Scope.Drafts))
+	}
+	if caselist.IsSum(a.Measure) && a.LeavesOutAid() {
+		caveats = append(caveats, v.T("caselist.aid.some"))
+	}
+	return caveats
+}
+
+func (v *listVisit) totalRow(view countView) caselist.CountRow {
+	total := caselist.CountRow{Group: caselist.AttributeValue{Label: v.T("caselist.total")}, Total: view.Total}
+	for _, column := range view.Columns {
+		total.Cells = append(total.Cells, column.Total)
+	}
+	return total
 }
 
 func (v *listVisit) nameMonths(rows []caselist.CountRow) {
@@ -123,11 +185,7 @@ func (v *listVisit) countLines(view countView) (lines []ui.CountLine) {
 		l.Share = row.Total.Value / longest
 		lines = append(lines, l)
 	}
-	total := caselist.CountRow{Group: caselist.AttributeValue{Label: v.T("caselist.total")}, Total: view.Total}
-	for _, column := range view.Columns {
-		total.Cells = append(total.Cells, column.Total)
-	}
-	return append(lines, line(total, q))
+	return append(lines, line(v.totalRow(view), q))
 }
 
 // figure leads to the people on whom a number rests, with a column for what each of them adds.

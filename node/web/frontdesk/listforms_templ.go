@@ -461,6 +461,10 @@ func countBody(v *listVisit, view countView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			templ_7745c5c3_Err = ui.Buttons(ui.GoTo(a.on(countPath, "bentuk", "xlsx"), v.T("caselist.export"))).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		return nil
 	})

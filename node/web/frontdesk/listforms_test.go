@@ -50,7 +50,8 @@ func (w villagers) wantMatches(by casework.Actor, filter string, want int) {
 func (w villagers) exportHas(word string) bool {
 	head := webtest.Head
 	head.StepUp = true
-	file, err := w.Lists.Export(w.T.Context(), head, w.query(""), []casework.CaseID{w.cases[0].ID}, casework.Indonesian)
+	chosen := []casework.CaseID{w.cases[0].ID}
+	file, err := w.Lists.Export(w.T.Context(), head, w.query(""), chosen, caselist.WithServicesAndAnswers, casework.Indonesian)
 	w.OK(err)
 	book, err := zip.NewReader(bytes.NewReader(file.Content), int64(len(file.Content)))
 	w.OK(err)

@@ -1,7 +1,10 @@
 package frontdesk
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
+	"strings"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -16,6 +19,10 @@ type searchResult struct {
 	text     string
 	villages []ui.NavItem
 	requests request.PublicRequests
+
+	// The cases of colleagues, which the visitor may not open.
+	likely, others []casework.Card
+	isCut          bool // more cases may match
 }
 
 // search keeps the text with the session: a name must not stand in an address.
@@ -51,17 +58,84 @@ func (v *listVisit) readSearch(a listAddress) (listView, error) {
 		return view, err
 	}
 	view.Scope.Partial = page.Partial
-	lines, err := v.waits.Lines(v.Ctx, v.By, page.Items)
+	own := page.Items
+	view.search.isCut = len(own) >= web.PerPage
+	if v.May(casework.ReadCase) {
+		own = view.search.setColleaguesAside(page.Items)
+	}
+	lines, err := v.waits.Lines(v.Ctx, v.By, own)
 	for _, line := range lines {
 		view.Items = append(view.Items, caselist.CaseListRow{Line: line})
 	}
 	return view, err
 }
 
+// searchDepth is how many matches are looked through for cases that the visitor may open.
+const searchDepth = 100
+
+// mostLikely is how many cases can be the person who is meant. Of more namesakes none is likely.
+const mostLikely = 3
+
+// setColleaguesAside returns the cases that the visitor may open. Of the rest it keeps only those among the best page.
+func (r *searchResult) setColleaguesAside(best []casework.Card) (own []casework.Card) {
+	var shut []casework.Card
+	for rank, c := range best {
+		switch {
+		case !c.Shut:
+			own = append(own, c)
+		case rank < web.PerPage:
+			shut = append(shut, c)
+		}
+	}
+	for _, c := range shut {
+		if r.seemsToMean(c) {
+			r.likely = append(r.likely, c)
+		} else {
+			r.others = append(r.others, c)
+		}
+	}
+	if len(r.likely) > mostLikely {
+		r.likely, r.others = nil, shut
+	}
+	return own[:min(len(own), web.PerPage)]
+}
+
+// seemsToMean goes only by what the card shows anyway, so its answer reveals nothing more of a name.
+func (r *searchResult) seemsToMean(c casework.Card) bool {
+	if strings.ContainsAny(r.text, "0123456789") {
+		return true
+	}
+	typed, shown := strings.Fields(strings.ToLower(r.text)), strings.Fields(strings.ToLower(c.Letters))
+	return slices.EqualFunc(typed, shown, func(word, ends string) bool {
+		first, last, _ := strings.Cut(ends, "…")
+		return strings.HasPrefix(word, first) && strings.HasSuffix(word, last)
+	})
+}
+
+func (r *searchResult) hasColleagues() bool { return len(r.likely)+len(r.others) > 0 }
+
+// whomToAsk names the leads of the best matches.
+func (v *listVisit) whomToAsk(cards []casework.Card, names map[casework.UserID]string) string {
+	const mostNames = 3
+	var leads []string
+	for _, c := range cards {
+		if name := cmp.Or(names[c.Lead], v.Code("role", string(casework.Supervisor))); !slices.Contains(leads, name) {
+			leads = append(leads, name)
+		}
+	}
+	if len(leads) > mostNames {
+		leads = append(leads[:mostNames], "…")
+	}
+	return v.T("find.colleagues.ask", "names", strings.Join(leads, ", "))
+}
+
 // searchQuery applies the three filters that the index of names knows.
 func (v *listVisit) searchQuery(a listAddress, text string) (casework.Query, error) {
 	values := a.Values()
 	q := casework.Query{Text: text, Limit: web.PerPage, Lead: casework.UserID(values.Get(caselist.Worker))}
+	if v.May(casework.ReadCase) && !v.May(casework.Assign) { // better matches of colleagues must not hide a worker's own
+		q.Limit = searchDepth
+	}
 	if q.Lead == caselist.Me {
 		q.Lead = v.By.User
 	}

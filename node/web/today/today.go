@@ -181,14 +181,14 @@ func (v *visit) errandTag(e waits.Errand) (kind, text string) {
 	return "", ""
 }
 
-// suggestedWorker is whoever has the fewest cases in the unit of a case without a worker. A secret
+// suggestedWorker is whoever has the least to do in the unit of a case without a worker. A secret
 // case gets no suggestion: its worker will read it, so somebody must choose.
 func suggestedWorker(e waits.Errand, workers []waits.Carer) (waits.Carer, bool) {
-	i := slices.IndexFunc(workers, func(w waits.Carer) bool { return e.Unit == "" || w.Unit == e.Unit })
-	if e.Version == 0 || i < 0 {
+	inUnit := slices.DeleteFunc(slices.Clone(workers), func(w waits.Carer) bool { return e.Unit != "" && w.Unit != e.Unit })
+	if e.Version == 0 || len(inUnit) == 0 {
 		return waits.Carer{}, false
 	}
-	return workers[i], true
+	return slices.MinFunc(inUnit, func(a, b waits.Carer) int { return a.Cases + a.Late - b.Cases - b.Late }), true
 }
 
 // mildCheckup is how the node is, for whoever runs it. It is empty while something is grave:

@@ -40,6 +40,7 @@ type PageProps struct {
 
 	Replaced bool   // the balai has another server now
 	Practice bool   // a page of the training mode
+	Demo     bool   // a page of the demo
 	Public   bool   // served at the public port
 	SignOut  string // where a partner signs out there
 }

@@ -301,7 +301,7 @@ type Column struct {
 	Order       string // "ascending" or "descending", if the list is sorted by it
 }
 
-// SortedList has one line for each record, and headings that sort it. A row is a Th and ListCells, and leads to the link in its Th.
+// SortedList has one line for each record, and headings that sort it. A row is a Th with a link, and ListCells.
 // With many columns or large text it scrolls sideways.
 //
 //go:noinline

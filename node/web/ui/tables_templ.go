@@ -56,7 +56,7 @@ func Table(caption string, columns ...string) templ.Component {
 	})
 }
 
-// List is a dense table whose whole row is the link in its Th. On a narrow screen
+// List is a dense table with a link in each Th. On a narrow screen
 // its cells run on without the names of their columns.
 //
 //go:noinline

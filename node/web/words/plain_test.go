@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"serasi/node/web/words"
 )
 
 // forOperators are the parts of the catalogue that only those read who look after a node.
@@ -59,6 +61,9 @@ var givenUp = map[string]map[string]string{
 	},
 	"en": {
 		`handoffs?`:                           "referral; the handover is when the person arrives",
+		`moves? to another balai|^a move:`:    "transfer",
+		`houses?`:                             "dormitory",
+		`^I know|(settled?) on the spot`:      "by what the button does",
 		`admin IT|IT (administrator|officer)`: "IT admin",
 		`kepala balai`:                        "head of the balai",
 		`front desk`:                          "counter",
@@ -101,6 +106,19 @@ func TestOneThingHasOneName(t *testing.T) {
 					t.Errorf("%s: %s says %q: it is called %s", files[key], key, found, name)
 				}
 			}
+		}
+	}
+}
+
+func TestErrorsAndFindingsUseTheTermsOfThePages(t *testing.T) {
+	for text, want := range map[string]string{
+		"Handoffs are stuck": "Referrals are stuck",
+		"the other balai acted first: look at the handoff again": "the other balai acted first: look at the referral again",
+		"Open the handoff. Or type serasi handoff list":          "Open the referral. Or type serasi handoff list",
+		"handoff.stuck, at /api/v1/handoffs":                     "handoff.stuck, at /api/v1/handoffs",
+	} {
+		if got := words.InPageTerms(text); got != want {
+			t.Errorf("%q becomes %q", text, got)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package taskparts
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -102,6 +103,12 @@ func doseErrand(v *web.Visit, e waits.Errand) string {
 	return v.T("dose.errand", "time", v.HourAndMinute(e.At))
 }
 
+// noticesOfThings have a title or the name of an organisation where other notices name who acted.
+var noticesOfThings = []string{
+	access.NoticeCircular, access.NoticeFormDraft, access.NoticeWebhook, access.NoticeUndelivered, access.NoticeUnsent,
+	access.NoticeMerger, access.NoticeMergerDone, access.NoticeAdminAsked, access.NoticeAdminMade,
+}
+
 // ErrandDetail is what ErrandWhat leaves out.
 func ErrandDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string {
 	if detail := dangerDetail(v, dir, e); detail != "" {
@@ -119,7 +126,7 @@ func ErrandDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string
 		detail = words.Reason(v.Ctx, e.Reason)
 	case e.Kind == waits.IsDue, e.Kind == waits.MonthToSign, strings.HasPrefix(e.Kind, "section "):
 		detail = ""
-	case e.Kind == waits.ToKnow+access.NoticeWebhook:
+	case slices.Contains(noticesOfThings, strings.TrimPrefix(e.Kind, waits.ToKnow)):
 		detail = e.Words
 	case strings.HasPrefix(e.Kind, waits.ToKnow) && e.Words != "":
 		detail = v.T("today.by", "who", e.Words)
