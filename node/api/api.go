@@ -60,6 +60,8 @@ func (a *API) build() *API {
 func (a *API) humaConfig() huma.Config {
 	c := huma.DefaultConfig("SERASI", a.cfg.Version)
 	c.Info.Description = "One node of SERASI: the cases of one balai, their handoffs to others, and the ledger all balai share."
+	c.Info.License = &huma.License{Name: "Apache-2.0", Identifier: "Apache-2.0"}
+	c.Servers = []*huma.Server{{URL: "/", Description: "The node that serves this document"}}
 	c.CreateHooks = nil // no $schema in what we answer
 	c.OpenAPIPath, c.DocsPath, c.SchemasPath = "", "", ""
 	c.RejectUnknownQueryParameters = true
@@ -140,7 +142,7 @@ func (a *API) writeSpec() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write the OpenAPI document: %w", err)
 	}
-	return addCodes(spec)
+	return completeDocument(spec)
 }
 
 func (a *API) serveSpec(w http.ResponseWriter, r *http.Request) {

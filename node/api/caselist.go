@@ -19,6 +19,8 @@ type caseCountQuery struct {
 type caseExportInput struct {
 	Filter string            `json:"filter,omitempty" maxLength:"1500"`
 	Cases  []casework.CaseID `json:"cases,omitempty" maxItems:"10000" doc:"Only these of the matches"`
+
+	PeopleOnly bool `json:"peopleOnly,omitempty" doc:"Leave out services and form answers"`
 }
 
 // CaseListCalls returns the calls that filter, count and export cases.
@@ -52,7 +54,11 @@ func CaseListCalls(lists *caselist.Service) Calls {
 				if err != nil {
 					return download{}, err
 				}
-				return sendFile(lists.Export(c, c.by, q, in.Cases, c.lang))
+				contents := caselist.WithServicesAndAnswers
+				if in.PeopleOnly {
+					contents = caselist.PeopleOnly
+				}
+				return sendFile(lists.Export(c, c.by, q, in.Cases, contents, c.lang))
 			}))
 		r.get("/saved-lists", "listSavedLists", casework.Find).does("Your saved lists, then those of the balai",
 			noInput(func(c call) (casework.Page[caselist.SavedList], error) { return onePage(lists.Saved(c, c.by)) }))

@@ -2,9 +2,6 @@ package api
 
 import (
 	"cmp"
-	_ "embed"
-	"encoding/json"
-	"fmt"
 	"path"
 	"reflect"
 	"strings"
@@ -106,45 +103,4 @@ func schemaName(t reflect.Type, hint string) (name string) {
 		name += strings.ToUpper(part[:1]) + part[1:]
 	}
 	return cmp.Or(publishedNames[name], name)
-}
-
-// codesFile lists the codes that a field of a body takes, by published schema name and field. A test of package
-// node keeps the file true: it sends wrong codes to a running node and reads the refusals.
-//
-//go:embed codes.json
-var codesFile []byte
-
-// addCodes writes the codes into the OpenAPI document only. The use cases check them, and report all faults at once.
-func addCodes(spec []byte) ([]byte, error) {
-	var codes map[string][]string
-	if err := json.Unmarshal(codesFile, &codes); err != nil {
-		return nil, fmt.Errorf("read the codes of the OpenAPI document: %w", err)
-	}
-	var document map[string]any
-	if err := json.Unmarshal(spec, &document); err != nil {
-		return nil, fmt.Errorf("read the OpenAPI document: %w", err)
-	}
-	for at, list := range codes {
-		schema, field, _ := strings.Cut(at, ".")
-		p, ok := within(document, "components", "schemas", schema, "properties", field)
-		if !ok {
-			continue // a test reports this; callers still get the other codes
-		}
-		if items, many := within(p, "items"); many {
-			p = items
-		}
-		p["enum"] = list
-	}
-	return json.Marshal(document)
-}
-
-func within(from map[string]any, path ...string) (map[string]any, bool) {
-	for _, name := range path {
-		next, ok := from[name].(map[string]any)
-		if !ok {
-			return nil, false
-		}
-		from = next
-	}
-	return from, true
 }

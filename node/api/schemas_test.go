@@ -2,6 +2,8 @@ package api_test
 
 import (
 	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -28,5 +30,21 @@ func TestDumpDocument(t *testing.T) {
 		if err := os.WriteFile(file, document.Body.Bytes(), 0o600); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+func TestRedoclyFindsNoErrorInTheDocument(t *testing.T) {
+	redocly, err := exec.LookPath("redocly")
+	if err != nil {
+		t.Skip("not tried, for want of redocly (npm ci in .ci/js): the lint of the OpenAPI document")
+	}
+	file := filepath.Join(t.TempDir(), "openapi.json")
+	if err := os.WriteFile(file, newWorld(t).do("", "GET", base+"/openapi.json", "").want(200).Body.Bytes(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	lint := exec.CommandContext(t.Context(), redocly, "lint", "--extends", "recommended", "--format", "summary", file)
+	lint.Env = append(os.Environ(), "REDOCLY_TELEMETRY=off", "REDOCLY_SUPPRESS_UPDATE_NOTICE=true")
+	if said, err := lint.CombinedOutput(); err != nil {
+		t.Errorf("%v:\n%s", err, said)
 	}
 }

@@ -993,8 +993,9 @@ type CaseCount struct {
 
 // CaseExportInput is the schema CaseExportInput of the OpenAPI document.
 type CaseExportInput struct {
-	Cases  []string `json:"cases,omitempty"` // Only these of the matches
-	Filter string   `json:"filter,omitempty"`
+	Cases      []string `json:"cases,omitempty"` // Only these of the matches
+	Filter     string   `json:"filter,omitempty"`
+	PeopleOnly bool     `json:"peopleOnly,omitempty"` // Leave out services and form answers
 }
 
 // CaseForms is the schema CaseForms of the OpenAPI document.

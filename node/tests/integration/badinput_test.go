@@ -25,6 +25,10 @@ type document struct {
 
 type operation struct {
 	OperationID string
+	Parameters  []struct {
+		Name, In string
+		Schema   *schema
+	}
 	RequestBody struct {
 		Content map[string]struct{ Schema *schema }
 	}
@@ -38,6 +42,7 @@ type schema struct {
 	Properties map[string]*schema
 	Required   []string
 	ReadOnly   bool
+	Enum       []any
 }
 
 // body is the schema of what an operation takes as JSON, or nil.
@@ -145,6 +150,18 @@ func (w *sweep) operation(method, path string, s *schema) {
 	}
 }
 
+// idsOf fills in the parameters of a path. Those that it is not given name nothing.
+func idsOf(id casework.CaseID, handoff casework.HandoffID, act string) *strings.Replacer {
+	pairs := []string{
+		"/cases/{id}", "/cases/" + string(id), "/assisted/{id}", "/assisted/" + string(id), "/handoffs/{id}", "/handoffs/" + string(handoff),
+		"/members/{id}", "/members/MGL", "{month}", "2026-01", "{act}", act,
+	}
+	for _, name := range []string{"id", "row", "import", "task", "glass", "request", "erasure", "incident", "user", "command"} {
+		pairs = append(pairs, "{"+name+"}", strings.Repeat("0", 32))
+	}
+	return strings.NewReplacer(pairs...)
+}
+
 // tally is what a node holds, in numbers, and its ledger.
 func tally(b *nodetest.Balai) string {
 	var users, tokens struct{ Items []json.RawMessage }
@@ -176,12 +193,7 @@ func testBadInputChangesNothing(t *testing.T) {
 	c.WaitFor("the offer to be delivered", func() bool { return !srk.Handoff(h.ID).Ticks.Delivered.IsZero() })
 	var d document
 	nodetest.ReadOpenAPI(srk, &d)
-	w := &sweep{t: t, at: srk, ids: strings.NewReplacer(
-		"/cases/{id}", "/cases/"+string(opened.ID), "/handoffs/{id}", "/handoffs/"+string(h.ID), "/members/{id}", "/members/MGL",
-		"/assisted/{id}", "/assisted/"+string(opened.ID),
-		"{id}", strings.Repeat("0", 32), "{row}", strings.Repeat("0", 32), "{month}", "2026-01", "{import}", strings.Repeat("0", 32), "{task}", strings.Repeat("0", 32), "{act}", "withdraw", "{glass}", strings.Repeat("0", 32),
-		"{request}", strings.Repeat("0", 32), "{erasure}", strings.Repeat("0", 32), "{incident}", strings.Repeat("0", 32), "{user}", strings.Repeat("0", 32), "{command}", strings.Repeat("0", 32),
-	)}
+	w := &sweep{t: t, at: srk, ids: idsOf(opened.ID, h.ID, "withdraw")}
 	before := tally(srk)
 	calls := 0
 	for _, path := range slices.Sorted(maps.Keys(d.Paths)) {
@@ -199,7 +211,6 @@ func testBadInputChangesNothing(t *testing.T) {
 	if after := tally(srk); after != before {
 		t.Errorf("bad input changed the node\nfrom %s\nto   %s", before, after)
 	}
-	w.codesAreDocumented(d)
 	// The control: the tally notices a change.
 	before = tally(srk)
 	srk.Must("worker", http.MethodPost, "/cases/"+string(opened.ID)+"/notes", map[string]any{"kind": "progress", "text": "baik"}, nil)

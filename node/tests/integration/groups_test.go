@@ -89,7 +89,7 @@ func TestAGroupIsOneTaskOneNumberAndOneCountOfBeds(t *testing.T) {
 		m.accept(id, made...)
 		m.wantFree(2)
 		m.ok(nil, m.to.As("head").AcknowledgeErrand(m.Context(), m.wantTasks(m.to, "head", "bed ahead 22")))
-		m.wantTasks(m.to, "head")
+		m.wantTasks(m.to, "head", "travels 22") // nobody leaves the list before the handover
 
 		m.wantTasks(m.from, "worker", "journey 22")
 		plan := stepFor(groupEscort, made...)
