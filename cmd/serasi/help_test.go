@@ -13,8 +13,13 @@ import (
 
 func helpOf(t *testing.T, args ...string) string {
 	t.Helper()
+	return outputOf(t, append(args, "--help")...)
+}
+
+func outputOf(t *testing.T, args ...string) string {
+	t.Helper()
 	var out, said bytes.Buffer
-	if code := run(t.Context(), append(args, "--help"), strings.NewReader(""), &out, &said); code != exit.OK {
+	if code := run(t.Context(), args, strings.NewReader(""), &out, &said); code != exit.OK {
 		t.Fatalf("%v: exit code %d: %s", args, code, &said)
 	}
 	return out.String()
@@ -38,7 +43,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 		"id": {"case": "Penanganan kasus:", "run": "Menjalankan server:", "invite": "Federasi:", "restore": "Gangguan dan pemulihan:"},
 		"en": {"case": "Casework:", "run": "Running a node:", "invite": "The federation:", "restore": "Disasters and recovery:"},
 	} {
-		under := headingsOfVerbs(helpOf(t, "--lang", lang))
+		under := headingsOfVerbs(outputOf(t, "--lang", lang, "help"))
 		for verb, want := range examples {
 			if under[verb] != want {
 				t.Errorf("%s: %s stands under %q, want %q", lang, verb, under[verb], want)
@@ -62,7 +67,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 func TestHelpOpensWithTheOperatorsCommands(t *testing.T) {
 	want := []string{"demo", "setup", "doctor", "watch", "backup", "invite", "upgrade"}
 	for lang, usage := range map[string]string{"id": "Pemakaian:", "en": "Usage:"} {
-		intro, rest, _ := strings.Cut(helpOf(t, "--lang", lang), usage)
+		intro, rest, _ := strings.Cut(outputOf(t, "--lang", lang, "help"), usage)
 		var got []string
 		for _, match := range regexp.MustCompile(`(?m)^  serasi (\S+)`).FindAllStringSubmatch(intro, -1) {
 			got = append(got, match[1])
@@ -76,15 +81,28 @@ func TestHelpOpensWithTheOperatorsCommands(t *testing.T) {
 	}
 }
 
+func TestTheFirstHelpFitsOneScreen(t *testing.T) {
+	const screenLines = 40
+	for _, lang := range []string{"id", "en"} {
+		for _, help := range []string{helpOf(t, "--lang", lang), outputOf(t, "--lang", lang)} {
+			leadsOn := strings.Contains(help, "serasi doctor") && strings.Contains(help, `"serasi help"`)
+			if strings.Count(help, "\n") > screenLines || !leadsOn {
+				t.Errorf("%s: the help is too long, or does not lead on:\n%s", lang, help)
+			}
+		}
+	}
+}
+
 // The translation replaces cobra's own words, so it would end in silence if cobra changed them.
 func TestHelpIsIndonesianThroughout(t *testing.T) {
-	var id, en string
+	id, en := outputOf(t, "--lang", "id", "help"), outputOf(t, "--lang", "en", "help")
 	for _, verb := range [][]string{nil, {"case"}, {"doctor"}} {
 		id += helpOf(t, append(verb, "--lang", "id")...)
 		en += helpOf(t, append(verb, "--lang", "en")...)
 	}
 	for _, words := range []string{
 		"Usage:", "Aliases:", "Available Commands:", "Global Flags:", "\nFlags:", "[command]", "[flags]", "more information",
+		"list all commands",
 		"Help about", "autocompletion", "help for", "(default ",
 	} {
 		if strings.Contains(id, words) || !strings.Contains(en, words) {

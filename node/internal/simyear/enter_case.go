@@ -121,7 +121,7 @@ func (f *caseFile) addConsent(ctx context.Context, day truth.Day) error {
 }
 
 func (f *caseFile) giveBed(ctx context.Context, from truth.Day) error {
-	return errOf(f.worker().Admit(ctx, f.id, client.Admission{Bed: f.office.beds[f.Person.Sex][f.Bed], From: from.String()}))
+	return errOf(f.worker().Admit(ctx, f.id, client.Admission{Bed: f.office.beds[f.Ward][f.Bed], From: from.String()}))
 }
 
 func (f *caseFile) addMembers(ctx context.Context) error {

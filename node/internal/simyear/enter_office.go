@@ -14,7 +14,7 @@ import (
 type office struct {
 	Office
 	balai *truth.Balai
-	beds  map[string][]string // ids, by sex and number
+	beds  map[string][]string // ids, by ward and number
 }
 
 func (o *office) head() *client.Client       { return o.As(o.Head) }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
-	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +18,15 @@ const bedsPerHouse, bedsPerRoom = 24, 4
 
 // moveIn is the first day of a balai: houses, desks and partners, then the register of clients.
 func (c *Clerk) moveIn(ctx context.Context, o *office) error {
-	if err := errors.Join(o.addHouses(ctx, "L"), o.addHouses(ctx, "P"), o.addDesks(ctx), o.addPartners(ctx)); err != nil {
+	for _, ward := range slices.Sorted(maps.Keys(wardNames)) {
+		if err := o.addHouses(ctx, ward); err != nil {
+			return err
+		}
+	}
+	if err := o.addDesks(ctx); err != nil {
+		return err
+	}
+	if err := o.addPartners(ctx); err != nil {
 		return err
 	}
 	listed := slices.DeleteFunc(slices.Clone(o.balai.Episodes), func(e *truth.Episode) bool { return e.Arrival != truth.InRegister })
@@ -90,7 +98,7 @@ func (o *office) register(listed []*truth.Episode, today truth.Day) [][]string {
 		var house, left, why string
 		p := e.Person
 		if e.Resident {
-			house = houseName(p.Sex, e.Bed)
+			house = houseName(e.Ward, e.Bed)
 		}
 		if e.Left < today {
 			left, why = date(e.Left), string(e.Exit)
@@ -120,7 +128,7 @@ func (o *office) carelessRegister(listed []*truth.Episode, year *Year) [][]strin
 		var house, why, risk string
 		p, left := e.Person, []string{"", "masih", date(year.First + 200)}[i%3]
 		if e.Resident {
-			house = houseName(p.Sex, e.Bed)
+			house = houseName(e.Ward, e.Bed)
 		}
 		if e.Left < year.First {
 			left, why = date(e.Left), string(e.Exit)
@@ -136,22 +144,25 @@ func (o *office) carelessRegister(listed []*truth.Episode, year *Year) [][]strin
 	return rows
 }
 
-func houseName(sex string, bed int) string {
-	return fmt.Sprintf("Wisma %s %d", map[string]string{"L": "Merapi", "P": "Kenanga"}[sex], 1+bed/bedsPerHouse)
+// wardNames has men, women, boys and girls, who each have dormitories of their own. A code begins with the sex.
+var wardNames = map[string]string{"L": "Merapi", "P": "Kenanga", "LA": "Merbabu", "PA": "Mawar"}
+
+func houseName(ward string, bed int) string {
+	return fmt.Sprintf("Wisma %s %d", wardNames[ward], 1+bed/bedsPerHouse)
 }
 
-func (o *office) addHouses(ctx context.Context, sex string) error {
-	for first := 0; first < o.balai.Beds[sex]; first += bedsPerHouse {
-		plan := client.HousePlan{Name: houseName(sex, first), Sex: sex}
-		for i := range min(bedsPerHouse, o.balai.Beds[sex]-first) {
-			plan.Beds = append(plan.Beds, client.Bed{Room: strconv.Itoa(1 + i/bedsPerRoom), Name: fmt.Sprintf("%s%03d", sex, first+i+1)})
+func (o *office) addHouses(ctx context.Context, ward string) error {
+	for first := 0; first < o.balai.Beds[ward]; first += bedsPerHouse {
+		plan := client.HousePlan{Name: houseName(ward, first), Sex: ward[:1]}
+		for i := range min(bedsPerHouse, o.balai.Beds[ward]-first) {
+			plan.Beds = append(plan.Beds, client.Bed{Room: strconv.Itoa(1 + i/bedsPerRoom), Name: fmt.Sprintf("%s%03d", ward, first+i+1)})
 		}
 		house, err := o.head().AddHouse(ctx, plan)
 		if err != nil {
 			return fmt.Errorf("add a house: %w", err)
 		}
 		for _, bed := range house.Beds {
-			o.beds[sex] = append(o.beds[sex], bed.ID)
+			o.beds[ward] = append(o.beds[ward], bed.ID)
 		}
 	}
 	return nil

@@ -99,7 +99,7 @@ func Generate(seed uint64, period truth.Period, sizes ...Size) *Year {
 		if b.Careless {
 			g.addCarelessScenarios(b)
 		}
-		assignBeds(b)
+		assignBeds(b, g.First)
 	}
 	return g.Year
 }
@@ -108,8 +108,8 @@ func (g *generator) anyDay() truth.Day { return g.between(g.First, g.Last) }
 
 // assignBeds gives the balai as many beds as its residents need. A bed stays empty until staff have surely entered the
 // departure of the last person in it.
-func assignBeds(b *truth.Balai) {
-	const spare = 2
+func assignBeds(b *truth.Balai, first truth.Day) {
+	const spare = 1
 	freeFrom := map[string][]truth.Day{}
 	episodes := slices.Clone(b.Episodes)
 	slices.SortStableFunc(episodes, func(x, y *truth.Episode) int { return cmp.Compare(x.Admitted, y.Admitted) })
@@ -117,15 +117,21 @@ func assignBeds(b *truth.Balai) {
 		if !e.Resident {
 			continue
 		}
-		sex := e.Person.Sex
-		e.Bed = slices.IndexFunc(freeFrom[sex], func(d truth.Day) bool { return d <= e.Admitted })
-		if e.Bed < 0 {
-			e.Bed = len(freeFrom[sex])
-			freeFrom[sex] = append(freeFrom[sex], 0)
+		e.Ward = e.Person.Sex
+		if e.Person.AgeOn(max(e.Admitted, first)) < 18 {
+			e.Ward += "A"
 		}
-		freeFrom[sex][e.Bed] = e.Left + maxDelay + 1
+		e.Bed = slices.IndexFunc(freeFrom[e.Ward], func(d truth.Day) bool { return d <= e.Admitted })
+		if e.Bed < 0 {
+			e.Bed = len(freeFrom[e.Ward])
+			freeFrom[e.Ward] = append(freeFrom[e.Ward], 0)
+		}
+		freeFrom[e.Ward][e.Bed] = e.Left + maxDelay + 1
 	}
-	b.Beds = map[string]int{"L": len(freeFrom["L"]) + spare, "P": len(freeFrom["P"]) + spare}
+	b.Beds = map[string]int{}
+	for ward := range wardNames {
+		b.Beds[ward] = len(freeFrom[ward]) + spare
+	}
 }
 
 type random struct{ *rand.Rand }

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// The help opens with the few commands that an operator needs, before the full list.
+// The help opens with the few commands that an operator needs. Only serasi help goes on with the full list.
 const (
 	introID = `SERASI menjalankan server sebuah balai dan semua alatnya.
 
@@ -32,6 +32,17 @@ Start here:
   serasi upgrade   Install a new release`
 )
 
+// briefUsage is for serasi --help and a bare serasi. When the command help asks, the root is not the one that was called.
+const briefUsage = `Usage:
+  serasi [command]
+
+Flags:
+{{.LocalFlags.FlagUsages | trimTrailingWhitespaces}}
+
+Use "serasi help" to list all commands.
+Use "serasi [command] --help" for more information about a command.
+`
+
 // usageTemplates are cobra's form of the help, in both languages. They are made once,
 // because cobra keeps the functions of all templates in one map.
 var usageTemplates = sync.OnceValues(func() (id, en string) {
@@ -45,7 +56,8 @@ var usageTemplates = sync.OnceValues(func() (id, en string) {
 		" (default ", " (bawaan ",
 		" [flags]", " [opsi]",
 	).Replace)
-	en = strings.ReplaceAll(new(cobra.Command).UsageTemplate(), "FlagUsages |", "FlagUsages | bareSwitches |")
+	en = "{{if and (not .HasParent) .CalledAs}}" + briefUsage + "{{else}}" + new(cobra.Command).UsageTemplate() + "{{end}}"
+	en = strings.ReplaceAll(en, "FlagUsages |", "FlagUsages | bareSwitches |")
 	id = strings.NewReplacer(
 		"Usage:", "Pemakaian:",
 		"Aliases:", "Nama lain:",
@@ -55,6 +67,7 @@ var usageTemplates = sync.OnceValues(func() (id, en string) {
 		"Flags:", "Opsi:",
 		"[command]", "[perintah]",
 		`Use "`, `Ketik "`,
+		"to list all commands", "untuk melihat semua perintah",
 		"for more information about a command", "untuk keterangan tentang sebuah perintah",
 		"{{.UseLine}}", "{{.UseLine | inIndonesian}}",
 		"{{.Short}}", "{{.Short | inIndonesian}}",

@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
@@ -14,8 +13,8 @@ func (d *Cluster) beginOwnPart(ctx context.Context, role, user string) error {
 	switch role {
 	case "psikolog":
 		return d.askPsychologist(ctx, user)
-	case "perawat":
-		return errors.Join(d.listMedicines(ctx), d.listHouseMedicines(ctx), d.joinHouse(ctx, role, user))
+	case nurse:
+		return d.hireNurse(ctx, user)
 	case "pengasuh":
 		return d.joinHouse(ctx, role, user)
 	case "terapis":
@@ -30,22 +29,6 @@ func (d *Cluster) askPsychologist(ctx context.Context, user string) error {
 	if err == nil {
 		question := "Arif tidak mau ke sekolah sejak sering digendong. Apakah PM perlu konseling?"
 		_, err = lead.AskForSection(ctx, id, sheet.ID, client.NewSectionRequest{Section: "psikologis", To: user, Question: question})
-	}
-	return err
-}
-
-// listMedicines has one dose due now, whenever the demo is started.
-func (d *Cluster) listMedicines(ctx context.Context) error {
-	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases["srk-bambang"]
-	_, err := lead.SetAllergies(ctx, id, 0, client.AllergyInput{To: "Amoksisilin"})
-	for _, m := range []client.NewPrescription{
-		{Name: "Baklofen 10 mg", Dose: "1 tablet, sesudah makan", Times: []string{d.now().In(format.WIB).Format("15") + ":00"}},
-		{Name: "Kalsium laktat 500 mg", Dose: "1 tablet", Times: []string{"07:00", "19:00"}},
-		{Name: "Parasetamol 500 mg", Dose: "1 tablet"},
-	} {
-		m.Prescriber = "dr. Laksmi, RSUD"
-		_, failed := lead.AddMedicine(ctx, id, m)
-		err = errors.Join(err, failed)
 	}
 	return err
 }

@@ -25,7 +25,7 @@ var demoVisitors = []struct {
 	{"Sugeng", "D", "Atap rumah bocor, lantai masih tanah.", "waiting", 56},
 }
 
-// queueRound is how often a running demo calls fillQueue.
+// queueRound is how often a running demo calls keepUp.
 const queueRound = 5 * time.Minute
 
 // fillQueue gives the first balai a queue once a day, and later keeps that queue from becoming overdue.

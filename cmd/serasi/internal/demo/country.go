@@ -15,21 +15,6 @@ import (
 // MinistryLogin is the role, and the login at the first balai.
 const MinistryLogin = "kementerian"
 
-var countryTour = demoTour{[2]string{"Seluruh Indonesia dalam satu halaman", "The whole country on one page"}, []tourStep{
-	{"SRK kepala /laporan", [2]string{"Jadilah kepala di Surakarta", "Be the head at Surakarta"}, [2]string{
-		"Bulan lalu masih menunggu. Buka bulan itu dan tekan {report.sign.go}. Di {national.own.go} terlihat apa yang disembunyikan.",
-		"Last month still waits. Open it and press {report.sign.go}. {national.own.go} shows what was hidden.",
-	}},
-	{"GWA kepala /nasional", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
-		"Surakarta sudah ikut dijumlah, tanpa satu kasus pun keluar dari sana. Lihat siapa yang masih ada di {national.gaps}.",
-		"Surakarta is in the sums already, and not one case has left it. See who is still under {national.gaps}.",
-	}},
-	{"SRK " + MinistryLogin + " /nasional", [2]string{"Jadilah kementerian", "Be the ministry"}, [2]string{
-		"Angkanya sama di balai mana pun, dan hanya ini yang dapat dibaca kementerian. Tekan {report.xlsx}.",
-		"The sums are the same at any balai, and they are all that it can read. Press {report.xlsx}.",
-	}},
-}}
-
 // An InventedBalai makes the tables of one balai, month after month.
 type InventedBalai struct {
 	name, Region string

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode"
 
@@ -42,7 +43,11 @@ type Cluster struct {
 	day        time.Time                 // the date on the nodes' clocks; today if zero
 	withYear   bool                      // the first balai is founded with a simulated year
 	gateway    string                    // URL to which the nodes send alerts; none if empty
+	isDemo     bool                      // and no benchmark: the pages say that all is invented
 	State      *State
+
+	progress    atomic.Pointer[progress] // for the start page
+	pastPercent atomic.Int32             // of the first balai's past that is entered
 
 	mu        sync.Mutex // guards children
 	Processes map[string]*Process
@@ -101,6 +106,7 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		program:   w.Program,
 		day:       w.Day,
 		withYear:  w.Year,
+		isDemo:    true,
 		Env:       relaxedGC(),
 		Processes: map[string]*Process{},
 	}
@@ -140,6 +146,28 @@ func relaxedGC() []string {
 
 // perform is the demo from the first node's start to the last one's end.
 func (d *Cluster) perform(ctx context.Context, w Options) error {
+	d.reach(begun)
+	if w.Once && !w.Keep {
+		return d.playAll(ctx, w)
+	}
+	address, stop, err := d.openLobby()
+	if err != nil {
+		return err
+	}
+	defer stop()
+	address = d.Paint(terminal.Bold, address)
+	d.Tell(d.T("Halaman awal sudah terbuka, dan menunjukkan cerita yang siap: %s", "The start page is open, and shows which stories are ready: %s"),
+		address)
+	if err := d.playAll(ctx, w); err != nil {
+		return err
+	}
+	d.Tell("")
+	d.Tell(d.T("Masuk dengan satu klik, dan ikuti ceritanya. Mulai di %s", "Sign in by a click, and follow the stories. Start at %s"), address)
+	return d.stay(ctx)
+}
+
+// playAll returns when all is entered and checked.
+func (d *Cluster) playAll(ctx context.Context, w Options) error {
 	if err := d.bringUp(ctx); err != nil {
 		return err
 	}
@@ -149,6 +177,7 @@ func (d *Cluster) perform(ctx context.Context, w Options) error {
 	if err := d.playApps(ctx); err != nil {
 		return err
 	}
+	d.reach(fiveBalai)
 	if err := d.tellStories(ctx, w); err != nil {
 		return err
 	}
@@ -156,30 +185,17 @@ func (d *Cluster) perform(ctx context.Context, w Options) error {
 		return err
 	}
 	d.showTheCountry(ctx)
-	return d.welcome(ctx, w)
-}
-
-// welcome ends the output with where to click and how to stop. The start page says the rest.
-func (d *Cluster) welcome(ctx context.Context, w Options) error {
 	relayed, err := d.RelayedMembers(ctx)
 	if err != nil {
 		return err
 	}
+	d.reach(checked, relayed...)
 	d.Tell("")
 	d.Tell(d.T("Lima balai bekerja setelah %.1f detik.", "Five balai are at work after %.1f seconds."), time.Since(d.began).Seconds())
 	if w.Once {
-		if err := d.listNodes(relayed); err != nil || !w.Keep {
-			return err
-		}
+		return d.listNodes(relayed)
 	}
-	address, stop, err := d.openLobby(relayed)
-	if err != nil {
-		return err
-	}
-	defer stop()
-	d.Tell("")
-	d.Tell(d.T("Masuk dengan satu klik, dan ikuti ceritanya. Mulai di %s", "Sign in by a click, and follow the stories. Start at %s"), d.Paint(terminal.Bold, address))
-	return d.stay(ctx)
+	return nil
 }
 
 // tellStories plays all three, one after another with --once. Else the first is
@@ -208,6 +224,7 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 		}
 		d.State.Ready = true
 		d.State.Year = d.withYear
+		d.State.Tours = toursVersion
 		if err := d.save(); err != nil {
 			return err
 		}
@@ -222,7 +239,15 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 	if err := errors.Join(d.OpenPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
 		return err
 	}
-	return d.fillQueue(ctx)
+	return d.keepUp(ctx)
+}
+
+// keepUp does the routine work of the invented staff, so that nothing looks neglected.
+func (d *Cluster) keepUp(ctx context.Context) error {
+	if err := d.fillQueue(ctx); err != nil {
+		return err
+	}
+	return d.runDormitories(ctx)
 }
 
 // listNodes prints the balai and their addresses, for scripts.
@@ -278,7 +303,7 @@ func (d *Cluster) stay(ctx context.Context) error {
 	for poll.Pause(ctx, 200*time.Millisecond) == nil {
 		if now := d.now().Truncate(queueRound); now.After(round) {
 			round = now
-			_ = d.fillQueue(ctx) // the user may have stopped that node; the next round tries again
+			_ = d.keepUp(ctx) // the user may have stopped that node; the next round tries again
 		}
 		for code, c := range d.Processes {
 			if c.ended() && !told[code] {

@@ -7,7 +7,6 @@ import (
 
 	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
-	"serasi/node/web/words"
 )
 
 // The people of the demo have always been written about up to today, on whatever
@@ -145,14 +144,14 @@ func TestChronicle(t *testing.T) {
 }
 
 func TestTheStoriesNameTextsOfThePages(t *testing.T) {
-	for _, tour := range (&Cluster{State: &State{Year: true}}).tours() {
+	for _, tour := range demoTours {
 		for _, step := range tour.Steps {
 			ids := onScreen.FindAllString(step.Do[0], -1)
 			if other := onScreen.FindAllString(step.Do[1], -1); strings.Join(ids, "") != strings.Join(other, "") {
 				t.Errorf("%s: the languages name %s and %s", step.As, ids, other)
 			}
 			for _, id := range ids {
-				if id = strings.Trim(id, "{}"); words.T(t.Context(), id) == id {
+				if strings.HasPrefix(id, "{"+pageText(t.Context(), id)) {
 					t.Errorf("%s: no page has the text %s", step.As, id)
 				}
 			}

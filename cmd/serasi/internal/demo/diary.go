@@ -70,9 +70,11 @@ func (d *Cluster) newDiaryPlayer(ctx context.Context) (*diaryPlayer, *diary, err
 	}
 	now := time.Now().In(format.WIB)
 	s := &diaryPlayer{Cluster: d, ctx: ctx, scenes: all.Scenes, people: map[string]invented{}, today: now, now: now}
+	d.mu.Lock()
 	for role, id := range d.State.Nodes[0].Users {
 		s.known.Store("@"+role, id)
 	}
+	d.mu.Unlock()
 	list, err := people()
 	for _, p := range list {
 		s.people[p.Key] = p
@@ -80,20 +82,19 @@ func (d *Cluster) newDiaryPlayer(ctx context.Context) (*diaryPlayer, *diary, err
 	return s, &all, err
 }
 
-// playPast plays the past of the first balai, which is alone then: moving the
-// clock of one among others would look like a fault.
-func (d *Cluster) playPast(ctx context.Context) error {
+// playPast plays the past of the first balai, and then gives it today's date. The year is nil without --year.
+func (d *Cluster) playPast(ctx context.Context) (*pastYear, error) {
 	s, all, err := d.newDiaryPlayer(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	first := d.State.Nodes[0]
 	year, err := d.beginYear(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := s.setUp(first); err != nil {
-		return err
+		return nil, err
 	}
 	for _, page := range all.Days {
 		if s.now = s.today; page.Day < 0 {
@@ -101,37 +102,30 @@ func (d *Cluster) playPast(ctx context.Context) error {
 			s.now = time.Date(day.Year(), day.Month(), day.Day(), 17, 0, 0, 0, format.WIB)
 		}
 		if err := year.workUntil(ctx, s.now); err != nil {
-			return err
+			return nil, err
 		}
-		if err := moveClock(first.clock, time.Until(s.now)); err != nil {
-			return err
-		}
-		if err := d.confirmTime(ctx, first); err != nil {
-			return err
+		if err := d.setPastClock(s.now); err != nil {
+			return nil, err
 		}
 		if err := s.play(page.Threads); err != nil {
-			return fmt.Errorf("day %d: %w", page.Day, err)
+			return nil, fmt.Errorf("day %d: %w", page.Day, err)
 		}
 	}
+	d.stateMu.Lock()
+	defer d.stateMu.Unlock()
 	for key := range s.people {
 		if id, there := s.known.Load(key); there {
 			d.State.Cases[key] = id.(string)
 		}
 	}
-	if err := os.Remove(first.clock); err != nil {
-		return err
-	}
-	return errors.Join(d.confirmTime(ctx, first), year.signReports(ctx))
+	return year, os.Remove(first.clock)
 }
 
-// confirmTime tells a node that is alone that the days it has skipped did pass.
-func (d *Cluster) confirmTime(ctx context.Context, n *Node) error {
-	c := d.As(n.Code, Admin)
-	t, err := c.LedgerTime(ctx)
-	if err == nil && t.LeapSeconds > 0 {
-		_, err = c.ConfirmTime(ctx, client.ConfirmTimeInput{Now: t.Clock})
-	}
-	return err
+// setPastClock sets the clock of the first balai, and tells the start page how much of its past is entered.
+func (d *Cluster) setPastClock(now time.Time) error {
+	left := time.Until(now)
+	d.pastPercent.Store(100 - int32(100*left.Hours()/d.foundingOffset().Hours()))
+	return moveClock(d.State.Nodes[0].clock, left)
 }
 
 // moveClock makes a node with such a file read the time of another day.

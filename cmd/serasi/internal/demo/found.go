@@ -11,6 +11,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/files"
 	"serasi/cmd/serasi/internal/nodeconfig"
@@ -20,8 +22,11 @@ import (
 	"serasi/node/settings"
 )
 
-// found makes the federation: the first balai founds it, the others are invited,
-// ask, and are approved by two of three officers, as it is done in the field.
+// founder and its neighbour come up first, because the first stories are played there.
+const founder, neighbour = "MGL", "GWA"
+
+// found makes the federation: one balai founds it, the others are invited, ask, and are approved by two of
+// three officers, as it is done in the field. The big balai plays its past meanwhile, and is approved last.
 func (d *Cluster) found(ctx context.Context) (err error) {
 	d.Tell(d.T("Menyiapkan lima balai di %s …", "Setting five balai up in %s …"), d.typed)
 	officers, kept, err := d.NewOfficers()
@@ -29,43 +34,36 @@ func (d *Cluster) found(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, kept()) }()
-	first := d.State.Nodes[0]
-	cfg, err := d.Prepare(first)
+	host, big := d.Node(founder), d.State.Nodes[0]
+	if err := d.foundAt(ctx, host, officers); err != nil {
+		return fmt.Errorf("%s: %w", host.Code, err)
+	}
+	big.clock = d.clockOf(big.Code)
+	if err := moveClock(big.clock, d.foundingOffset()); err != nil {
+		return err
+	}
+	request, err := d.AskToJoin(ctx, host, big)
 	if err != nil {
+		return fmt.Errorf("%s: %w", big.Code, err)
+	}
+	var year *pastYear
+	both, untilOneFails := errgroup.WithContext(ctx)
+	both.Go(func() error { return d.openSmallBalai(untilOneFails, host, officers[:2]) })
+	both.Go(func() (err error) {
+		year, err = d.liveThePast(untilOneFails, big, request)
+		return err
+	})
+	if err := both.Wait(); err != nil {
 		return err
 	}
-	first.clock = d.clockOf(first.Code)
-	if err := moveClock(first.clock, d.foundingOffset()); err != nil {
+	if err := d.approveAll(ctx, host, big, request, officers[:2]); err != nil {
+		return fmt.Errorf("%s: %w", big.Code, err)
+	}
+	if err := d.settle(ctx); err != nil {
 		return err
 	}
-	cfg.Clock = first.clock
-	founding := node.Founding{Code: first.Code, Zone: first.Zone, K: 2, Seats: 5}
-	for _, o := range officers {
-		founding.Officers = append(founding.Officers, o.Public())
-	}
-	made, err := node.Init(ctx, cfg, founding)
-	if err != nil {
-		return err
-	}
-	d.scene(first.Code, Admin, d.T("mendirikan federasi %.8s", "founds the federation %.8s"), made.Federation)
-	if err := d.StartWithAdmin(ctx, first, made); err != nil {
-		return err
-	}
-	if err := d.CreateAllAccounts(ctx, first); err != nil {
-		return err
-	}
-	if err := d.nameBalai(ctx, first); err != nil {
-		return err
-	}
-	if err := d.playPast(ctx); err != nil {
-		return fmt.Errorf("%s: %w", first.Code, err)
-	}
-	if err := errors.Join(d.hireProfessions(ctx), d.showDanger(ctx), d.reportTheCountry(ctx), d.rotateAndBackUp(ctx, first)); err != nil {
-		return fmt.Errorf("%s: %w", first.Code, err)
-	}
-	d.scene(first.Code, Worker, "%s", d.T("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))
-	if err := d.admitAll(ctx, officers[:2]); err != nil {
-		return err
+	if err := d.finishBigBalai(ctx, big, year); err != nil {
+		return fmt.Errorf("%s: %w", big.Code, err)
 	}
 	if err := errors.Join(d.keepEachOther(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
 		return err
@@ -76,14 +74,77 @@ func (d *Cluster) found(ctx context.Context) (err error) {
 	return d.confirmTestMessages(ctx)
 }
 
-// rotateAndBackUp does for a node what its IT officer did in the weeks that the node
-// remembers: a new sealing key, and a backup for a key of its own.
-func (d *Cluster) rotateAndBackUp(ctx context.Context, n *Node) error {
-	c := d.As(n.Code, Admin)
-	if _, err := c.RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil {
+func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []node.OfficerKey) error {
+	cfg, err := d.Prepare(n)
+	if err != nil {
 		return err
 	}
-	return d.backUp(ctx, n)
+	founding := node.Founding{Code: n.Code, Zone: n.Zone, K: 2, Seats: 5}
+	for _, o := range officers {
+		founding.Officers = append(founding.Officers, o.Public())
+	}
+	made, err := node.Init(ctx, cfg, founding)
+	if err != nil {
+		return err
+	}
+	d.scene(n.Code, Admin, d.T("mendirikan federasi %.8s", "founds the federation %.8s"), made.Federation)
+	return d.StartWithAdmin(ctx, n, made)
+}
+
+// liveThePast starts a balai that is not yet a member, with its clock set back. Among members that would look like a fault.
+func (d *Cluster) liveThePast(ctx context.Context, n *Node, request node.Made) (*pastYear, error) {
+	if err := d.StartWithAdmin(ctx, n, request); err != nil {
+		return nil, err
+	}
+	if err := d.CreateAllAccounts(ctx, n); err != nil {
+		return nil, err
+	}
+	if err := d.nameBalai(ctx, n); err != nil {
+		return nil, err
+	}
+	year, err := d.playPast(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", n.Code, err)
+	}
+	d.scene(n.Code, Worker, "%s",
+		d.T("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))
+	return year, nil
+}
+
+// finishBigBalai enters what is of today, or needs a member.
+func (d *Cluster) finishBigBalai(ctx context.Context, n *Node, year *pastYear) error {
+	if err := d.renewKeys(ctx, n); err != nil {
+		return err
+	}
+	if err := year.signReports(ctx); err != nil {
+		return err
+	}
+	if err := d.hireProfessions(ctx); err != nil {
+		return err
+	}
+	return poll.InParallel([]func(context.Context) error{
+		d.showDanger, d.reportTheCountry,
+		func(ctx context.Context) error { return d.backUp(ctx, n) },
+		func(ctx context.Context) error { return d.furnish(ctx, n) },
+	}, func(do func(context.Context) error) error { return do(ctx) })
+}
+
+// renewKeys replaces the keys that have grown old in the node's past. With an old TLS key it would restart in the middle of a story.
+func (d *Cluster) renewKeys(ctx context.Context, n *Node) error {
+	if _, err := d.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil || !d.withYear {
+		return err
+	}
+	if _, err := d.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "tls"}); err != nil {
+		return fmt.Errorf("replace the TLS key: %w", err)
+	}
+	KeptConnections.CloseIdleConnections()
+	if err := d.Processes[n.Code].Stop(); err != nil {
+		return err
+	}
+	if err := d.Start(ctx, n); err != nil {
+		return err
+	}
+	return d.settle(ctx)
 }
 
 // backUp leaves a backup and its recovery key beside the folder of a node. From then on other balai keep it.
@@ -144,35 +205,53 @@ func (d *Cluster) withSecondPerson(ctx context.Context, n *Node, do func() error
 	return do()
 }
 
-// admitAll takes the other balai in, one after another, and lets each begin its
-// work while the next one joins.
-func (d *Cluster) admitAll(ctx context.Context, officers []node.OfficerKey) error {
-	first := d.State.Nodes[0]
+// openSmallBalai admits all but the big balai, and gives each its staff and people.
+func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []node.OfficerKey) error {
 	all, err := people()
 	if err != nil {
 		return err
 	}
-	works := make(chan error, len(d.State.Nodes))
-	go func() { works <- d.furnish(ctx, first) }()
-	begun := 1
-	for _, n := range d.State.Nodes[1:] {
-		if err = d.Admit(ctx, first, n, officers); err != nil {
-			err = fmt.Errorf("%s: %w", n.Code, err)
-			break
-		}
-		begun++
-		go func() {
-			err := d.CreateAllAccounts(ctx, n)
-			if err == nil {
-				err = errors.Join(d.furnish(ctx, n), d.loadAt(ctx, n, all))
+	open := func(code string) error {
+		n := d.Node(code)
+		if n != host {
+			if err := d.Admit(ctx, host, n, officers); err != nil {
+				return fmt.Errorf("%s: %w", code, err)
 			}
-			works <- err
-		}()
+		}
+		if err := d.CreateAllAccounts(ctx, n); err != nil {
+			return err
+		}
+		if err := d.furnish(ctx, n); err != nil {
+			return err
+		}
+		return d.loadAt(ctx, n, all)
 	}
-	for range begun {
-		err = errors.Join(err, <-works)
+	if err := poll.InParallel([]string{founder, neighbour}, open); err != nil {
+		return err
 	}
-	return err
+	if err := d.awaitEachOther(ctx, founder, neighbour); err != nil {
+		return err
+	}
+	d.reach(twoBalai)
+	if err := open("BTR"); err != nil {
+		return err
+	}
+	return open(behindRouter)
+}
+
+// awaitEachOther waits until balai can hand over, and each has the others in its directory.
+func (d *Cluster) awaitEachOther(ctx context.Context, codes ...string) error {
+	return poll.InParallel(codes, func(code string) error {
+		return poll.Until(ctx, code+": "+d.T("direktori", "the directory"), func() (bool, error) {
+			status, err := d.As(code, Admin).NodeStatus(ctx)
+			if err != nil || !status.Ready || !status.Indexed {
+				return false, err
+			}
+			listed, err := d.As(code, Head).Directory(ctx, client.DirectoryQuery{})
+			described := slices.DeleteFunc(listed.Items, func(b client.ListedBalai) bool { return len(b.Profile.Clusters) == 0 || !b.Connected })
+			return len(described) >= len(codes), err
+		})
+	})
 }
 
 // longAgo is before everything that the diary tells.
@@ -223,7 +302,9 @@ func (d *Cluster) Prepare(n *Node) (node.Config, error) {
 
 // StartWithAdmin starts a node and makes its first account with the console's code.
 func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made node.Made) error {
+	d.mu.Lock()
 	n.Tokens, n.Users = map[string]string{}, map[string]string{}
+	d.mu.Unlock()
 	if err := d.giveAPast(n); err != nil {
 		return err
 	}
@@ -264,6 +345,13 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.Offi
 	if err != nil {
 		return err
 	}
+	if err := d.approveAll(ctx, host, n, made, officers); err != nil {
+		return err
+	}
+	return d.StartWithAdmin(ctx, n, made)
+}
+
+func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made node.Made, officers []node.OfficerKey) error {
 	d.scene(n.Code, Admin,
 		d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
@@ -273,7 +361,7 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.Offi
 	}
 	d.scene(host.Code, d.T("admin pusat", "officers"),
 		d.T("dua dari tiga admin pusat menyetujui %s", "two of three officers approve %s"), n.Code)
-	return d.StartWithAdmin(ctx, n, made)
+	return nil
 }
 
 // AskToJoin invites a balai, and makes its folder.
@@ -288,6 +376,7 @@ func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (node.Made, erro
 	if err != nil {
 		return node.Made{}, err
 	}
+	cfg.Clock = n.clock
 	return node.Join(ctx, cfg, n.Zone, inv.Text)
 }
 

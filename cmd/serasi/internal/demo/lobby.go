@@ -11,12 +11,11 @@ import (
 	"net/netip"
 	"net/url"
 	"path/filepath"
-	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
-	"serasi/node/client"
 	"serasi/node/web/words"
 )
 
@@ -27,14 +26,13 @@ var lobbyHTML string
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
 type lobby struct {
 	*Cluster
-	host    string
-	books   words.Books
-	page    *template.Template
-	relayed []client.Member
+	host  string
+	books words.Books
+	page  *template.Template
 }
 
 // openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
-func (d *Cluster) openLobby(relayed []client.Member) (address string, stop func(), err error) {
+func (d *Cluster) openLobby() (address string, stop func(), err error) {
 	at := Loopback(0)
 	if staff, err := netip.ParseAddrPort(d.State.Nodes[0].People); err == nil && d.Port != 0 && PortIsFree(int(staff.Port())-1) {
 		at = Loopback(int(staff.Port()) - 1)
@@ -48,7 +46,7 @@ func (d *Cluster) openLobby(relayed []client.Member) (address string, stop func(
 	if err != nil {
 		return "", nil, fmt.Errorf("the first page: %w", err)
 	}
-	l := &lobby{d, ln.Addr().String(), books, page, relayed}
+	l := &lobby{d, ln.Addr().String(), books, page}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", l.show)
 	mux.HandleFunc("POST /masuk", l.signIn)
@@ -70,9 +68,6 @@ func (l *lobby) underItsName(next http.Handler) http.Handler {
 	})
 }
 
-// onScreen is the id of a text in the catalogue of the pages, so that a step names a button as the page does.
-var onScreen = regexp.MustCompile(`\{[^{}]+\}`)
-
 func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 	either := func(id, en string) string {
 		if words.Lang(ctx) == "en" {
@@ -85,11 +80,7 @@ func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 		"join": strings.Join,
 		"lang": func() string { return string(words.Lang(ctx)) },
 		"role": func(role string) string { return words.Code(ctx, "role", role) },
-		"say": func(text [2]string) template.HTML {
-			return template.HTML(onScreen.ReplaceAllStringFunc(template.HTMLEscapeString(either(text[0], text[1])), func(id string) string {
-				return "<b>" + template.HTMLEscapeString(words.T(ctx, strings.Trim(id, "{}"))) + "</b>"
-			}))
-		},
+		"say":  func(text [2]string) template.HTML { return stepHTML(ctx, either(text[0], text[1])) },
 	}
 }
 
@@ -108,12 +99,15 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	for _, p := range demoProfessions {
 		professions = append(professions, lobbyRole{Login: p.role, Role: p.role})
 	}
+	p := l.progress.Load()
 	page, err := l.page.Clone()
 	if err == nil {
 		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
-			"Balai": l.State.Nodes, "Roles": roles, "Professions": professions, "Tours": l.tours(),
-			"Password": l.State.Password, "Code": l.State.HomeCode, "Partner": PartnerLogin,
-			"Relayed": l.relayed, "Token": l.State.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
+			"Reached": p.Reached, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
+			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
+			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": demoTours,
+			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin,
+			"Relayed": p.Relayed, "Token": p.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})
 	}
 	if err != nil {
@@ -128,12 +122,13 @@ func (l *lobby) sampleCommand() string {
 
 // SignIn takes "BALAI LOGIN /path". The login "-" is a visitor of the public pages.
 func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
-	as := strings.Fields(r.PostFormValue("as"))
-	if len(as) != 3 || l.Node(as[0]) == nil || !strings.HasPrefix(as[2], "/") {
+	as, balai := strings.Fields(r.PostFormValue("as")), l.progress.Load().Balai
+	at := slices.IndexFunc(balai, func(n *Node) bool { return len(as) == 3 && n.Code == as[0] })
+	if at < 0 || !strings.HasPrefix(as[2], "/") {
 		http.Error(w, "no such balai or page", http.StatusBadRequest)
 		return
 	}
-	n, login, path := l.Node(as[0]), as[1], as[2]
+	n, login, path := balai[at], as[1], as[2]
 	origin, form := "http://"+n.People, "/masuk"
 	if login == PartnerLogin || login == "-" {
 		origin, form = n.Public, "/meja/masuk"

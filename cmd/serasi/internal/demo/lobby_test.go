@@ -14,7 +14,7 @@ import (
 func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
 	for _, public := range []string{"", "http://127.0.0.1:8451"} {
 		nodes := []*Node{{Code: "SRK", Name: "Sentra", People: "127.0.0.1:8441", Public: public}}
-		page := startPageOf(t, &State{Nodes: nodes, AppToken: "serasi_mitra_x"})
+		page := startPageOf(t, &State{Nodes: nodes, AppToken: "serasi_mitra_x"}, checked)
 		for text, want := range map[string]bool{
 			`href="http://127.0.0.1:8441/layar"`: true,
 			"diteruskan oleh SRK, MGL.":          true,
@@ -29,10 +29,25 @@ func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
 	}
 }
 
-func startPageOf(t *testing.T, state *State) string {
+func TestTheStartPageOpensEachStoryWhenItIsReady(t *testing.T) {
+	state := &State{Nodes: []*Node{{Code: "SRK", People: "127.0.0.1:8441"}}}
+	for reached, open := range map[milestone]int{begun: 0, twoBalai: 3, fiveBalai: len(demoTours), checked: len(demoTours)} {
+		page := startPageOf(t, state, reached)
+		if got := strings.Count(page, `class="main"`); got != open {
+			t.Errorf("at milestone %d, %d stories can be begun, want %d", reached, got, open)
+		}
+		showsProgress := strings.Contains(page, "<progress") && strings.Contains(page, `http-equiv="refresh"`)
+		if showsProgress == (reached == checked) {
+			t.Errorf("at milestone %d the page shows progress: %t", reached, showsProgress)
+		}
+	}
+}
+
+func startPageOf(t *testing.T, state *State, reached milestone) string {
 	t.Helper()
 	d := &Cluster{App: &cli.App{}, State: state}
-	address, stop, err := d.openLobby([]client.Member{{Code: "BKS", Carriers: []string{"SRK", "MGL"}}})
+	d.reach(reached, client.Member{Code: "BKS", Carriers: []string{"SRK", "MGL"}})
+	address, stop, err := d.openLobby()
 	if err != nil {
 		t.Fatal(err)
 	}

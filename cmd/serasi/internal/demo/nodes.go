@@ -70,6 +70,11 @@ func (d *Cluster) Start(ctx context.Context, n *Node) error {
 	if d.program != nil {
 		program = d.program(n.Code)
 	}
+	if d.isDemo {
+		if err := files.Write(filepath.Join(d.Folder(n.Code), settings.DemoMarker), nil, 0o600); err != nil {
+			return err
+		}
+	}
 	log, err := os.OpenFile(d.Folder(n.Code)+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err

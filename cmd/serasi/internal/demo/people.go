@@ -100,6 +100,10 @@ func (d *Cluster) furnish(ctx context.Context, n *Node) error {
 	if err := d.askForTestMessage(ctx, n); err != nil {
 		return fmt.Errorf("%s: ask for a test message: %w", n.Code, err)
 	}
+	rule := client.FieldRule{Allowed: true, Contact: "petugas piket", Phone: "0800 0000 0100"}
+	if _, err := d.As(n.Code, Head).SetFieldRule(ctx, rule); err != nil {
+		return fmt.Errorf("%s: allow field work: %w", n.Code, err)
+	}
 	s, _, err := d.newDiaryPlayer(ctx)
 	if err != nil {
 		return err

@@ -17,8 +17,9 @@ import (
 // holds the tokens, so only its owner reads it.
 type State struct {
 	ID       string            `json:"id"`
-	Ready    bool              `json:"ready"`          // founded, and the people are loaded
-	Year     bool              `json:"year,omitempty"` // founded with --year
+	Ready    bool              `json:"ready"`           // founded, and the people are loaded
+	Year     bool              `json:"year,omitempty"`  // founded with --year
+	Tours    int               `json:"tours,omitempty"` // the toursVersion that founded it
 	Password string            `json:"password"`
 	Nodes    []*Node           `json:"nodes"`
 	HomeCode string            `json:"homeCode,omitempty"` // of an invented request

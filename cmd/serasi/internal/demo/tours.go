@@ -1,11 +1,12 @@
 package demo
 
-import "slices"
+// toursVersion rises when the stories need people or settings that earlier folders lack.
+const toursVersion = 1
 
-// A demoTour is a story that a visitor plays in the browser. Texts are Indonesian, then English;
-// {id} is a text of the pages.
+// A demoTour is a story that a visitor plays in the browser. Texts are Indonesian, then English, with the marks of tourtext.go.
 type demoTour struct {
 	Title [2]string
+	Needs milestone
 	Steps []tourStep
 }
 
@@ -14,67 +15,120 @@ type tourStep struct {
 	Who, Do [2]string
 }
 
-var demoTours = []demoTour{
-	{[2]string{"Seseorang datang tanpa KTP", "Somebody comes without an identity card"}, []tourStep{
-		{"SRK loket /loket", [2]string{"Jadilah petugas loket", "Be the counter"}, [2]string{
-			"Mbah Karto, sekitar 72 tahun, tinggal sendiri. Tulis nama, umur, dan kebutuhannya, lalu tekan {ticket.register}.",
-			"Mbah Karto is about 72 and lives alone. Write his name, age and need, and press {ticket.register}.",
-		}},
-		{"SRK kepala /", [2]string{"Jadilah kepala balai", "Be the head"}, [2]string{
-			"Mbah Karto sudah ada di {today.title}, dengan usulan petugasnya. Tugaskan Ratna Kusuma dengan satu klik.",
-			"He stands on {today.title} already, with a worker proposed. Give him to Ratna Kusuma by one click.",
-		}},
-		{"SRK peksos /", [2]string{"Jadilah Ratna, pekerja sosial", "Be Ratna, the social worker"}, [2]string{
-			"Buka kasusnya dan tekan {next.open.rapid assessment}. Jawab bahwa nyawanya terancam, simpan, dan lihat kasusnya berubah.",
-			"Open his case and press {next.open.rapid assessment}. Answer that his life is in danger, save, and see the case change.",
-		}},
-	}},
-	{[2]string{"Suparti pindah ke Gowa", "Suparti moves to Gowa"}, []tourStep{
-		{"SRK peksos /kasus", [2]string{"Jadilah pekerja sosial", "Be the social worker"}, [2]string{
-			"Bekasi penuh. Buka Suparti, tekan {casefile.refer}, catat persetujuannya, lalu {prepared.ask}.",
-			"Bekasi is full. Open Suparti, press {casefile.refer}, note that she agrees, and then {prepared.ask}.",
-		}},
-		{"SRK kepala /", [2]string{"Jadilah kepala di Surakarta", "Be the head at Surakarta"}, [2]string{
-			"Di baris Suparti tekan {today.act.sign}, lalu {prepared.sign}.",
-			"In Suparti's row press {today.act.sign}, and then {prepared.sign}.",
-		}},
-		{"GWA kepala /", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
-			"Di sini baru inisialnya yang tampil. Tekan {today.act.answer}, lalu {handoff.step.terima}. Setelah {today.act.travels}, seluruh berkasnya ada di Gowa.",
-			"Here she is only an initial so far. Press {today.act.answer}, then {handoff.step.terima}. After {today.act.travels} her whole file is at Gowa.",
-		}},
-	}},
-	{[2]string{"Keluarga mengajukan permohonan daring", "A family asks online"}, []tourStep{
-		{"SRK - /minta", [2]string{"Jadilah anaknya", "Be the daughter"}, [2]string{
-			"Ceritakan bahwa ibu Anda di Surakarta jatuh, lalu tekan {home.ask}. Catat kode yang muncul.",
-			"Say that your mother in Surakarta has fallen, and press {home.ask}. Note the code that you get.",
-		}},
-		{"SRK loket /kotak", [2]string{"Jadilah petugas loket", "Be the counter"}, [2]string{
-			"Permohonannya ada di {menu.inbox}. Buka, tulis jawaban, dan pilih waktu untuk datang.",
-			"Her request is in the {menu.inbox}. Open it, write an answer, and choose a time to come.",
-		}},
-		{"SRK - /status", [2]string{"Jadilah anaknya lagi", "Be the daughter again"}, [2]string{
-			"Kodenya membuka jawaban dan janji temu itu. Tidak perlu akun.",
-			"Her code opens the answer and the appointment. She needs no account.",
-		}},
-	}},
-	countryTour,
-}
+var demoTours = []demoTour{transferTour, arrivalTour, fieldTour, dormitoryTour, familyTour, countryTour}
 
-// lateTour needs the simulated year, whose last worker has reviewed no plan for four weeks.
-var lateTour = demoTour{[2]string{"Prasetya sebulan di lapangan", "Prasetya is in the field for a month"}, []tourStep{
-	{"SRK supervisor /kasus", [2]string{"Jadilah supervisor", "Be the supervisor"}, [2]string{
-		"Prasetya Utama sudah empat pekan melayani di desa-desa. Buka daftar Lewat tenggat: sebagian besar adalah kasusnya.",
-		"Prasetya Utama has worked in the villages for four weeks. Open the list Overdue: most of its cases are his.",
+var transferTour = demoTour{[2]string{"Nursiah pindah balai ke Gowa", "Nursiah is transferred to Gowa"}, twoBalai, []tourStep{
+	{"MGL peksos /kasus", [2]string{"Jadilah peksos di Magelang", "Be the worker at Magelang"}, [2]string{
+		"Buka [Nursiah] dan tekan {casefile.refer}. Pilih {refer.residential.yes}. Nursiah setuju: pilih {consent.givenby.person} dan {consent.how.spoken}. " +
+			"Lalu tekan {prepared.ask}.",
+		"Open [Nursiah] and press {casefile.refer}. Choose {refer.residential.yes}. She agrees: choose {consent.givenby.person} and {consent.how.spoken}. " +
+			"Then press {prepared.ask}.",
 	}},
-	{"SRK supervisor /kasus", [2]string{"Bantu dia", "Help him"}, [2]string{
-		"Centang kasusnya dan tekan {batch.action.review}. Satu pertemuan meninjau semuanya.",
-		"Tick his cases and press {batch.action.review}. One meeting reviews them all.",
+	{"MGL kepala /", [2]string{"Jadilah kepala di Magelang", "Be the head at Magelang"}, [2]string{
+		"Di baris ‹Nursiah› tekan {today.act.sign}, lalu {prepared.sign}.",
+		"In the row of ‹Nursiah› press {today.act.sign}, and then {prepared.sign}.",
+	}},
+	{"GWA kepala /", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
+		"Gowa baru melihat inisialnya. Di baris ‹{today.what.answer|balai=Sentra Antasena}› tekan {today.act.answer}, " +
+			"lalu {handoff.step.terima}.",
+		"Gowa sees only her initial so far. Beside ‹{today.what.answer|balai=Sentra Antasena}› press {today.act.answer}, " +
+			"and then {handoff.step.terima}.",
+	}},
+	{"MGL kepala /", [2]string{"Berangkatkan dari Magelang", "See her off at Magelang"}, [2]string{
+		"Di baris ‹Nursiah› tekan {today.act.journey}. Isi {departure.escort} dengan «Endah Pratiwi» dan {f8.belongings} dengan «Satu tas». " +
+			"Tekan {handoff.step.berangkat}.",
+		"In the row of ‹Nursiah› press {today.act.journey}. Fill in {departure.escort} with «Endah Pratiwi» and {f8.belongings} with " +
+			"«One bag». Press {handoff.step.berangkat}.",
+	}},
+	{"GWA peksos /", [2]string{"Jadilah pekerja sosial di Gowa", "Be the social worker at Gowa"}, [2]string{
+		"‹Nursiah› sudah tiba. Di barisnya tekan {today.act.travels}, lalu {f8.well}.",
+		"‹Nursiah› has come. In her row press {today.act.travels}, and then {f8.well}.",
+	}},
+	{"GWA peksos /kasus", [2]string{"Lihat berkasnya di Gowa", "See her file at Gowa"}, [2]string{
+		"Buka [Nursiah]. Gowa kini bertanggung jawab, dan catatan dari Magelang ikut: ‹Tinggal sendiri di Muntilan›.",
+		"Open [Nursiah]. Gowa is responsible now, and has the note from Magelang: ‹Tinggal sendiri di Muntilan›.",
 	}},
 }}
 
-func (d *Cluster) tours() []demoTour {
-	if d.State.Year {
-		return append(slices.Clone(demoTours), lateTour)
-	}
-	return demoTours
-}
+var arrivalTour = demoTour{[2]string{"Seseorang datang tanpa KTP", "Somebody comes without an identity card"}, twoBalai, []tourStep{
+	{"GWA loket /loket", [2]string{"Jadilah petugas loket di Gowa", "Be the counter at Gowa"}, [2]string{
+		"Isi {intake.name} dengan «Daeng Tompo», {intake.age} dengan «72», dan {intake.need} dengan «Tinggal sendiri». Tekan {ticket.register}.",
+		"Fill in {intake.name} with «Daeng Tompo», {intake.age} with «72», and {intake.need} with «Lives alone». Press {ticket.register}.",
+	}},
+	{"GWA kepala /", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
+		"Di baris ‹Daeng Tompo› tekan {today.give|name=Andi Tenri}.",
+		"In the row of ‹Daeng Tompo› press {today.give|name=Andi Tenri}.",
+	}},
+	{"GWA peksos /kasus", [2]string{"Jadilah Andi Tenri, pekerja sosial", "Be Andi Tenri, the social worker"}, [2]string{
+		"Buka [Daeng Tompo]. Halamannya menyebut langkah berikutnya: tekan {next.open.rapid assessment}.",
+		"Open [Daeng Tompo]. His page names the next step: press {next.open.rapid assessment}.",
+	}},
+}}
+
+var fieldTour = demoTour{[2]string{"Kunjungan rumah dengan telepon", "A home visit with a phone"}, twoBalai, []tourStep{
+	{"GWA peksos /kasus", [2]string{"Jadilah pekerja sosial di Gowa", "Be the social worker at Gowa"}, [2]string{
+		"Di baris ‹Basse› centang [☐], lalu tekan {fieldwork.take}. Isi {fieldapp.label} dengan «Samsung biru», {fieldapp.passphrase} dengan " +
+			"«kerbau jingga menari di sawah», dan {fieldapp.passphrase.again} dengan «kerbau jingga menari di sawah». Tekan {fieldapp.take}. " +
+			"Kini halaman itu bekerja tanpa jaringan. Buka [Basse], tekan {fieldwork.kind.visit}, dan isi {offline.text} dengan " +
+			"«Berat badan naik». Setelah {fieldapp.finish}, tunggu ‹{fieldapp.sent.all}›",
+		"In the row of ‹Basse› tick [☐], and press {fieldwork.take}. Fill in {fieldapp.label} with «Blue Samsung», {fieldapp.passphrase} with " +
+			"«orange buffalo dancing in rice», and {fieldapp.passphrase.again} with «orange buffalo dancing in rice». Press {fieldapp.take}. " +
+			"The page now works without a connection. Open [Basse], press {fieldwork.kind.visit}, and fill in {offline.text} with " +
+			"«Has gained weight». After {fieldapp.finish}, wait for ‹{fieldapp.sent.all}›",
+	}},
+	{"GWA supervisor /kasus", [2]string{"Jadilah supervisor", "Be the supervisor"}, [2]string{
+		"Buka [Basse]. Kunjungan itu sudah ada di berkasnya: ‹Berat badan naik›.",
+		"Open [Basse]. The visit is in her file: ‹Has gained weight›.",
+	}},
+}}
+
+var dormitoryTour = demoTour{[2]string{"Satu giliran jaga di asrama", "A shift in the dormitory"}, fiveBalai, []tourStep{
+	{"SRK " + nurse + " /", [2]string{"Jadilah perawat di Surakarta", "Be the nurse at Surakarta"}, [2]string{
+		"Tekan {house.open.house}, lalu {house.rollcall.save}. Buka {house.round}. Tetes mata ‹Soetedjo Wiyono› sudah waktunya: " +
+			"tekan {house.give|n=1}.",
+		"Press {house.open.house}, and then {house.rollcall.save}. Open {house.round}. The eye drops of ‹Soetedjo Wiyono› are due: " +
+			"press {house.give|n=1}.",
+	}},
+	{"SRK pengasuh /", [2]string{"Jadilah pengasuh", "Be the carer"}, [2]string{
+		"Tekan {house.open.house} dan buka {house.notes}. Isi [Paimin] dengan «Tidur nyenyak», lalu tekan {house.notes.save}. " +
+			"Halaman menjawab ‹{house.notes.saved|n=1}›",
+		"Press {house.open.house} and open {house.notes}. Fill in [Paimin] with «Slept well», and press {house.notes.save}. " +
+			"The page answers ‹{house.notes.saved|n=1}›",
+	}},
+}}
+
+var familyTour = demoTour{[2]string{"Keluarga mengajukan permohonan daring", "A family asks online"}, fiveBalai, []tourStep{
+	{"SRK - /minta", [2]string{"Jadilah anaknya", "Be the daughter"}, [2]string{
+		"Pilih {home.age.older}. Isi {home.need} dengan «Ibu jatuh di dapur» dan {home.place} dengan «Surakarta». Pilih {home.relation.family}, " +
+			"isi {home.reach} dengan «0800 0000 0199», lalu tekan {home.ask}. Muncul ‹{home.code.keep}›.",
+		"Choose {home.age.older}. Fill in {home.need} with «Mother fell in the kitchen» and {home.place} with «Surakarta». " +
+			"Choose {home.relation.family}, fill in {home.reach} with «0800 0000 0199», and press {home.ask}. The page says ‹{home.code.keep}›.",
+	}},
+	{"SRK loket /kotak", [2]string{"Jadilah petugas loket", "Be the counter"}, [2]string{
+		"Di baris ‹Ibu jatuh di dapur› tekan {today.act.complaint}. Buka {requests.step.balas}, isi {requests.text} dengan «Kami datang besok», " +
+			"lalu tekan {requests.do.balas}.",
+		"Beside ‹Mother fell in the kitchen› press {today.act.complaint}. Open {requests.step.balas}, fill in {requests.text} with «We will come tomorrow», " +
+			"and press {requests.do.balas}.",
+	}},
+	{"SRK - /status", [2]string{"Jadilah anaknya lagi", "Be the daughter again"}, [2]string{
+		"Peramban ini masih mengingat kodenya. Tanpa akun, terbaca jawaban ‹Kami datang besok›.",
+		"This browser still remembers her code. Without an account she reads the answer: ‹We will come tomorrow›.",
+	}},
+}}
+
+var countryTour = demoTour{[2]string{"Seluruh Indonesia dalam satu halaman", "The whole country on one page"}, fiveBalai, []tourStep{
+	{"SRK kepala /", [2]string{"Jadilah kepala di Surakarta", "Be the head at Surakarta"}, [2]string{
+		"Bulan lalu masih menunggu. Di baris ‹Tanda tangani laporan› tekan {today.act.month}, lalu {report.sign.go}. " +
+			"Di halaman berikutnya tekan {report.sign.do} sekali lagi.",
+		"Last month still waits. Beside ‹Sign the report› press {today.act.month}, and then {report.sign.go}. " +
+			"On the next page press {report.sign.do} once more.",
+	}},
+	{"GWA kepala /nasional", [2]string{"Jadilah kepala di Gowa", "Be the head at Gowa"}, [2]string{
+		"Surakarta sudah ikut dijumlah, tanpa satu kasus pun keluar dari sana: ‹28 dari 31 balai›.",
+		"Surakarta is in the sums already, and not one case has left it: ‹28 of 31 balai›.",
+	}},
+	{"SRK " + MinistryLogin + " /nasional", [2]string{"Jadilah kementerian", "Be the ministry"}, [2]string{
+		"Angkanya sama di balai mana pun, dan hanya ini yang dapat dibaca kementerian. Lihat siapa yang ‹{national.gaps}›.",
+		"The sums are the same at any balai, and they are all that the ministry can read. See who is ‹{national.gaps}›.",
+	}},
+}}

@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -67,24 +66,12 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 	return y, y.renewCredentials(ctx)
 }
 
-// renewCredentials replaces what lasts only a year. With an old TLS key the node would restart in the middle of a story.
+// renewCredentials replaces the tokens, which last only a year.
 func (y *pastYear) renewCredentials(ctx context.Context) error {
-	n := y.node
-	err := poll.InParallel(Accounts, func(a Account) error { return y.enrol(ctx, n, a.role, y.userOf(a.role)) })
-	if err := errors.Join(err, y.signInWorkers(ctx), y.confirmTime(ctx, n)); err != nil {
+	if err := poll.InParallel(Accounts, func(a Account) error { return y.enrol(ctx, y.node, a.role, y.userOf(a.role)) }); err != nil {
 		return err
 	}
-	if _, err := y.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "tls"}); err != nil {
-		return fmt.Errorf("replace the TLS key: %w", err)
-	}
-	KeptConnections.CloseIdleConnections()
-	if err := errors.Join(y.Processes[n.Code].Stop(), y.Start(ctx, n)); err != nil {
-		return err
-	}
-	return poll.Until(ctx, n.Code, func() (bool, error) {
-		status, err := y.As(n.Code, Admin).NodeStatus(ctx)
-		return err == nil && status.Ready && status.Indexed, nil
-	})
+	return y.signInWorkers(ctx)
 }
 
 func (y *pastYear) userOf(role string) string {
@@ -130,7 +117,7 @@ func (y *pastYear) clientOf(account string) *client.Client {
 }
 
 func (y *pastYear) setClock(_ context.Context, now time.Time) error {
-	return moveClock(y.node.clock, time.Until(now))
+	return y.setPastClock(now)
 }
 
 // workUntil enters the days up to that of t.

@@ -93,7 +93,8 @@ type Episode struct {
 	Exit          Exit
 	OnPaper       bool // referred by a letter, to a place that has no node
 	Resident      bool
-	Bed           int // of a resident: its number among the beds for that sex
+	Ward          string // of a resident: the dormitories for that sex and age
+	Bed           int    // its number among the beds of the ward
 	Events        []Event
 	Device        *Device
 	Training      *Training
@@ -177,7 +178,7 @@ var Fields = []string{"rehabilitasi", "jaminan", "pemberdayaan", "kemiskinan"}
 type Balai struct {
 	Code       string
 	Workers    int
-	Beds       map[string]int // by sex
+	Beds       map[string]int // by ward
 	Episodes   []*Episode
 	Staff      []Employee
 	Partners   []Partner

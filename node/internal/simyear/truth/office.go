@@ -3,7 +3,10 @@ package truth
 // countRegisters counts beds, staff, partners and data breaches.
 func (t *tally) countRegisters() {
 	b := t.balai
-	t.figures["beds"] = float64(b.Beds["L"] + b.Beds["P"])
+	t.figures["beds"] = 0
+	for _, beds := range b.Beds {
+		t.figures["beds"] += float64(beds)
+	}
 	t.figures["occupancy"] = percent(t.figures["occupied"], t.figures["beds"])
 	for _, e := range b.Staff {
 		employed := t.endsBetween(e.From, e.Until+1)

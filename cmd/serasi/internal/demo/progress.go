@@ -1,0 +1,45 @@
+package demo
+
+import "serasi/node/client"
+
+// A milestone is how far a start of the demo has come.
+type milestone int
+
+const (
+	begun     milestone = iota
+	twoBalai            // the founder and its neighbour can hand over
+	fiveBalai           // all balai have their people
+	checked             // the transfers in the terminal are played and checked
+)
+
+// progress is what the start page knows. It is a copy, because the demo goes on changing its State.
+type progress struct {
+	Reached            milestone
+	Balai              []*Node // with their names and addresses only
+	HomeCode, AppToken string
+	Relayed            []client.Member
+	IsOutdated         bool // an earlier release made the folder, which lacks people of the stories
+}
+
+func (d *Cluster) reach(m milestone, relayed ...client.Member) {
+	p := &progress{Reached: m, Relayed: relayed, HomeCode: d.State.HomeCode, AppToken: d.State.AppToken}
+	p.IsOutdated = d.State.Ready && d.State.Tours != toursVersion
+	for _, n := range d.State.Nodes {
+		p.Balai = append(p.Balai, &Node{Code: n.Code, Name: n.Name, People: n.People, Public: n.Public})
+	}
+	d.progress.Store(p)
+}
+
+// percent weighs the steps roughly by their time. The past takes longest.
+func (p *progress) percent(past int) int {
+	return map[milestone]int{begun: past * 7 / 10, twoBalai: 10 + past*7/10, fiveBalai: 90, checked: 100}[p.Reached]
+}
+
+// doing says in Indonesian and English what the demo is at.
+func (p *progress) doing() [2]string {
+	return map[milestone][2]string{
+		begun:     {"Server pertama sedang dinyalakan.", "The first servers are starting."},
+		twoBalai:  {"Magelang dan Gowa siap. Riwayat Surakarta sedang diisi.", "Magelang and Gowa are ready. Surakarta's history is being entered."},
+		fiveBalai: {"Semua cerita siap. Beberapa rujukan masih dimainkan.", "All stories are ready. A few transfers are still being played."},
+	}[p.Reached]
+}
