@@ -56,6 +56,7 @@ LONG_DOORS := $(LONG_DOORS)|TestABalaiMovesInWith600Clients|TestSixtyCasesAreSha
 LONG_DOORS := $(LONG_DOORS)|TestAGroupOf15FromAnswerToArrivalInFewClicks|TestTheShiftOfAHouse|TestEveryActionOnASelection
 LONG_DOORS := $(LONG_DOORS)|TestTenOrdinaryQuestionsTakeFewClicks|TestBothHeadsApproveAMerger|TestASupervisorEditsForms
 LONG_DOORS := $(LONG_DOORS)|TestAWeekInTheVillages|TestThePilotPageFromFirstStepToLast
+LONG_DOORS := $(LONG_DOORS)|TestTheStoriesOfTheDemo|TestTheMainPathsInOtherBrowsers
 LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
 LONG       := $(LONG_DOORS)|$(LONG_LEAKS)|TestWeeksOfOffices
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
+	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
 
@@ -65,17 +66,22 @@ func (r pageRow) lang() string {
 	return "id"
 }
 
+func (w *world) placeOf(row pageRow) (b *nodetest.Balai, origin string) {
+	switch row.at {
+	case "mgl":
+		return w.mgl, w.mgl.URL()
+	case "public":
+		return w.srk, w.srk.PublicURL()
+	}
+	return w.srk, w.srk.URL()
+}
+
 // tabOf is a window of who looks at the page of a row, in a language.
 func (w *world) tabOf(t *testing.T, row pageRow, lang string) *tab {
 	t.Helper()
-	b := w.srk
-	if row.at == "mgl" {
-		b = w.mgl
-	}
+	b, origin := w.placeOf(row)
 	p := open(t, b)
-	if row.at == "public" {
-		p.origin = b.PublicURL()
-	}
+	p.origin = origin
 	if row.as != "" {
 		p.signIn(row.as)
 	}
@@ -129,6 +135,7 @@ func (p *tab) glance(w *world, row pageRow, lang string, turn int) {
 	p.look(w, row, lang)
 	p.wellSaid(lang)
 	p.hasOneTopLine()
+	p.controlsAreHit()
 	p.legible(theme)
 	if turn%16 == 0 || turn%16 == 9 { // every eighth row, wide and narrow by turns
 		p.axe(theme, slowRules...)
@@ -183,6 +190,7 @@ func (p *tab) wellSaid(lang string) {
 func (p *tab) faultless(lang string) {
 	p.t.Helper()
 	p.wellSaid(lang)
+	p.controlsAreHit()
 	if lang == "id" { // the other is looked at like this in 320 px
 		p.axe("light")
 		p.straight()
@@ -286,6 +294,7 @@ func TestFaultsAreNoticed(t *testing.T) {
 		"a trap":       {"document.querySelector('main input:not([type=hidden])').addEventListener('keydown', e => e.preventDefault())", p.astray},
 		"out of order": {"document.querySelector('main button').tabIndex = 1", p.astray},
 		"not reached":  {"document.querySelector('main button').tabIndex = -1", p.astray},
+		"covered":      {"Object.assign(document.querySelector('.foot').style, {position: 'fixed', inset: 0})", p.missedControls},
 		"empty list":   {"document.querySelector('main').insertAdjacentHTML('afterbegin', '<div class=empty></div>')", p.detours},
 		"dead end":     {"document.querySelector('main').innerHTML = '<p class=back><a href=/>x</a></p>'", p.detours},
 		"kept data":    {"sessionStorage.setItem('draft', 'x')", p.traces},

@@ -104,6 +104,8 @@ type tab struct {
 	ctx    context.Context
 	clicks int // since the last count
 
+	driver *webDriver // nil in Chromium, for which all below is
+
 	whole   *chromedp.Browser
 	crashed atomic.Bool        // the browser's process for this tab has died
 	close   context.CancelFunc // ends whatever waits for an answer of the tab
@@ -196,6 +198,7 @@ func (p *tab) blank(running context.Context) target.ID {
 // ask sends one command to the tab.
 func ask[P, R any](p *tab, cmd cdp.Command[P, R], params P) (r R) {
 	p.t.Helper()
+	p.needChromium()
 	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
 	r, err := chromedp.Call(ctx, cmd, params)
@@ -242,6 +245,7 @@ func (p *tab) listen(ev any) {
 
 func (p *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	p.t.Helper()
+	p.needChromium()
 	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
 	if err := chromedp.Do(ctx, actions...); err != nil {
@@ -250,14 +254,24 @@ func (p *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
+func (p *tab) needChromium() {
+	p.t.Helper()
+	if p.driver != nil {
+		p.t.Fatal("this step can be taken only in Chromium")
+	}
+}
+
+// check ends the test if a step in another browser has failed.
+func (p *tab) check(err error) {
+	p.t.Helper()
+	if err != nil {
+		p.t.Fatalf("%s: %v", p.where(), err)
+	}
+}
+
 // js evaluates an expression in the page. It works with scripts off too.
 func (p *tab) js(expr string, into any) error {
-	ctx, cancel := context.WithTimeout(p.ctx, patience)
-	defer cancel()
-	raw, err := chromedp.Run(ctx, chromedp.Evaluate[any]("(async () => JSON.stringify(await ("+expr+")))()", chromedp.EvalAwaitPromise))
-	if err != nil {
-		p.endIfCrashed()
-	}
+	raw, err := p.evaluate("(async () => JSON.stringify(await (" + expr + ")))()")
 	if err != nil || into == nil {
 		return err
 	}
@@ -266,6 +280,23 @@ func (p *tab) js(expr string, into any) error {
 		return fmt.Errorf("the page answers %v", raw)
 	}
 	return json.Unmarshal([]byte(text), into)
+}
+
+func (p *tab) evaluate(promise string) (value any, err error) {
+	if p.driver != nil {
+		raw, err := p.driver.evaluate(promise)
+		if err != nil {
+			return nil, err
+		}
+		err = json.Unmarshal(raw, &value)
+		return value, err
+	}
+	ctx, cancel := context.WithTimeout(p.ctx, patience)
+	defer cancel()
+	if value, err = chromedp.Run(ctx, chromedp.Evaluate[any](promise, chromedp.EvalAwaitPromise)); err != nil {
+		p.endIfCrashed()
+	}
+	return value, err
 }
 
 func (p *tab) must(expr string, into any) {
@@ -303,6 +334,10 @@ const loaded = "document.readyState === 'complete' && location.protocol !== 'abo
 func (p *tab) visit(path string) {
 	p.t.Helper()
 	p.leave(func() {
+		if p.driver != nil {
+			p.check(p.driver.do(navigateTo, map[string]any{"url": p.origin + path}))
+			return
+		}
 		ctx, cancel := context.WithTimeout(p.ctx, patience)
 		defer cancel()
 		r, err := chromedp.Call(ctx, page.Navigate, page.NavigateParams{URL: p.origin + path})
@@ -404,6 +439,10 @@ func (p *tab) hit(element, what string) {
 	if at == nil {
 		p.t.Fatalf("%s: nothing to click says %q; it shows:\n%s", p.where(), what, p.text())
 	}
+	if p.driver != nil {
+		p.check(p.driver.click(at.X, at.Y))
+		return
+	}
 	p.do(chromedp.MouseClickXY(at.X, at.Y))
 }
 
@@ -423,6 +462,16 @@ func (p *tab) fill(name, value string) {
 	p.must("document.activeElement.tagName === 'SELECT'", &list)
 	if list {
 		p.clicks += 2 // to open it, and to choose
+		return
+	}
+	p.typeOver(value)
+}
+
+// typeOver replaces what is selected in the field that has the focus.
+func (p *tab) typeOver(value string) {
+	p.t.Helper()
+	if p.driver != nil {
+		p.must("document.execCommand("+quote(value)+" ? 'insertText' : 'delete', false, "+quote(value)+")", nil)
 		return
 	}
 	ask(p, input.InsertText, input.InsertTextParams{Text: value})
@@ -493,6 +542,10 @@ func (p *tab) withoutScript() *tab {
 // width sets how wide the window is.
 func (p *tab) width(px int64) {
 	p.t.Helper()
+	if p.driver != nil {
+		p.check(p.driver.do(setWindowRect, map[string]any{"width": px, "height": 900}))
+		return
+	}
 	ask(p, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: px, Height: 900, DeviceScaleFactor: 1})
 }
 
@@ -546,5 +599,9 @@ func (p *tab) value(name string) (s string) {
 // forget drops the cookies of the tab, as a session that ended does.
 func (p *tab) forget() {
 	p.t.Helper()
+	if p.driver != nil {
+		p.check(p.driver.do(deleteCookies, nil))
+		return
+	}
 	ask(p, network.ClearBrowserCookies, cdp.Empty{})
 }

@@ -167,7 +167,8 @@ func TestScreenshotsOfTheHandbook(t *testing.T) {
 		t.Skip("make screenshots takes them")
 	}
 	needRoboto(t)
-	demo, texts, tabs := startDemo(t), catalogue(t, "id"), map[string]*tab{}
+	demo, texts, tabs := startDemo(t, os.Getenv("PROGRAM")), catalogue(t, "id"), map[string]*tab{}
+	demo.awaitAll(t)
 	people := &world{ids: demo.Cases}
 	for _, r := range pictureRows {
 		p := tabs[r.as]

@@ -1,15 +1,10 @@
 package browser_test
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
-	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -24,7 +19,8 @@ func TestScreenshots(t *testing.T) {
 		t.Skip("make screenshots takes them")
 	}
 	needRoboto(t)
-	demo, anyBalai := startDemo(t, "--year"), nodetest.Start(t, nil, "SRK").Of("SRK")
+	demo, anyBalai := startDemo(t, os.Getenv("PROGRAM"), "--year"), nodetest.Start(t, nil, "SRK").Of("SRK")
+	demo.awaitAll(t)
 	paimin := "/kasus/" + demo.Cases["srk-paimin"]
 	for _, s := range []struct {
 		name, as, path, link string
@@ -83,39 +79,6 @@ func needRoboto(t *testing.T) {
 	if !isRoboto {
 		t.Fatal("the pictures need the font Roboto (Debian: apt-get install fonts-roboto-unhinted)")
 	}
-}
-
-type runningDemo struct {
-	Password string
-	Nodes    []struct{ URL, Public string }
-	Cases    map[string]string
-}
-
-// startDemo runs the demo until the test ends.
-func startDemo(t *testing.T, flags ...string) (demo runningDemo) {
-	dir := filepath.Join(t.TempDir(), "demo")
-	cmd := exec.CommandContext(t.Context(), os.Getenv("PROGRAM"), "demo", "--dir", dir, "--port", "0", "--lang", "en")
-	cmd.Args = append(cmd.Args, flags...)
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	out, err := cmd.StdoutPipe()
-	cmd.Stderr = cmd.Stdout
-	if err := errors.Join(err, cmd.Start()); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		_, _ = io.Copy(io.Discard, out)
-		_ = cmd.Wait() // it was interrupted
-	})
-	for lines := bufio.NewScanner(out); lines.Scan() && !strings.Contains(lines.Text(), "Start at"); {
-		t.Log(lines.Text())
-	}
-	for _, name := range []string{"state.json", "demo.json"} {
-		text, err := os.ReadFile(filepath.Join(dir, name))
-		if err := errors.Join(err, json.Unmarshal(text, &demo)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return demo
 }
 
 // picture is the page as a PNG, no higher than a screen and a half.

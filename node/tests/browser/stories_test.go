@@ -1,0 +1,232 @@
+package browser_test
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/network"
+
+	"serasi/node/nodetest/wait"
+)
+
+// A runningDemo is what make demo starts.
+type runningDemo struct {
+	startPage, dir string
+	output         *bufio.Scanner
+
+	// After awaitAll:
+	Password string
+	Nodes    []struct{ URL, Public string }
+	Cases    map[string]string
+}
+
+// startDemo returns when the start page is open. The demo runs until the test ends.
+func startDemo(t *testing.T, program string, flags ...string) *runningDemo {
+	demo := &runningDemo{dir: filepath.Join(t.TempDir(), "demo")}
+	cmd := exec.CommandContext(t.Context(), program, "demo", "--dir", demo.dir, "--port", "0", "--lang", "en")
+	cmd.Args = append(cmd.Args, flags...)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd.Stderr = cmd.Stdout
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	demo.output = bufio.NewScanner(out)
+	t.Cleanup(func() {
+		for demo.output.Scan() {
+			t.Log(demo.output.Text())
+		}
+		_ = cmd.Wait() // it was interrupted
+	})
+	demo.startPage = regexp.MustCompile(`http://\S+`).FindString(demo.awaitLine(t, "The start page is open"))
+	return demo
+}
+
+func (demo *runningDemo) awaitLine(t *testing.T, words string) string {
+	t.Helper()
+	var before []string
+	for demo.output.Scan() {
+		if strings.Contains(demo.output.Text(), words) {
+			return demo.output.Text()
+		}
+		before = append(before, demo.output.Text())
+	}
+	t.Fatalf("the demo ended before it said %q:\n%s", words, strings.Join(before, "\n"))
+	return ""
+}
+
+func (demo *runningDemo) awaitAll(t *testing.T) {
+	demo.awaitLine(t, "Ctrl-C")
+	for _, name := range []string{"state.json", "demo.json"} {
+		text, err := os.ReadFile(filepath.Join(demo.dir, name))
+		if err := errors.Join(err, json.Unmarshal(text, demo)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// TestTheStoriesOfTheDemo knows no story. It does what the start page prints, as soon as the page offers it.
+func TestTheStoriesOfTheDemo(t *testing.T) {
+	needBrowser(t)
+	program := filepath.Join(t.TempDir(), "serasi")
+	if said, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s", "-o", program, "serasi/cmd/serasi").CombinedOutput(); err != nil {
+		t.Fatalf("%v:\n%s", err, said)
+	}
+	for _, lang := range []string{"id", "en"} {
+		t.Run(lang, func(t *testing.T) {
+			demo := startDemo(t, program, "--year")
+			v := &visitor{tab: openAt(t, demo.startPage), lang: lang}
+			ask(v.tab, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: map[string]any{"Accept-Language": lang}})
+			v.visit("/")
+			var steps []int
+			v.must("[...document.querySelectorAll('.tours ol')].map(list => list.children.length)", &steps)
+			if len(steps) < 4 || len(steps) > 6 {
+				t.Fatalf("the start page has %d stories", len(steps))
+			}
+			for story, n := range steps {
+				t.Run(fmt.Sprint("story ", story+1), func(t *testing.T) {
+					for step := range n {
+						v.in(t)
+						v.play(story, step)
+					}
+				})
+			}
+			demo.awaitAll(t)
+		})
+	}
+}
+
+// A visitor follows the stories.
+type visitor struct {
+	*tab
+	lang string
+	near string // what the step last said to look for
+}
+
+// A mark is a part of a step's text that is set off: B is pressed, KBD typed, and Q looked for.
+type mark struct{ Tag, Text string }
+
+func (v *visitor) play(story, step int) {
+	v.t.Helper()
+	item := fmt.Sprintf("document.querySelectorAll('.tours ol')[%d].children[%d]", story, step)
+	v.visit("/")
+	var marks []mark
+	// The page reloads itself while the demo starts, so one script reads the step and presses its button.
+	v.leaveWhen("the story to open", `(() => { const item = `+item+`, button = item.querySelector('button');
+		if (button.disabled) return null;
+		button.form.target = '';
+		setTimeout(() => button.click());
+		return [...item.querySelectorAll('p > *')].map(e => ({Tag: e.tagName, Text: e.textContent})); })()`, &marks)
+	v.near = ""
+	for len(marks) > 0 {
+		v.waitFor("the mark of the demo", "document.querySelector('.demo')?.checkVisibility() && document.documentElement.lang === "+quote(v.lang))
+		marks = marks[v.follow(marks):]
+	}
+	if v.isError() || v.has(".summary[role=alert]") {
+		v.t.Fatalf("step %d ends in an error:\n%s", step+1, v.text())
+	}
+}
+
+// leaveWhen repeats a script until it answers, and waits for the page of a balai to which it leads.
+func (v *visitor) leaveWhen(what, script string, answer *[]mark) {
+	v.t.Helper()
+	for left := wait.Patience(10 * time.Minute); v.js(script, answer) != nil || *answer == nil; {
+		if !left.Rest(0, 200*time.Millisecond) {
+			v.t.Fatalf("gave up waiting for %s:\n%s", what, v.text())
+		}
+	}
+	v.waitFor("the first page of the step", loaded+" && location.origin !== "+quote(v.origin))
+}
+
+func (v *visitor) has(selector string) (found bool) {
+	_ = v.js("!!document.querySelector("+quote(selector)+")", &found) // a page that is changing has nothing
+	return found
+}
+
+// follow acts on the first mark, and returns how many it has used.
+func (v *visitor) follow(marks []mark) int {
+	v.t.Helper()
+	first, second := marks[0], append(marks, mark{})[1]
+	switch {
+	case first.Tag == "Q":
+		v.near = first.Text
+		v.reloadUntil(first.Text, "document.querySelector('main').innerText.includes("+quote(first.Text)+")")
+	case second.Tag == "KBD":
+		v.typeInto(first.Text, second.Text)
+		return 2
+	default:
+		v.pressPrinted(first.Text)
+	}
+	return 1
+}
+
+// reloadUntil does as the start page advises. It leaves a page alone that a script draws, or that has the answer to a form.
+func (v *visitor) reloadUntil(what, expr string) {
+	v.t.Helper()
+	for left := wait.Patience(time.Minute); ; {
+		if found := false; v.js(expr, &found) == nil && found {
+			return
+		}
+		if !left.Rest(0, 300*time.Millisecond) {
+			v.t.Fatalf("%s never shows %q; it shows:\n%s", v.where(), what, v.text())
+		}
+		if !v.has("[data-field], .summary[role=alert]") {
+			v.leave(func() { v.must("void setTimeout(() => location.reload())", nil) })
+		}
+	}
+}
+
+// printed finds the visible control with exactly these words, or the label that begins with them.
+// Of several it takes the one in the row of what the step named last.
+func (v *visitor) printed(words, selector string) string {
+	return `(() => {
+		const words = ` + quote(words) + `, near = ` + quote(v.near) + `;
+		const said = e => { const c = e.cloneNode(true); c.querySelectorAll('.vh, .count').forEach(h => h.remove());
+			return c.textContent.trim().replace(/\s+/g, ' '); };
+		const fits = e => words === '☐' ? e.type === 'checkbox' : said(e) === words || e.matches('label, summary') && said(e).startsWith(words) ||
+			e.firstElementChild && said(e.firstElementChild) === words;
+		const all = [...document.querySelectorAll('main :is(` + selector + `)')].filter(e => e.checkVisibility() && fits(e));
+		const isElsewhere = e => near && e.closest('li, tr') && !e.closest('li, tr').textContent.includes(near) &&
+			[...document.querySelectorAll('main :is(li, tr)')].some(row => row.textContent.includes(near) && row.querySelector('a, button'));
+		return all.find(e => !isElsewhere(e));
+	})()`
+}
+
+func (v *visitor) typeInto(label, text string) {
+	v.t.Helper()
+	field := v.printed(label, "label") + "?.control"
+	v.waitFor("the field "+label, "!!"+field)
+	v.must("(e => { e.focus(); e.select(); })("+field+")", nil)
+	v.typeOver(text)
+}
+
+func (v *visitor) pressPrinted(words string) {
+	v.t.Helper()
+	control := v.printed(words, "a, button, summary, label, input[type=checkbox]")
+	v.reloadUntil(words, "!!"+control)
+	var leaves bool
+	v.must("(e => e.matches('a, button') && !e.closest('[data-field]'))("+control+")", &leaves)
+	switch {
+	case leaves:
+		v.must(`void (window.__before = document.querySelector('main').innerText)`, nil)
+		v.hit(control, words)
+		v.waitFor("what "+words+" leads to", loaded+` && (!window.__before || window.__before !== document.querySelector('main').innerText &&
+			!document.querySelector('[aria-busy=true], [aria-disabled=true]'))`)
+	case v.has("[data-field]"): // notices about sending move this page at any time
+		v.must(control+".click()", nil)
+	default:
+		v.hit(control, words)
+	}
+}
