@@ -38,6 +38,7 @@ func printed(text string) (all []string) {
 func untrue(line string) string {
 	words := strings.Fields(line)[1:]
 	root := newApp(nil, strings.NewReader(""), &bytes.Buffer{}, &bytes.Buffer{}).Root()
+	root.InitDefaultHelpCmd()
 	var names, flags []string
 	for i := 0; i < len(words); i++ {
 		w := strings.Trim(words[i], "\"'.,:()")

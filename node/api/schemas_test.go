@@ -2,10 +2,11 @@ package api_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"serasi/node/nodetest/npm"
 )
 
 // Generated clients name their types after the schemas, so a name that was released must stay.
@@ -34,17 +35,20 @@ func TestDumpDocument(t *testing.T) {
 }
 
 func TestRedoclyFindsNoErrorInTheDocument(t *testing.T) {
-	redocly, err := exec.LookPath("redocly")
-	if err != nil {
-		t.Skip("not tried, for want of redocly (npm ci in .ci/js): the lint of the OpenAPI document")
-	}
-	file := filepath.Join(t.TempDir(), "openapi.json")
-	if err := os.WriteFile(file, newWorld(t).do("", "GET", base+"/openapi.json", "").want(200).Body.Bytes(), 0o600); err != nil {
+	tools := npm.Install(t, "@redocly/cli@2.83.0")
+	document := newWorld(t).do("", "GET", base+"/openapi.json", "").want(200).Body.Bytes()
+	if err := os.WriteFile(filepath.Join(tools.Dir, "openapi.json"), document, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	lint := exec.CommandContext(t.Context(), redocly, "lint", "--extends", "recommended", "--format", "summary", file)
-	lint.Env = append(os.Environ(), "REDOCLY_TELEMETRY=off", "REDOCLY_SUPPRESS_UPDATE_NOTICE=true")
-	if said, err := lint.CombinedOutput(); err != nil {
+	run := func(args ...string) ([]byte, error) {
+		redocly := tools.Command(filepath.Join(tools.Dir, "node_modules", ".bin", "redocly"), args...)
+		redocly.Env = append(redocly.Env, "REDOCLY_TELEMETRY=off", "REDOCLY_SUPPRESS_UPDATE_NOTICE=true")
+		return redocly.CombinedOutput()
+	}
+	if said, err := run("--version"); err != nil {
+		t.Skipf("not tried, for want of Node.js 20.19: %s\n%s", t.Name(), said)
+	}
+	if said, err := run("lint", "--extends", "recommended", "--format", "summary", "openapi.json"); err != nil {
 		t.Errorf("%v:\n%s", err, said)
 	}
 }

@@ -81,7 +81,8 @@ func (demo *runningDemo) awaitAll(t *testing.T) {
 func TestTheStoriesOfTheDemo(t *testing.T) {
 	needBrowser(t)
 	program := filepath.Join(t.TempDir(), "serasi")
-	if said, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s", "-o", program, "serasi/cmd/serasi").CombinedOutput(); err != nil {
+	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s", "-o", program, "serasi/cmd/serasi")
+	if said, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, said)
 	}
 	for _, lang := range []string{"id", "en"} {

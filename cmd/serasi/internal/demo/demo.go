@@ -156,7 +156,8 @@ func (d *Cluster) perform(ctx context.Context, w Options) error {
 	}
 	defer stop()
 	address = d.Paint(terminal.Bold, address)
-	d.Tell(d.T("Halaman awal sudah terbuka, dan menunjukkan cerita yang siap: %s", "The start page is open, and shows which stories are ready: %s"),
+	d.Tell(d.T("Halaman awal sudah terbuka, dan menunjukkan cerita yang siap: %s",
+		"The start page is open, and shows which stories are ready: %s"),
 		address)
 	if err := d.playAll(ctx, w); err != nil {
 		return err
@@ -219,7 +220,7 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 			"The folder %s was made without --year. Delete it to get the year of history."), d.typed)
 	}
 	if !d.State.Ready {
-		if err := d.found(ctx); err != nil {
+		if err := (founding{d}).run(ctx); err != nil {
 			return fmt.Errorf("%s: %w", d.T("menyiapkan demo", "set the demo up"), err)
 		}
 		d.State.Ready = true
@@ -247,7 +248,7 @@ func (d *Cluster) keepUp(ctx context.Context) error {
 	if err := d.fillQueue(ctx); err != nil {
 		return err
 	}
-	return d.runDormitories(ctx)
+	return dormitories{d}.keepUp(ctx)
 }
 
 // listNodes prints the balai and their addresses, for scripts.

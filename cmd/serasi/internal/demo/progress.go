@@ -38,8 +38,11 @@ func (p *progress) percent(past int) int {
 // doing says in Indonesian and English what the demo is at.
 func (p *progress) doing() [2]string {
 	return map[milestone][2]string{
-		begun:     {"Server pertama sedang dinyalakan.", "The first servers are starting."},
-		twoBalai:  {"Magelang dan Gowa siap. Riwayat Surakarta sedang diisi.", "Magelang and Gowa are ready. Surakarta's history is being entered."},
+		begun: {"Server pertama sedang dinyalakan.", "The first servers are starting."},
+		twoBalai: {
+			"Magelang dan Gowa siap. Riwayat Surakarta sedang diisi.",
+			"Magelang and Gowa are ready. Surakarta's history is being entered.",
+		},
 		fiveBalai: {"Semua cerita siap. Beberapa rujukan masih dimainkan.", "All stories are ready. A few transfers are still being played."},
 	}[p.Reached]
 }
