@@ -30,7 +30,7 @@ func (g *Gossip) rejoin() {
 	var members []link.Peer
 	for pruned := time.Now(); ; {
 		changed := g.conf.Port.Registry().Changed()
-		// A node sets its registry every second, and seldom to anything new.
+		// A node sets its registry every second while it misses a member, and seldom to anything new.
 		if now := g.conf.Port.Registry().Peers(); !slices.EqualFunc(now, members, sameMember) || time.Since(pruned) >= g.timing.Rejoin {
 			members, pruned = now, time.Now()
 			g.view.prune()

@@ -178,6 +178,7 @@ func (n *Node) openCourier() (err error) {
 		Log:          f.Log,
 		Poll:         5 * f.Config.Tuning.GossipInterval,
 		Stall:        5 * f.Config.Tuning.GossipInterval,
+		Changes:      f.Changes,
 	})
 	return err
 }

@@ -24,13 +24,14 @@ func (g *guard) delayIdleCall(id raft.ServerID, peer string, req *raft.AppendEnt
 		return
 	}
 	limit, news := g.conf.Timing.Heartbeat/restShare, func() bool { return false }
+	every := limit // no news ends the wait of a heartbeat
 	if req.PrevLogEntry > 0 { // an append: raft has sent all entries, and heartbeats go beside it
-		limit = maxPeerWait
+		limit, every = maxPeerWait, g.pollInterval()
 		news = func() bool {
 			return g.raft.LastIndex() > req.PrevLogEntry || g.raft.CommitIndex() > g.trans.peers.get(peer).commit
 		}
 	}
-	look := time.NewTicker(g.pollInterval())
+	look := time.NewTicker(every)
 	defer look.Stop()
 	for end := time.Now().Add(limit); g.leads() && !g.trans.away.gone(peer) && !news() && time.Now().Before(end); {
 		select {

@@ -95,8 +95,6 @@ func (l *Log) astray(k contact) time.Duration {
 // stand for election, and a leader that becomes one lets its lease run out as soon as a
 // voter that can be dialled has the log. Each time that nobody takes over, it stays twice as long.
 func (l *Log) watchWays() {
-	tick := time.NewTicker(min(l.conf.Timing.Housekeeping, time.Second))
-	defer tick.Stop()
 	s, ledAt, stay := &l.ways, time.Now(), time.Duration(0)
 	for {
 		open, since := l.noteClosed(), s.leadsSince.Load()
@@ -123,10 +121,14 @@ func (l *Log) watchWays() {
 			s.leadsSince.Store(nil)
 			s.yields.Store(closed && now.Sub(ledAt) < standInAfter*l.conf.Timing.Election)
 		}
+		pause := l.conf.Timing.Housekeeping
+		if closed || l.leader() == "" { // the lead may have to move
+			pause = min(pause, time.Second)
+		}
 		select {
 		case <-l.ctx.Done():
 			return
-		case <-tick.C:
+		case <-time.After(pause):
 		}
 	}
 }

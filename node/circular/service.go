@@ -64,7 +64,9 @@ func New(c Config) *Service {
 	c.Every = cmp.Or(max(c.Every, 0), 10*time.Second)
 	s := &Service{cfg: c}
 	s.exchange = spread.NewList(
-		spread.Config{Topic: spread.Circulars, Call: peer.Circulars, Self: c.Balai, Members: c.Members, Every: c.Every, Log: c.Log},
+		spread.Config{
+			Topic: spread.Circulars, Call: peer.Circulars, Self: c.Balai, Members: c.Members, Every: c.Every, News: c.News, Log: c.Log,
+		},
 		spread.List{Own: s.ownStock, Merge: s.takeList})
 	return s
 }

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 	"serasi/node/peer"
 	"serasi/node/room"
 )
@@ -97,6 +98,8 @@ type Config struct {
 	Log   *slog.Logger  // nil: discard
 	Poll  time.Duration // between two tries; 0: 15 s
 	Stall time.Duration // of "not yet", before the room is told; 0: 15 min
+	// Changes rings when the store or the ledger has changed; nil: the courier keeps looking.
+	Changes *loop.Signal
 	// Running returns how long this node has run, by a clock that nobody sets; nil: by that of the process.
 	Running func() time.Duration
 }

@@ -157,23 +157,21 @@ func (c *Courier) Run(ctx context.Context) {
 
 // watchLoop calls Watch, and stores now and then how much time was seen to pass.
 func (c *Courier) watchLoop(ctx context.Context, warn func(error)) {
-	poll, keep := time.NewTicker(c.cfg.Poll/5), time.NewTicker(10*time.Minute)
-	defer poll.Stop()
-	defer keep.Stop()
-	for said := ""; ; {
-		if err := c.Watch(ctx); fmt.Sprint(err) != said {
+	const keepEvery = 10 * time.Minute
+	said, kept := "", time.Now()
+	for turn := range c.cfg.Changes.Every(ctx, c.cfg.Poll/5, c.look) {
+		err := c.Watch(ctx)
+		if fmt.Sprint(err) != said {
 			said = fmt.Sprint(err)
 			warn(err)
 		}
-		poll.Reset(c.cfg.Poll / 5 * time.Duration(1+c.watched/50)) // it reads a row for each member
-		select {
-		case <-ctx.Done():
-			return
-		case <-keep.C:
+		isUnsure := c.watched == 0
+		turn.AgainIf(err != nil || isUnsure || len(c.rounds) > 0)
+		if time.Since(kept) >= keepEvery {
+			kept = time.Now()
 			warn(c.cfg.Store.Update(ctx, func(tx casework.Tx) error { _, err := c.keepTime(tx); return err }))
-		case <-poll.C:
-		case <-c.look:
 		}
+		loop.Pause(ctx, c.cfg.Poll/5*time.Duration(c.watched/50), nil) // it reads a row for each member
 	}
 }
 

@@ -58,10 +58,14 @@ func (d *Directory) Run(ctx context.Context) {
 	if err := d.ensureProfile(ctx); err != nil {
 		d.cfg.Log.Warn("the profile could not be created", "err", err)
 	}
-	for range loop.Every(ctx, d.cfg.Poll, d.edited) {
-		if err := errors.Join(d.FollowSearches(ctx), d.Exchange(ctx)); err != nil && ctx.Err() == nil {
+	for turn := range d.cfg.News.Every(ctx, d.cfg.Poll, d.edited) {
+		followed := d.FollowSearches(ctx)
+		exchanged := d.Exchange(ctx)
+		err := errors.Join(followed, exchanged)
+		if err != nil && ctx.Err() == nil {
 			d.cfg.Log.Warn("the directory could not be kept", "err", err)
 		}
+		turn.AgainIf(err != nil || d.cfg.Gossip() == nil)
 	}
 }
 

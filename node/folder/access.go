@@ -29,7 +29,10 @@ func (f *Folder) Guard() casework.Guard {
 
 // Base is what every room needs.
 func (f *Folder) Base() room.Base {
-	return room.Base{Guard: f.Guard(), Balai: f.ID.Balai(), Zone: f.Zone, Clock: f.Clock, NewID: NewID, Shred: f.DB.Shred, Log: f.Log, Facts: f.Facts}
+	return room.Base{
+		Guard: f.Guard(), Balai: f.ID.Balai(), Zone: f.Zone, Clock: f.Clock, NewID: NewID, Shred: f.DB.Shred, Log: f.Log, Facts: f.Facts,
+		Changes: f.Changes, News: f.News,
+	}
 }
 
 // Record writes an audit line in a transaction of its own.

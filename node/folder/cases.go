@@ -1,48 +1,13 @@
 package folder
 
 import (
-	"iter"
-
 	"serasi/node/caseload"
-	"serasi/node/casework"
+	"serasi/node/internal/casesearch"
 	"serasi/node/search"
 )
 
 // CaseConfig returns what package caseload needs to work on this folder alone. A
 // running node adds its other rooms.
 func (f *Folder) CaseConfig(index *search.Index) caseload.Config {
-	return caseload.Config{Base: f.Base(), Index: caseIndex{index}, Blobs: f.DB}
-}
-
-// caseIndex adapts the search index to package caseload.
-type caseIndex struct{ index *search.Index }
-
-func (x caseIndex) Put(e casework.Entry) error { return x.index.Add(e) }
-
-func (x caseIndex) Load(entries iter.Seq[casework.Entry]) error { return x.index.Load(entries) }
-
-func filter(q casework.Query) search.Filter {
-	return search.Filter{Stage: q.Stage, State: q.State, Lead: q.Lead, Hide: q.Hide}
-}
-
-func (x caseIndex) Find(q casework.Query) (ids []casework.CaseID) {
-	for _, h := range x.index.Find(search.Query{Text: q.Text, Filter: filter(q), Limit: q.Limit}) {
-		ids = append(ids, h.ID)
-	}
-	return ids
-}
-
-func (x caseIndex) List(q casework.Query) (ids []casework.CaseID, next string, err error) {
-	refs, next, err := x.index.List(filter(q), q.Cursor, q.Limit)
-	for _, r := range refs {
-		ids = append(ids, r.ID)
-	}
-	return ids, next, err
-}
-
-func (x caseIndex) Doubles(p casework.Person, limit int) (out []caseload.Match) {
-	for _, d := range x.index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons, Plain: !d.Secret})
-	}
-	return out
+	return caseload.Config{Base: f.Base(), Index: casesearch.Over(index), Blobs: f.DB}
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/federation"
 	"serasi/federation/link"
 	"serasi/node/access"
 	"serasi/node/alert"
@@ -94,17 +95,18 @@ type Tuning struct {
 	Password       access.Cost   // of one password hash
 	MinFree        uint64        // bytes of free disk below which nothing is written; 0: the default
 	GossipInterval time.Duration
-	Patience       time.Duration // longest wait before the node reports a fault; 0: as each check says
-	RetryAtMost    time.Duration // longest wait between two tries to send a command or to fetch a file
-	AlertEvery     time.Duration // between two looks for urgent work
-	KeepEvery      time.Duration // between two batches for the keepers; negative: the node neither keeps nor is kept
-	AnswerIn       time.Duration // default time to answer an offer
-	ArriveIn       time.Duration // default time from acceptance to receipt
-	NoSecondFactor bool          // nobody must have one to use the pages, unless the balai says so
-	LetAnybodyKey  bool          // allow a root key in a plain file without a warning
-	Silence        time.Duration // how long a balai may be silent before the node reports it; 0: as the profile says
-	Behind         uint64        // ledger entries that may be missing before the node reports it; 0: the default
-	LedgerVersion  uint16        // with which a new federation begins; 0: ledger.Initial
+	Gossip         *federation.Timing // nil: as the profile or GossipInterval says
+	Patience       time.Duration      // longest wait before the node reports a fault; 0: as each check says
+	RetryAtMost    time.Duration      // longest wait between two tries to send a command or to fetch a file
+	AlertEvery     time.Duration      // between two looks for urgent work
+	KeepEvery      time.Duration      // between two batches for the keepers; negative: the node neither keeps nor is kept
+	AnswerIn       time.Duration      // default time to answer an offer
+	ArriveIn       time.Duration      // default time from acceptance to receipt
+	NoSecondFactor bool               // nobody must have one to use the pages, unless the balai says so
+	LetAnybodyKey  bool               // allow a root key in a plain file without a warning
+	Silence        time.Duration      // how long a balai may be silent before the node reports it; 0: as the profile says
+	Behind         uint64             // ledger entries that may be missing before the node reports it; 0: the default
+	LedgerVersion  uint16             // with which a new federation begins; 0: ledger.Initial
 	System         System
 	Network        link.Network // on which the node dials and listens
 

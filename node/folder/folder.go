@@ -21,6 +21,7 @@ import (
 	"serasi/node/directory"
 	"serasi/node/handoff"
 	"serasi/node/internal/schedule"
+	"serasi/node/loop"
 	"serasi/node/room"
 	"serasi/node/store"
 	"serasi/node/vault"
@@ -42,6 +43,8 @@ type Folder struct {
 	Zone *time.Location
 
 	Jobs *schedule.Scheduler // of all periodic work; Create leaves it nil
+
+	Changes, News *loop.Signal // as in room.Base
 
 	ReviewCodes []string // of the two links, if Restore opened this folder
 
@@ -122,6 +125,7 @@ func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err err
 	if f.DB, err = store.Open(f.storeConfig(fatal)); err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
+	f.ringAtWrites()
 	if err = first(); err == nil {
 		err = f.upgradeRows()
 	}

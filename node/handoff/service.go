@@ -115,7 +115,8 @@ func (svc *Service) Run(ctx context.Context) {
 func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung chan struct{}) {
 	var said string
 	var addressed uint64 // the event as of which the late notices go to the right balai
-	for {
+	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, bell) {
+		loop.Ring(rung)
 		err := svc.Pull(ctx)
 		if event := svc.heardEvent.Load(); err == nil && event != addressed && svc.replica.Writable() == nil {
 			addressed = event
@@ -128,10 +129,7 @@ func (svc *Service) pullLoop(ctx context.Context, bell <-chan struct{}, rung cha
 		if err == nil {
 			said = ""
 		}
-		if !loop.Pause(ctx, svc.cfg.Poll, bell) {
-			return
-		}
-		loop.Ring(rung)
+		turn.AgainIf(err != nil || svc.replica.Writable() != nil || svc.outbox.HasPending())
 	}
 }
 

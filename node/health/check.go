@@ -186,6 +186,15 @@ func (h *History) recordOnset(all []*fault, now time.Time) {
 	h.since, h.Evidence.Onsets = next, durable
 }
 
+// Faults names what the last examination found, also what is not reported yet.
+func (h *History) Faults() (names []string) {
+	for k := range h.since {
+		names = append(names, k.own.code+" "+string(k.own.about))
+	}
+	slices.Sort(names)
+	return names
+}
+
 func (h *History) patience(k *check) time.Duration {
 	if h.Patience > 0 {
 		return min(h.Patience, k.after)

@@ -17,7 +17,9 @@ const (
 	wellAfter    = 10 * time.Minute
 	mostRelapses = 4
 	// longestStep is the most that counts between two looks, whatever the clock says.
-	longestStep = 30 * time.Second
+	longestStep = 75 * time.Second
+	// sleptStep is a step after which nobody knows since when a new state has held. A calm node looks once a minute.
+	sleptStep = 30 * time.Second
 	// clockTolerance is how wrong the clock of a balai may be for the days that it states to count.
 	clockTolerance = time.Hour
 )
@@ -47,6 +49,7 @@ type Watcher struct {
 // A spell steadies a fault that comes and goes.
 type spell struct {
 	known, on bool // nothing is known until the fault, or its absence, has lasted
+	wasBad    bool // at the last look
 	bad, good time.Duration
 	relapses  int
 	cause     EventCause // when it was last bad
@@ -55,6 +58,10 @@ type spell struct {
 }
 
 func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
+	if bad != s.wasBad && step > sleptStep {
+		step = 0
+	}
+	s.wasBad = bad
 	if bad {
 		if s.good = 0; !s.on && s.bad >= illAfter {
 			s.known, s.on = true, true

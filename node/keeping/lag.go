@@ -42,18 +42,19 @@ func (s *Service) savedLags() map[casework.BalaiCode]lag {
 	return saved.Peers
 }
 
-// saveLags writes the row if it has changed.
-func (s *Service) saveLags(ctx context.Context) {
+// saveLags writes the row if it has changed, and reports whether it had.
+func (s *Service) saveLags(ctx context.Context) bool {
 	peers := map[casework.BalaiCode]lag{}
 	for _, k := range s.keepers(s.settings()) {
 		peers[k.Balai] = lag{k.Until, k.LacksSince, k.Documents, k.DocumentsSince}
 	}
 	if maps.EqualFunc(peers, s.savedLags(), lag.equal) {
-		return
+		return false
 	}
 	if err := s.folder.SaveSetting(ctx, lagRow, savedLag{s.folder.ID.Raft.String(), peers}); err != nil {
 		s.folder.Log.Debug("the lag of the backup peers is not saved", "err", err)
 	}
+	return true
 }
 
 // keepers describes the backup peers in force, and any other that has newer work than this node.

@@ -115,8 +115,17 @@ func (s *Service) Run(ctx context.Context) {
 	if l := s.noes.Load(); l != nil {
 		all.Go(func() { s.watchNoes(ctx, l) })
 	}
-	all.Go(func() { s.repeat(ctx, min(s.every, 5*time.Second), s.look) })
-	all.Go(func() { s.repeat(ctx, min(s.every, 20*time.Second), func() { s.saveLags(ctx) }) })
+	all.Go(func() {
+		for turn := range s.folder.News.Every(ctx, min(s.every, 5*time.Second), nil) {
+			wantsMore := s.look()
+			turn.AgainIf(wantsMore || time.Since(s.begun) < s.every)
+		}
+	})
+	all.Go(func() {
+		for turn := range s.folder.News.Every(ctx, min(s.every, 20*time.Second), nil) {
+			turn.AgainIf(s.saveLags(ctx))
+		}
+	})
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	all.Go(func() { s.runSchedule(ctx) })
 	s.startJobs(ctx, &all)
@@ -136,19 +145,21 @@ func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
 }
 
 // look keeps this node's statement true. It starts the next step early when there is a new recovery key, or a
-// further keeper for a balai that has too few.
-func (s *Service) look() {
+// further keeper for a balai that has too few, and then reports true.
+func (s *Service) look() bool {
 	s.state()
 	s.retryAfterStart()
 	recovery, _ := s.recovery() // step reports an error
 	candidates := len(s.candidates())
 	if recovery == "" || candidates == 0 || s.failing.Load() {
-		return
+		return false
 	}
 	o := s.offer.Load()
 	if o == nil || o.Recovery != nameOf([]byte(recovery)) || len(s.settings().InForce) < min(keepersWanted, candidates) {
 		loop.Ring(s.bell)
+		return true
 	}
+	return false
 }
 
 // retryAfterStart does not wait for the next batch: a backup peer refuses a new incarnation or key

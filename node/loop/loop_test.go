@@ -49,3 +49,36 @@ func TestARingIsKeptForTheNextPause(t *testing.T) {
 		}
 	})
 }
+
+func TestALoopSleepsUntilSomethingChanges(t *testing.T) {
+	for name, tt := range map[string]struct {
+		signal    *loop.Signal
+		rings     []float64
+		busyUntil float64
+		want      []float64
+	}{
+		"nothing changes":            {new(loop.Signal), nil, 0, []float64{0, 60}},
+		"a change during the sleep":  {new(loop.Signal), []float64{35}, 0, []float64{0, 35}},
+		"changes keep to the pace":   {new(loop.Signal), []float64{35, 36, 37}, 0, []float64{0, 35, 55}},
+		"work that waits for time":   {new(loop.Signal), nil, 30, []float64{0, 20, 40}},
+		"a shorter fallback":         {&loop.Signal{Fallback: 30 * time.Second}, nil, 0, []float64{0, 30, 60}},
+		"without a signal, it polls": {nil, nil, 0, []float64{0, 20, 40, 60}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), 70*time.Second)
+			defer cancel()
+			for _, at := range tt.rings {
+				time.AfterFunc(time.Duration(at)*time.Second, tt.signal.Ring)
+			}
+			var got []float64
+			began := time.Now()
+			for turn := range tt.signal.Every(ctx, 20*time.Second, nil) {
+				got = append(got, time.Since(began).Seconds())
+				turn.AgainIf(time.Since(began).Seconds() < tt.busyUntil)
+			}
+			if !slices.Equal(got, tt.want) {
+				t.Errorf("%s: turns at %v s, want %v", name, got, tt.want)
+			}
+		})
+	}
+}

@@ -3,6 +3,7 @@ package member
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -28,6 +29,7 @@ func (c *Connection) startGossip() error {
 		Clock:       c.askClock,
 		Missing:     c.missingVoters,
 		Statements:  keptStatements(c.folder),
+		Timing:      c.cfg.Tuning.Gossip,
 		Log:         c.log,
 	}
 	if every := c.cfg.Tuning.GossipInterval; every > 0 {
@@ -63,6 +65,17 @@ func quickGossip(every time.Duration) *federation.Timing {
 	t.Probe, t.ProbeTimeout, t.Gossip, t.PushPull = 2*every, every, every, 10*every
 	t.Beat, t.Spread, t.Rejoin, t.RejoinMin, t.RejoinMax = every, every, 2*every, every, 4*every
 	return &t
+}
+
+// paceWhileUnsettled is quick while the ways to other members may change, and ten times that while all are connected directly.
+// The gossip dials whom it misses each time that the registry is set.
+func paceWhileUnsettled(c *Connection, quick time.Duration) time.Duration {
+	const settledAfter = time.Minute
+	missesAny := slices.ContainsFunc(c.peers(), func(p federation.Peer) bool { return p.State != federation.Connected })
+	if missesAny || c.closed() || time.Since(c.since) < settledAfter {
+		return quick
+	}
+	return 10 * quick
 }
 
 // peers returns what gossip knows of the other members; nothing before it starts.
@@ -119,6 +132,7 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 			return
 		case <-gossip.Wake():
 		}
+		c.folder.News.Ring()
 		leaderSaid = c.followHandover(gossip, leaderSaid)
 		peers := gossip.Peers()
 		for _, p := range peers {

@@ -38,13 +38,14 @@ func previousTLSKey(m ledger.Member) []byte {
 // watchPreviousTLSKey keeps looking, because the ledger here may lack the rotation at the start.
 func (c *Connection) watchPreviousTLSKey() {
 	var checked uint64
-	for ; c.done.Err() == nil; loop.Pause(c.done, c.retryInterval(), nil) {
+	for turn := range c.folder.Changes.Every(c.done, c.retryInterval(), nil) {
 		serial := c.ledger.PresentSerial()
 		if serial == checked {
 			continue
 		}
 		if err := c.endPreviousTLSKey(c.done); err != nil {
 			c.log.Info("the previous TLS key has not ended yet", "err", err)
+			turn.AgainIf(true)
 			continue
 		}
 		checked = serial

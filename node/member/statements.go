@@ -3,7 +3,6 @@ package member
 import (
 	"bytes"
 	"slices"
-	"time"
 
 	"serasi/federation"
 	"serasi/node/folder"
@@ -41,12 +40,12 @@ func keptStatements(f *folder.Folder) map[string][]federation.Entry {
 // says something new. A failed write is repeated; the store's own figures report it.
 func (c *Connection) keepStatements(gossip *federation.Gossip, kept map[string][]federation.Entry) {
 	same := func(a, b federation.Entry) bool { return a.Owner == b.Owner && bytes.Equal(a.Body, b.Body) }
-	for saved := time.Now(); loop.Pause(c.done, c.retryInterval()/5, nil); {
-		c.stateWay(gossip)
-		if time.Since(saved) < 2*c.retryInterval() {
-			continue
+	c.workers.Go(func() {
+		for loop.Pause(c.done, paceWhileUnsettled(c, c.retryInterval()/5), nil) {
+			c.stateWay(gossip)
 		}
-		saved = time.Now()
+	})
+	for range c.folder.News.Every(c.done, 2*c.retryInterval(), nil) {
 		c.stateOfficerNames(gossip)
 		for _, topic := range topics {
 			now := gossip.Statements(topic)

@@ -20,14 +20,13 @@ func (c *Connection) followMembers() error {
 	wake, cancel := c.ledger.Subscribe()
 	c.workers.Go(func() {
 		defer cancel()
-		tick := time.NewTicker(time.Second) // a lost ring costs a second, not a revocation
-		defer tick.Stop()
 		for {
 			select {
 			case <-c.done.Done():
 				return
 			case <-wake:
-			case <-tick.C:
+				c.folder.RingChange()
+			case <-time.After(paceWhileUnsettled(c, time.Second)): // a lost ring costs seconds, not a revocation
 			case <-c.port.Strangers(): // perhaps a member that was admitted while this node was away
 				c.ledger.Learn()
 			}

@@ -22,7 +22,7 @@ func (m *Monitor) adminsOf(f health.Facts, p health.Peer) []health.AdminMail {
 
 // AbsentAdmins returns the admins of the balai that this node backs up, each with the state of their server.
 func (m *Monitor) AbsentAdmins() (list []alert.AbsentAdmin) {
-	facts, _ := m.examine()
+	facts, _ := m.lastLook()
 	for _, p := range facts.Peers {
 		for _, admin := range m.adminsOf(facts, p) {
 			name := m.Folder.Names.Of(p.Code).ForAlert()

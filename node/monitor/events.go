@@ -18,12 +18,9 @@ import (
 // EventsFolder, in the data folder, holds a health.EventLog. Like DaysFile, it is in no backup.
 const EventsFolder = "health-events"
 
-// pulseRow is written twice a minute, so after a power cut it says until when the node ran.
-const pulseRow = "pulse"
-
 func (m *Monitor) loadEvents() {
 	var pulse time.Time
-	_ = m.Folder.Setting(pulseRow, &pulse) // an unreadable store has a check of its own
+	_ = m.Folder.Setting(folder.PulseRow, &pulse) // an unreadable store has a check of its own
 	dir := filepath.Join(m.Folder.Config.Dir, EventsFolder)
 	files, _ := os.ReadDir(dir) // a new node has none
 	m.mu.Lock()

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -57,6 +58,7 @@ type Monitor struct {
 	ledgerDown    atomic.Bool // the ledger stopped because the disk hangs or is full
 	tokens        atomic.Pointer[tokenScan]
 	plan          atomic.Pointer[health.ServerPlan]
+	looked        loop.Signal
 	unsavedEvents map[string][]byte // used by KeepDays, and then by ShutDown
 
 	mu      sync.Mutex // guards what follows
@@ -67,11 +69,13 @@ type Monitor struct {
 	at      time.Time // of the last examination; zero before the first
 }
 
-// watchEvery is how often the node examines itself, so that it knows when a fault
-// began. Whoever asks gets a result that is at most watchRest old.
+// The node examines itself every watchEvery, so that it knows when a fault began. Once its findings have stayed
+// the same for watchCalm, it does so only after an event, and once a minute. Whoever asks gets a result that is at
+// most watchRest old.
 const (
 	watchEvery = 5 * time.Second
 	watchRest  = 500 * time.Millisecond
+	watchCalm  = 15 * time.Minute // longer than it takes a silent member to become an alarm
 
 	peersOfALook = 50 // each is examined, so a node of a larger federation looks that much less often
 )
@@ -96,7 +100,34 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	m.last.Data = data
 	m.watcher.Patience = m.history.Patience
 	m.watcher.Look(facts, m.last, trusted)
+	m.looked.Ring()
 	return m.facts, m.last
+}
+
+// lastLook is for work in the background. Run keeps its result current.
+func (m *Monitor) lastLook() (health.Facts, health.Checkup) {
+	m.mu.Lock()
+	facts, checkup, never := m.facts, m.last, m.at.IsZero()
+	m.mu.Unlock()
+	if never {
+		return m.examine()
+	}
+	return facts, checkup
+}
+
+// outline changes when a fault or a member comes or goes.
+func (m *Monitor) outline(facts health.Facts) string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var outline strings.Builder
+	fmt.Fprint(&outline, m.history.Faults())
+	for _, b := range m.watcher.Watch().Balais {
+		fmt.Fprint(&outline, b.Balai, b.Condition)
+	}
+	for _, p := range facts.Peers {
+		fmt.Fprint(&outline, p.Code, p.Alive)
+	}
+	return outline.String()
 }
 
 // NoteStart records that the node starts now, so that one which starts again and again is noticed.
@@ -113,12 +144,15 @@ func (m *Monitor) NoteStart() error {
 
 // Run looks at the node until ctx ends, and logs what comes and goes.
 func (m *Monitor) Run(ctx context.Context) {
-	tick := time.NewTicker(watchEvery)
-	defer tick.Stop()
 	var known []string
 	var told toldHealth
-	for {
+	outline, changed := "", time.Now()
+	for turn := range m.Folder.News.Every(ctx, watchEvery, nil) {
 		facts, c := m.examine()
+		if now := m.outline(facts); now != outline {
+			outline, changed = now, time.Now()
+		}
+		turn.AgainIf(time.Since(changed) < watchCalm || m.ledgerDown.Load())
 		m.tell(&told, facts, c)
 		codes := c.Codes()
 		for _, a := range c.Ailments {
@@ -132,15 +166,12 @@ func (m *Monitor) Run(ctx context.Context) {
 			}
 		}
 		known = codes
-		tick.Reset(watchEvery * time.Duration(1+len(facts.Peers)/peersOfALook))
 		if m.ledgerDown.Load() && !m.hangs() && !facts.Unable() {
 			m.Folder.ForgetStart()
 			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
+		if slower := len(facts.Peers) / peersOfALook; slower > 0 {
+			loop.Pause(ctx, watchEvery*time.Duration(1+slower), nil)
 		}
 	}
 }
@@ -213,6 +244,7 @@ func (m *Monitor) LedgerFailed(err error) {
 	}
 	if errors.Is(err, replication.ErrStalled) || store.Full(err) {
 		m.ledgerDown.Store(true)
+		m.Folder.News.Ring()
 		return
 	}
 	m.Fail(err)
@@ -235,6 +267,6 @@ func (m *Monitor) elections() int {
 // saves.
 func (m *Monitor) ProbeDisk(ctx context.Context) {
 	for range loop.AfterEvery(ctx, 30*time.Second, nil) {
-		_ = m.Folder.SaveSetting(ctx, pulseRow, m.Folder.Clock().UTC()) // the store's own figures report a failure
+		_ = m.Folder.SaveSetting(ctx, folder.PulseRow, m.Folder.Clock().UTC()) // the store's own figures report a failure
 	}
 }

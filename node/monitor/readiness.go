@@ -149,6 +149,6 @@ func watchedByDefault(f health.Facts) []casework.BalaiCode {
 }
 
 func (m *Monitor) watching(user casework.UserID) (access.Watching, error) {
-	facts, _ := m.examine()
+	facts, _ := m.lastLook()
 	return m.Accounts.Watching(user, watchedByDefault(facts)...)
 }

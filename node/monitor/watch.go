@@ -16,7 +16,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
-	"serasi/node/loop"
 )
 
 // DaysFile, in the data folder, holds how each balai was on the last 90 days. It is no row: the others state their
@@ -39,8 +38,8 @@ func (m *Monitor) loadDays() {
 // does not keep the node from saying so. A failed write is repeated; the checks of the disk report it.
 func (m *Monitor) KeepDays(ctx context.Context) {
 	var evidence []byte
-	for unsaved := []byte(nil); ctx.Err() == nil; {
-		loop.Pause(ctx, watchEvery, nil)
+	var unsaved []byte
+	save := func() {
 		evidence = m.saveEvidence(evidence)
 		m.saveEvents()
 		m.mu.Lock()
@@ -52,6 +51,10 @@ func (m *Monitor) KeepDays(ctx context.Context) {
 			unsaved = nil
 		}
 	}
+	for range m.looked.Every(ctx, watchEvery, nil) {
+		save()
+	}
+	save()
 }
 
 // clockIsBorneOut reports whether the ledger's time, which no single clock moves, lies within the last day.
@@ -86,6 +89,7 @@ func (m *Monitor) Watching(ctx context.Context, by casework.Actor) (access.Watch
 	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
 		return access.Watching{}, err
 	}
+	m.examine()
 	return m.watching(by.User)
 }
 
@@ -97,6 +101,7 @@ func (m *Monitor) SetWatching(ctx context.Context, by casework.Actor, w access.W
 	if w.Balai = slices.Compact(slices.Sorted(slices.Values(w.Balai))); w.All {
 		w.Balai = nil
 	}
+	m.examine()
 	members := m.members()
 	if slices.ContainsFunc(w.Balai, func(code casework.BalaiCode) bool { return !slices.Contains(members, code) }) {
 		return access.Watching{}, casework.Faulty(casework.Fault{Field: "balai", Words: "names a balai that is no member of this federation"})
@@ -105,7 +110,7 @@ func (m *Monitor) SetWatching(ctx context.Context, by casework.Actor, w access.W
 }
 
 func (m *Monitor) members() []casework.BalaiCode {
-	facts, _ := m.examine()
+	facts, _ := m.lastLook()
 	codes := []casework.BalaiCode{facts.Balai}
 	for _, p := range facts.Peers {
 		codes = append(codes, p.Code)
@@ -130,7 +135,7 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 			names[code] = casework.Label{ID: name, EN: name}
 		}
 	}
-	facts, checkup := m.examine()
+	facts, checkup := m.lastLook()
 	for code, name := range names {
 		wards = append(wards, m.wardsOf(facts, code, name)...)
 	}
@@ -142,7 +147,7 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 
 // handedOut tells whoever watches anything that keepers gave a balai its copy back, once for each restore.
 func (m *Monitor) handedOut() (wards []alert.Ward) {
-	facts, _ := m.examine()
+	facts, _ := m.lastLook()
 	if facts.Backup == nil || facts.Backup.Keeping == nil {
 		return nil
 	}

@@ -90,6 +90,7 @@ func New(c Config) (*Service, error) {
 	s := &Service{cfg: c, formerKeys: peer.NewBudget(c.Clock, nil), travel: travelState{compared: map[casework.BalaiCode]bool{}}}
 	s.exchange = spread.New(spread.Config{
 		Topic: spread.Months, Call: peer.Months, Self: c.Balai, Members: c.Members, Every: c.Poll, MaxWait: maxWait, Log: c.Log,
+		News:    c.News,
 		Prepare: s.compareIfDue, Names: rowNamedBy, Pull: s.pull, Notice: s.notice,
 	})
 	s.unstated.Store(true)

@@ -20,12 +20,14 @@ import (
 	"testing"
 	"time"
 
+	"serasi/federation"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
+	"serasi/replication"
 )
 
 // A Cluster is a federation under test, as one test sees it.
@@ -72,6 +74,18 @@ func Start(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
 // those do that releases up to 0.6 have founded.
 func AtLedgerVersion(version uint16) func(*node.Config) {
 	return func(cfg *node.Config) { cfg.Tuning.LedgerVersion = version }
+}
+
+// WithSlowTimers is a change of settings for simulations of days. Raft and the gossip send a sixth of their idle
+// messages or fewer, so an election or the news of a dead member takes a few minutes.
+func WithSlowTimers(cfg *node.Config) {
+	cfg.Tuning.Raft = replication.Timing{
+		Heartbeat: time.Minute, Election: time.Minute, Lease: 30 * time.Second, Commit: 10 * time.Second,
+		Housekeeping: 30 * time.Second, StallAfter: time.Minute,
+	}
+	gossip, _ := federation.WAN.Timing()
+	gossip.Probe, gossip.Gossip, gossip.Suspicion = 30*time.Second, 10*time.Second, 2
+	cfg.Tuning.Gossip = &gossip
 }
 
 // Copy is Start without changed settings.

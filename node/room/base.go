@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/loop"
 )
 
 // Base is what every room needs. The node's folder makes it, and roomtest for tests.
@@ -19,6 +20,8 @@ type Base struct {
 	Shred func(ctx context.Context, owners ...string) error
 	Log   *slog.Logger
 	Facts *Facts // for Raise
+	// Changes rings when the store or the ledger has changed, and News also for what gossip brings. Both may be nil.
+	Changes, News *loop.Signal
 }
 
 // Now is the time at the balai.

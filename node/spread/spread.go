@@ -60,6 +60,7 @@ type Config struct {
 	Self    casework.BalaiCode
 	Members Members
 	Every   time.Duration // between two looks
+	News    *loop.Signal  // nil: it also looks while nothing changes
 	MaxWait int           // looks between two attempts at one Want
 	Log     *slog.Logger
 
@@ -108,16 +109,26 @@ func (x *Exchange) Fetch(ctx context.Context, from casework.BalaiCode, name stri
 // Run looks until ctx ends. It logs a failure that repeats only once.
 func (x *Exchange) Run(ctx context.Context) {
 	logged := ""
-	for ctx.Err() == nil {
+	for turn := range x.cfg.News.Every(ctx, x.cfg.Every, x.bell) {
 		again, err := x.look(ctx)
 		if err != nil && ctx.Err() == nil && err.Error() != logged {
 			logged = err.Error()
 			x.cfg.Log.Warn("the exchange with the other balai failed; it is tried again", "topic", x.cfg.Topic, "err", err)
 		}
-		if !again {
-			loop.Pause(ctx, x.cfg.Every, x.bell)
+		if again {
+			x.Ring()
+		}
+		turn.AgainIf(err != nil || x.lacksAny())
+	}
+}
+
+func (x *Exchange) lacksAny() bool {
+	for _, p := range x.wants {
+		if !p.done {
+			return true
 		}
 	}
+	return false
 }
 
 // Look does once what Run repeats.

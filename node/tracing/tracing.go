@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/loop"
@@ -87,9 +88,14 @@ func New(cfg Config) (*Service, error) {
 }
 
 // Wrote is told of each row that the store has written.
-func (s *Service) Wrote(t table.Name, owner, _ string) {
+func (s *Service) Wrote(t table.Name, owner, id string) {
 	switch t {
-	case table.Cases, table.Persons, table.Limits, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
+	case table.Settings:
+		if c, isPending := revocation.CaseOfPendingRow(id); isPending {
+			s.list.touch(c)
+			loop.Ring(s.changed)
+		}
+	case table.Cases, table.Persons, table.Limits, table.Consents, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
 		s.list.touch(casework.CaseID(owner))
 		loop.Ring(s.changed)
 	case table.TracingMatters, table.TracingContacts, table.TracingNotices, table.TracingCounts:
@@ -112,8 +118,9 @@ const rest = 200 * time.Millisecond
 
 func (s *Service) repeat(ctx context.Context, bell chan struct{}, work func(context.Context) error) {
 	said := ""
-	for range loop.Every(ctx, s.cfg.Poll, bell) {
+	for turn := range s.cfg.News.Every(ctx, s.cfg.Poll, bell) {
 		err := work(ctx)
+		turn.AgainIf(err != nil)
 		if kind, _ := casework.Explain(err); err != nil && kind != casework.Unavailable && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
 			s.cfg.Log.Warn("questions and notices about people could not be handled", "err", err)

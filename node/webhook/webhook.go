@@ -10,7 +10,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/follow"
 	"serasi/node/district"
-	"serasi/node/loop"
 	"serasi/node/partnerapp"
 	"serasi/node/room"
 )
@@ -64,11 +63,19 @@ func (s *Service) Run(ctx context.Context) {
 	s.repeat(ctx, "the webhooks of partners could not be read", func() error { return s.dispatch(ctx, &all) })
 }
 
+// hasListeners reports whether any partner's program may be told of changes. Rests and retries then go by the time.
+func (s *Service) hasListeners() bool {
+	callers, err := s.cfg.Callers(partnerapp.Changes)
+	return err != nil || len(callers) > 0
+}
+
 // repeat says a failure once, and not at each round.
 func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
 	failing := false
-	for range loop.Every(ctx, s.cfg.Poll, nil) {
-		err := unlessStarting(f())
+	for turn := range s.cfg.Changes.Every(ctx, s.cfg.Poll, nil) {
+		err := f()
+		turn.AgainIf(err != nil || s.hasListeners())
+		err = unlessStarting(err)
 		if err != nil && !failing && ctx.Err() == nil {
 			s.cfg.Log.Error(failure, "err", err)
 		}

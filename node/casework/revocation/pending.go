@@ -3,6 +3,7 @@ package revocation
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
@@ -138,4 +139,10 @@ func CountFailed(tx casework.Tx) (int, error) {
 		}
 	}
 	return len(failed), err
+}
+
+// CaseOfPendingRow returns the case whose pending revocations a row of table.Settings holds.
+func CaseOfPendingRow(row string) (_ casework.CaseID, ok bool) {
+	scope, isPending := strings.CutPrefix(row, pendingRow)
+	return casework.CaseID(scope), isPending && casework.IsID(scope)
 }

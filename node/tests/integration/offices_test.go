@@ -6,11 +6,14 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/membership"
@@ -26,12 +29,14 @@ var (
 	offAtNight = []string{"PLU", "MND", "SRK"} // on from Monday to Friday, 07:00 to 17:00
 )
 
-// An officeFault keeps a balai silent during its hours.
+// An officeFault keeps a balai silent during its hours, or is a wrong clock or a filling disk.
 type officeFault struct {
 	balai, kind   string
 	from, until   time.Time
 	alertableFrom time.Time // a late start has half an hour of grace
 }
+
+func (f officeFault) isSilent() bool { return f.kind != "clock" && f.kind != "disk" }
 
 type officeStep struct {
 	at time.Time
@@ -41,6 +46,23 @@ type officeStep struct {
 type officePlan struct {
 	steps  []officeStep
 	faults []officeFault
+	disks  officeDisks
+}
+
+// officeDisks holds the bytes that are used on the disk of each balai, beyond the usual half.
+type officeDisks map[string]*atomic.Uint64
+
+func newOfficeDisks() officeDisks {
+	disks := officeDisks{}
+	for _, code := range slices.Concat(stayOn, offAtNight) {
+		disks[code] = new(atomic.Uint64)
+	}
+	return disks
+}
+
+func (d officeDisks) attach(cfg *node.Config) {
+	used := d[filepath.Base(cfg.Dir)]
+	cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9 - used.Load(), 100e9, nil }
 }
 
 func (p *officePlan) add(at time.Time, do func(*nodetest.Cluster)) {
@@ -59,13 +81,16 @@ func (p *officePlan) shutDown(at time.Time, code string) {
 	p.add(at, func(c *nodetest.Cluster) { c.Of(code).Stop() })
 }
 
-// planOffices gives each working day one fault, and people who are never punctual. It begins at 09:00 of the first day.
-func planOffices(random *rand.Rand, midnight time.Time, days int) (p officePlan) {
+// planOffices gives each working day one outage, and people who are never punctual. It begins at 09:00 of the first day.
+// On Fridays a clock is wrong as well, and on Tuesdays a disk fills.
+func planOffices(random *rand.Rand, midnight time.Time, days int, holidays []string, disks officeDisks) officePlan {
+	p := officePlan{disks: disks}
 	kinds, first := []string{"power", "late", "network"}, random.IntN(3)
 	wasOff := map[string]bool{}
 	for n := range days {
 		day := midnight.AddDate(0, 0, n)
-		if day.Weekday() == time.Saturday || day.Weekday() == time.Sunday {
+		isWeekend := day.Weekday() == time.Saturday || day.Weekday() == time.Sunday
+		if isWeekend || slices.Contains(holidays, day.Format(time.DateOnly)) {
 			continue
 		}
 		between := func(from, until int) time.Time {
@@ -78,6 +103,10 @@ func planOffices(random *rand.Rand, midnight time.Time, days int) (p officePlan)
 			fault = officeFault{late, "late", day.Add(7 * time.Hour), between(8*60+10, 9*60+30), day.Add(7*time.Hour + 30*time.Minute)}
 		}
 		p.addFault(fault)
+		if kind := afternoonFaults[day.Weekday()]; kind != "" {
+			from := between(14*60+35, 14*60+50)
+			p.addFault(officeFault{slices.Concat(stayOn, offAtNight)[random.IntN(5)], kind, from, from.Add(50 * time.Minute), from})
+		}
 		for _, code := range offAtNight {
 			if wasOff[code] && (fault.balai != code || !fault.from.Equal(day.Add(7*time.Hour))) {
 				p.switchOn(between(6*60+40, 7*60+20), code)
@@ -94,8 +123,20 @@ func planOffices(random *rand.Rand, midnight time.Time, days int) (p officePlan)
 	return p
 }
 
+var afternoonFaults = map[time.Weekday]string{time.Friday: "clock", time.Tuesday: "disk"}
+
 func (p *officePlan) addFault(f officeFault) {
 	switch {
+	case f.kind == "clock":
+		p.add(f.from, func(c *nodetest.Cluster) { c.Of(f.balai).SetClock(4 * time.Minute) })
+		p.add(f.until, func(c *nodetest.Cluster) { c.Of(f.balai).SetClock(0) })
+	case f.kind == "disk":
+		used := p.disks[f.balai]
+		for step := range 7 { // to 99 %
+			p.add(f.from.Add(time.Duration(step)*time.Minute), func(*nodetest.Cluster) { used.Add(7e9) })
+		}
+		f.alertableFrom = f.from.Add(6 * time.Minute)
+		p.add(f.until, func(*nodetest.Cluster) { used.Store(0) })
 	case f.kind == "network":
 		p.add(f.from, func(c *nodetest.Cluster) { c.Silence(f.balai) })
 		p.add(f.until, func(c *nodetest.Cluster) { c.Heal(f.balai) })
@@ -109,7 +150,7 @@ func (p *officePlan) addFault(f officeFault) {
 	p.faults = append(p.faults, f)
 }
 
-// OFFICE_DAYS and SEED choose other weeks. Without them it is one Thursday. A day takes about five minutes of processor.
+// OFFICE_DAYS and SEED choose other weeks. Without them it is one Thursday. The Monday after it is a holiday.
 func TestWeeksOfOffices(t *testing.T) {
 	days, _ := strconv.Atoi(cmp.Or(os.Getenv("OFFICE_DAYS"), "1"))
 	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
@@ -118,14 +159,18 @@ func TestWeeksOfOffices(t *testing.T) {
 		midnight = midnight.AddDate(0, 0, 1)
 	}
 	virtual.TestAt(t, midnight.Add(7*time.Hour+30*time.Minute), func(t *testing.T) {
-		c, box := startWithMail(t, slices.Concat(stayOn, offAtNight)...)
+		disks := newOfficeDisks()
+		c, box := startTunedWithMail(t, func(cfg *node.Config) {
+			nodetest.WithSlowTimers(cfg)
+			disks.attach(cfg)
+		}, slices.Concat(stayOn, offAtNight)...)
 		voters := []casework.BalaiCode{"KPG", "PLU", "TMG"} // so that the two that stay on have a majority at night
 		c.DecideMatter(c.Balai[0], membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
+		var holidays []string
 		for _, code := range offAtNight {
-			hours := client.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: "07:00", Until: "17:00"}
-			c.Of(code).Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
+			holidays = declareOfficeHours(t, c.Of(code), midnight.AddDate(0, 0, 4), days > 1)
 		}
-		plan := planOffices(rand.New(rand.NewPCG(seed, 74)), midnight, days)
+		plan := planOffices(rand.New(rand.NewPCG(seed, 74)), midnight, days, holidays, disks)
 		end := midnight.AddDate(0, 0, days-1).Add(20 * time.Hour)
 		for _, step := range plan.steps {
 			if step.at.Before(end) {
@@ -136,9 +181,29 @@ func TestWeeksOfOffices(t *testing.T) {
 		liveUntil(t, c, plan, end)
 		checkOfficeMails(t, c, box, plan)
 		for _, f := range plan.faults {
-			checkOfficeHistory(t, c, f)
+			if f.isSilent() {
+				checkOfficeHistory(t, c, f)
+			}
 		}
 	})
+}
+
+// declareOfficeHours returns the holidays on which the server stays off. A single day is a working day at any date.
+func declareOfficeHours(t *testing.T, b *nodetest.Balai, holiday time.Time, offOnHolidays bool) []string {
+	var calendar client.Calendar
+	b.Must("head", http.MethodGet, "/calendar", nil, &calendar)
+	day := holiday.Format(time.DateOnly)
+	days := slices.DeleteFunc(calendar.Holidays, func(h client.Holiday) bool { return h.Day == day })
+	days = append(days, client.Holiday{Day: day, Name: "Hari jadi kabupaten", Kind: "libur balai"})
+	change := client.SetCalendarInput{Deadlines: calendar.Deadlines, Holidays: days}
+	if _, err := b.As("head").SetCalendar(t.Context(), calendar.Version, change); err != nil {
+		t.Fatal(err)
+	}
+	hours := client.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: "07:00", Until: "17:00", OffOnHolidays: offOnHolidays}
+	b.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
+	var plan client.ServerPlan
+	b.Must("admin", http.MethodGet, "/node/plan", nil, &plan)
+	return plan.Holidays
 }
 
 func (p officePlan) faultAround(at time.Time) (officeFault, bool) {

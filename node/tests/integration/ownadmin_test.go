@@ -73,6 +73,10 @@ func adminMail(code string) string { return "ti@" + strings.ToLower(code) + ".te
 
 // startWithMail runs balai that back each other up, and whose admins have confirmed a mail address.
 func startWithMail(t *testing.T, codes ...string) (*nodetest.Cluster, *mailbox) {
+	return startTunedWithMail(t, func(*node.Config) {}, codes...)
+}
+
+func startTunedWithMail(t *testing.T, tune func(*node.Config), codes ...string) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
 	alerts := box.listen(t)
 	t.Cleanup(func() {
@@ -83,6 +87,7 @@ func startWithMail(t *testing.T, codes ...string) (*nodetest.Cluster, *mailbox) 
 	c := nodetest.Start(t, func(cfg *node.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Alerts = alerts
+		tune(cfg)
 	}, codes...)
 	for _, b := range c.Balai {
 		b.Backup()

@@ -15,7 +15,6 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/handoff/internal/record"
-	"serasi/node/loop"
 )
 
 const (
@@ -47,8 +46,9 @@ type watched struct {
 func (svc *Service) Run(ctx context.Context) {
 	w := watcher{svc: svc, open: map[casework.HandoffID]*watched{}}
 	said := ""
-	for range loop.Every(ctx, svc.cfg.Poll, nil) {
+	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, nil) {
 		if svc.cfg.Replica.Writable() != nil {
+			turn.AgainIf(true)
 			continue
 		}
 		err := w.look(ctx)
@@ -56,6 +56,7 @@ func (svc *Service) Run(ctx context.Context) {
 			svc.cfg.Log.Error("changes do not follow a transfer", "err", err)
 		}
 		said = fmt.Sprint(err)
+		turn.AgainIf(err != nil || len(w.open) > 0)
 	}
 }
 

@@ -11,21 +11,20 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/handoff/internal/obstacles"
-	"serasi/node/loop"
 )
 
 // Run marks the prepared referrals that can no longer be sent, which gives their writers a task. It checks
 // one when its case is written to, and all of them now and then, because consents expire and members leave.
 func (svc *Service) Run(ctx context.Context) {
 	var seen follow.Moment
-	var sinceAll time.Duration
-	for loop.Pause(ctx, svc.cfg.Poll, nil) {
+	checkedAll := time.Now()
+	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, nil) {
 		if svc.cfg.Replica.Writable() != nil {
+			turn.AgainIf(true)
 			continue
 		}
-		sinceAll += svc.cfg.Poll
-		if sinceAll >= svc.cfg.KeepHouse {
-			seen, sinceAll = 0, 0
+		if time.Since(checkedAll) >= svc.cfg.KeepHouse {
+			seen, checkedAll = 0, time.Now()
 		}
 		var err error
 		seen, err = svc.markBlocked(ctx, seen)

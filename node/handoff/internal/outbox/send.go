@@ -86,17 +86,27 @@ func (s *Queue) Run(ctx context.Context, rung <-chan struct{}) {
 	}
 }
 
+// HasPending reports whether a command waits to be sent. It is true if that cannot be read.
+func (s *Queue) HasPending() bool {
+	rows, err := s.pending()
+	return err != nil || len(rows) > 0
+}
+
+func (s *Queue) pending() (rows []Row, err error) {
+	err = s.cfg.Store.View(func(tx casework.Tx) (err error) {
+		rows, err = PendingOf(tx, func(r Row) bool { return r.State == Pending })
+		return err
+	})
+	return rows, err
+}
+
 // sendDue tries each row that is due once and returns after how long the next one
 // is.
 func (s *Queue) sendDue(ctx context.Context) (time.Duration, error) {
 	if s.cfg.Replica.Diverged.Load() || s.cfg.Replica.Restored.Load() {
 		return s.cfg.Poll, nil
 	}
-	var rows []Row
-	err := s.cfg.Store.View(func(tx casework.Tx) (err error) {
-		rows, err = PendingOf(tx, func(r Row) bool { return r.State == Pending })
-		return err
-	})
+	rows, err := s.pending()
 	if err != nil {
 		return s.cfg.Poll, err
 	}

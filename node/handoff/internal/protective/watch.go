@@ -13,13 +13,13 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/record"
-	"serasi/node/loop"
 )
 
 // Run calls FollowStanding at the start and after each write.
 func (svc *Service) Run(ctx context.Context) {
 	var seen follow.Moment
-	for said, due := "", true; ; {
+	said, due := "", true
+	for turn := range svc.cfg.Base.Changes.Every(ctx, svc.cfg.Poll, nil) {
 		var now follow.Moment
 		err := svc.cfg.Store.View(func(tx casework.Tx) error { now = follow.MomentOf(tx); return nil })
 		if due = due || now != seen; err == nil && due && svc.cfg.Replica.Writable() == nil {
@@ -30,9 +30,7 @@ func (svc *Service) Run(ctx context.Context) {
 			said = err.Error()
 			svc.cfg.Log.Error("a stop or a new secret has not reached the handoffs yet", "err", err)
 		}
-		if !loop.Pause(ctx, svc.cfg.Poll, nil) {
-			return
-		}
+		turn.AgainIf(due || err != nil)
 	}
 }
 
