@@ -219,6 +219,9 @@ func (c Settings) NodeConfig(a *cli.App) (node.Config, error) {
 	}
 	if c.Rehearsal {
 		cfg.Tuning = node.Rehearsal()
+		if c.Profile != "lan" { // quick gossip would cost gigabytes a day between sites
+			cfg.Tuning.GossipInterval = 0
+		}
 	}
 	cfg.Tuning.Budget.PerSecond, cfg.Tuning.Budget.Burst = float64(c.PerSecond), c.Burst
 	cfg.Tuning.MinFree = c.MinFree
