@@ -87,7 +87,7 @@ func (n *Node) addAreas(ops operations) {
 	n.doors.add(api.PrivacyCalls(n.cases, n.privacy, ops.auditTrail), privacy.Pages(n.cases, n.privacy, n.partners, n.wishes))
 	n.doors.add(api.CaseCalls(n.cases, n.exchange, n.waits),
 		casefile.Pages(n.cases, forms, care, n.privacy, n.waits, n.directory, n.partners, n.letters, n.proposals, n.reports))
-	n.doors.add(api.CaseListCalls(n.lists), frontdesk.ListPages(n.lists, n.cases, n.waits, n.directory, n.requests))
+	n.doors.add(api.CaseListCalls(n.lists), frontdesk.ListPages(n.lists, n.cases, n.waits, n.directory, n.requests, n.exchange))
 	n.doors.add(api.FormCalls(forms), assessments.Pages(n.cases, forms, care, n.privacy))
 	n.doors.add(api.FormDraftCalls(n.editor), formeditor.Pages(n.editor, forms))
 	n.doors.add(api.CounterCalls(n.counter),
@@ -157,9 +157,9 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		News:        inboxNews{f.DB, n.waits},
 		People:      n.privacy,
 		Handoffs:    n.handoffs,
-		Workshop:    n.workshop,
+		Workshop:    workshops.ForMenu(n.workshop),
 		Imports:     n.exchange,
-		Waits:       n.waits,
+		Waits:       today.Tasks(n.waits),
 		Once:        n.once,
 		Allowed:     f.Gate().Ever,
 		NeedsStepUp: access.NeedsStepUp,
@@ -200,13 +200,13 @@ const newsEvery = 3 * time.Second
 
 // Now returns the number of things in the inbox. Its mark is that number plus one, so
 // that an empty inbox differs from no mark.
-func (n inboxNews) Now(ctx context.Context, by casework.Actor) (waits.News, error) {
+func (n inboxNews) Now(ctx context.Context, by casework.Actor) (web.Update, error) {
 	inbox, err := n.waits.Inbox(ctx, by)
-	return waits.News{Mark: uint64(inbox) + 1, Inbox: inbox}, err
+	return web.Update{Mark: uint64(inbox) + 1, Inbox: inbox}, err
 }
 
 // Watch waits until the mark differs from after.
-func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (waits.News, error) {
+func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (web.Update, error) {
 	tick := time.NewTicker(newsEvery)
 	defer tick.Stop()
 	for looked, first := uint64(0), true; ; first = false {
@@ -219,7 +219,7 @@ func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (
 		}
 		select {
 		case <-ctx.Done():
-			return waits.News{}, ctx.Err()
+			return web.Update{}, ctx.Err()
 		case <-tick.C:
 		}
 	}

@@ -25,6 +25,7 @@ import (
 	"serasi/node/programme"
 	"serasi/node/store"
 	"serasi/node/waits"
+	"serasi/node/web/today"
 	"serasi/node/web/words"
 	"serasi/replication/ledger"
 )
@@ -182,7 +183,7 @@ func ErrandWords(l Language, e Errand) (what, about string) {
 		return e.Kind, e.Words
 	}
 	ctx := words.With(context.Background(), books[l.Base()])
-	what, about = words.Errand(ctx, e)
+	what, about = today.TaskWords(ctx, e)
 	return what, words.Dotted(about, words.Advice(ctx, e.Kind))
 }
 

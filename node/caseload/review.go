@@ -225,3 +225,15 @@ func (f *caseTx) returnSheet(s *SentBack) error {
 	_, err = f.beginSheet(form.Form, last)
 	return err
 }
+
+// Page is the page, under its case, on which the objection is answered.
+func (s SentBack) Page() string {
+	switch s.Subject {
+	case ReviewPlan:
+		return "rencana"
+	case ReviewAssessment:
+		return "formulir/" + s.Form
+	default:
+		return "terminasi"
+	}
+}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -21,7 +19,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/courier"
 	"serasi/node/directory"
-	"serasi/node/room"
+	"serasi/node/room/roomtest"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -58,22 +56,6 @@ func (e ear) Entries() (list []directory.Entry) {
 	return list
 }
 
-type gate struct{}
-
-func (gate) Check(_ casework.Tx, by casework.Actor, act casework.Action, _ *casework.Case) error {
-	if len(by.Roles) == 0 || act == casework.SetUp && by.Roles[0] == casework.Worker {
-		return casework.Forbidden.Because("your role may not do this")
-	}
-	return nil
-}
-
-type trail struct{ lines *[]casework.Line }
-
-func (t trail) Record(_ casework.Tx, l casework.Line) error {
-	*t.lines = append(*t.lines, l)
-	return nil
-}
-
 type files struct{}
 
 func (files) Export(tx casework.Tx, r standing.Release) (b caseload.Bundle, err error) {
@@ -87,7 +69,7 @@ func (files) HandoffsOf(tx casework.Tx, id casework.CaseID) (list []referral.Han
 }
 
 var (
-	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}}
+	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}, StepUp: true}
 	worker = casework.Actor{User: "w", Roles: []casework.Role{casework.Worker}}
 	nobody = casework.Actor{User: "n"}
 )
@@ -95,15 +77,18 @@ var (
 type balai struct {
 	*directory.Directory
 	store *caseworktest.Store
-	lines *[]casework.Line
+	trail *roomtest.Trail
 	now   time.Time
-	ids   int
 	post  *courier.Courier
 }
 
 func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	t.Helper()
-	b := &balai{store: &caseworktest.Store{}, lines: &[]casework.Line{}, now: start}
+	b := &balai{now: start}
+	fixture := roomtest.New(t, self, func() time.Time { return b.now })
+	b.store, b.trail = fixture.Store, fixture.Trail
+	base := fixture.Base
+	base.Store, base.Zone = caseworktest.NoScans(b.store, table.Handoffs), time.UTC
 	members := func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "QQQ"} }
 	post, err := courier.New(courier.Config{
 		Self: self, Store: b.store, Members: members, NewID: newMessageID, Clock: func() time.Time { return b.now },
@@ -115,10 +100,7 @@ func open(t *testing.T, s *street, self casework.BalaiCode) *balai {
 	ok(t, err)
 	b.post = post
 	d, err := directory.Open(directory.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: caseworktest.NoScans(b.store, table.Handoffs), Gate: gate{}, Trail: trail{b.lines}},
-			Balai: self, Clock: func() time.Time { return b.now }, NewID: func() string { b.ids++; return fmt.Sprintf("%032x", b.ids) }, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
-		},
+		Base:    base,
 		Files:   files{},
 		Gossip:  func() directory.Gossip { return ear{s, self} },
 		Members: members,
@@ -174,7 +156,8 @@ func TestProfilesSpread(t *testing.T) {
 	if _, err := srk.SetProfile(t.Context(), worker, 0, profile("Soeharso", 2)); !errors.Is(err, casework.Forbidden) {
 		t.Errorf("a worker spoke for the balai: %v", err)
 	}
-	if last := (*srk.lines)[len(*srk.lines)-1]; last.Outcome != "denied" {
+	lines := srk.trail.Lines()
+	if last := lines[len(lines)-1]; last.Outcome != "denied" {
 		t.Errorf("the denial is not in the trail: %+v", last)
 	}
 	p, err := srk.SetProfile(t.Context(), head, 0, profile("Soeharso", 2))
@@ -281,7 +264,7 @@ func TestSuggest(t *testing.T) {
 	}
 	id := casework.CaseID(strings.Repeat("a", 32))
 	b := caseload.Bundle{
-		Case: casework.Case{ID: id, State: casework.Open, Cluster: "disabilitas", Need: "kursi roda"},
+		Case: casework.Case{ID: id, State: casework.Open, Lead: worker.User, Cluster: "disabilitas", Need: "kursi roda"},
 		Person: casework.Person{Claims: []casework.Claim{
 			{Kind: casework.ClaimSex, Value: "P"}, {Kind: casework.ClaimBorn, Value: "2015"}, {Kind: casework.ClaimRegion, Value: "33.07.01"},
 		}},

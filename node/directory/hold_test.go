@@ -31,7 +31,7 @@ func (b *balai) put(t *testing.T, name table.Name, owner, id string, row any) {
 func newSearch(t *testing.T) *search {
 	st := &street{entries: map[casework.BalaiCode]directory.Entry{}}
 	s := &search{t: t, street: st, mgl: open(t, st, "MGL"), srk: open(t, st, "SRK"), gwa: open(t, st, "GWA")}
-	s.c = casework.Case{ID: casework.CaseID(strings.Repeat("c", 32)), State: casework.Open, Urgency: casework.Within24h}
+	s.c = casework.Case{ID: casework.CaseID(strings.Repeat("c", 32)), State: casework.Open, Lead: worker.User, Urgency: casework.Within24h}
 	s.mgl.put(t, table.Cases, string(s.c.ID), string(s.c.ID), s.c)
 	s.mgl.put(t, table.Persons, string(s.c.ID), "bundle", caseload.Bundle{Case: s.c})
 	q, err := s.mgl.AskAround(t.Context(), worker, s.c.ID, []casework.BalaiCode{"SRK", "GWA", "QQQ"})

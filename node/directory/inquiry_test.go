@@ -57,7 +57,10 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 	s := &street{entries: map[casework.BalaiCode]directory.Entry{}}
 	mgl, srk := open(t, s, "MGL"), open(t, s, "SRK")
 	id := casework.CaseID(strings.Repeat("c", 32))
-	b := caseload.Bundle{Case: casework.Case{ID: id, Number: "MGL-2026-00007", State: casework.Open, Cluster: "anak", Urgency: casework.Within3d, Need: "kursi roda untuk Rekaan"}}
+	b := caseload.Bundle{Case: casework.Case{
+		ID: id, Number: "MGL-2026-00007", State: casework.Open, Lead: worker.User,
+		Cluster: "anak", Urgency: casework.Within3d, Need: "kursi roda untuk Rekaan",
+	}}
 	for kind, value := range map[casework.ClaimKind]string{
 		casework.ClaimName: "Rara Rekaan", casework.ClaimNIK: "3307014708150001", casework.ClaimBorn: "2015-08-07", casework.ClaimSex: "P",
 		casework.ClaimRegion: "33.07.01", casework.ClaimMother: "Ibu Rekaan", casework.ClaimPhone: "0811000111",

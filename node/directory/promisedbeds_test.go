@@ -47,7 +47,7 @@ func TestAPromisedBedIsNotFreeForOtherBalai(t *testing.T) {
 	id := strings.Repeat("c", 32)
 	h["stage"], h["case"], h["ended"] = "received", id, start
 	wantInMelati("erased", 2)
-	put(table.Cases, id, id, casework.Case{ID: casework.CaseID(id), State: casework.Open})
+	put(table.Cases, id, id, casework.Case{ID: casework.CaseID(id), State: casework.Open, Lead: worker.User})
 	wantInMelati("arrived", 1)
 	if saved, err := srk.SetProfile(ctx, head, 1, profile("Soeharso", 3)); err != nil || saved.Places[2].Free != 1 {
 		t.Errorf("saved: %v, %v", saved.Places, err)

@@ -101,10 +101,10 @@ func (b *balai) documents(id casework.CaseID) []casework.Document {
 	}))
 }
 
-// contents returns the digests of what can be downloaded from a case.
+// contents returns the digests of the documents that are on the disk, also where nobody may open them.
 func (b *balai) contents(id casework.CaseID) (digests []string) {
 	for _, d := range b.documents(id) {
-		if _, r, err := b.cases.OpenDocument(b.t.Context(), head, id, d.ID); err == nil {
+		if r, err := (files{b.drawer, &life{}}).OpenBlob(string(id), d.Blob); err == nil {
 			digests = append(digests, hexSum(must(io.ReadAll(r))))
 		}
 	}

@@ -17,7 +17,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -303,26 +302,6 @@ func (p *partial) Close() error { return nil }
 func hexSum(b []byte) string {
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:])
-}
-
-// gate lets everybody do everything but for those who have no role.
-type gate struct{}
-
-// byTheTable marks somebody whom the real gate judges.
-const byTheTable = "table"
-
-func (gate) MaySee(casework.Tx, casework.Actor, casework.Case, casework.Class, casework.Secrecy) error {
-	return nil
-}
-
-func (gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	if by.Via == byTheTable {
-		return access.Gate{}.Check(tx, by, act, c)
-	}
-	if len(by.Roles) == 0 {
-		return casework.Forbidden.Because("your role may not do this")
-	}
-	return nil
 }
 
 // trail keeps lines in a chain of counts.

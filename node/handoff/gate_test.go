@@ -14,7 +14,7 @@ import (
 )
 
 func withoutGrants(role casework.Role) casework.Actor {
-	return casework.Actor{User: casework.UserID(strings.Repeat("c", 32)), Roles: []casework.Role{role}, Via: byTheTable, StepUp: true}
+	return casework.Actor{User: casework.UserID(strings.Repeat("c", 32)), Roles: []casework.Role{role}, Via: "test", StepUp: true}
 }
 
 func errorOf[T any](_ T, err error) error { return err }

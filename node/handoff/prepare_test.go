@@ -2,6 +2,7 @@ package handoff_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"serasi/node/casework"
@@ -94,4 +95,4 @@ func TestPreparedAnswer(t *testing.T) {
 	})
 }
 
-var worker = casework.Actor{User: "worker", Name: "Peksos", Roles: []casework.Role{casework.Worker}}
+var worker = casework.Actor{User: casework.UserID(strings.Repeat("d", 32)), Name: "Peksos", Roles: []casework.Role{casework.Worker}}

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
@@ -186,14 +187,14 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// lackingGate is the gate of the other tests, less some rights.
+// lackingGate is the access check, less some rights.
 type lackingGate struct {
-	gate
+	access.Gate
 	lacks []casework.Action
 }
 
 func (g lackingGate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	if err := g.gate.Check(tx, by, act, c); err != nil || !slices.Contains(g.lacks, act) {
+	if err := g.Gate.Check(tx, by, act, c); err != nil || !slices.Contains(g.lacks, act) {
 		return err
 	}
 	return casework.Forbidden.Because("your role may not do this")
@@ -201,6 +202,6 @@ func (g lackingGate) Check(tx casework.Tx, by casework.Actor, act casework.Actio
 
 // without takes these rights from everybody at a node, and gives all others back.
 func (b *balai) without(rights ...casework.Action) *balai {
-	b.pauseWith(func(cfg *handoff.Config) { cfg.Gate = lackingGate{lacks: rights} })
+	b.pauseWith(func(cfg *handoff.Config) { cfg.Gate = lackingGate{access.Gate{Clock: b.now}, rights} })
 	return b
 }

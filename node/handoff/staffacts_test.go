@@ -17,6 +17,7 @@ func (b *balai) open(to ...casework.BalaiCode) casework.CaseID {
 	b.t.Helper()
 	c, _, _, err := b.cases.Open(b.t.Context(), head, casework.Intake{
 		Claims: []casework.Claim{{Kind: casework.ClaimName, Value: canary}}, Urgency: casework.NotUrgent, Basis: casework.ByConsent,
+		Lead: worker.User,
 	})
 	if err != nil {
 		b.t.Fatal(err)

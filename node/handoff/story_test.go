@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
@@ -136,12 +137,11 @@ func TestAnArrivalIsWrittenDownLate(t *testing.T) {
 			id   casework.CaseID
 			what string
 		}{{mgl, id, casework.WentAway}, {srk, there, casework.WasReceived}} {
-			steps, err := b.at.cases.History(t.Context(), head, b.id, "step", "", 0)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, m := range steps.Items {
-				if m.Step.What == b.what && casework.DayOf(m.At) != came {
+			steps := must(stored.In(store{b.at.disk, &life{}}.View, func(tx casework.Tx) ([]casework.Step, error) {
+				return stored.Rows[casework.Step](tx, table.Steps, b.id)
+			}))
+			for _, m := range steps {
+				if m.What == b.what && casework.DayOf(m.At) != came {
 					t.Errorf("%s has %s on %s, and not on %s", b.at.code, b.what, casework.DayOf(m.At), came)
 				}
 			}

@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
@@ -31,6 +32,7 @@ import (
 	"serasi/node/loop"
 	"serasi/node/nodetest/wait"
 	"serasi/node/room"
+	"serasi/node/room/roomtest"
 	"serasi/replication/ledger"
 )
 
@@ -456,10 +458,11 @@ func (b *balai) start() {
 	b.t.Helper()
 	alive := &life{}
 	s := caseworktest.NoScans(store{b.disk, alive}, append(b.noScans, table.PreparedIndex)...)
+	roomtest.FormOneUnit(b.t, s, b.now())
 	f := files{b.drawer, alive}
 	cases, err := caseload.New(caseload.Config{
 		Base: room.Base{
-			Guard: casework.Guard{Store: s, Gate: gate{}, Trail: trail{}},
+			Guard: casework.Guard{Store: s, Gate: access.Gate{Clock: b.now}, Trail: trail{}},
 			Clock: b.now, NewID: newID, Balai: b.code, Zone: time.UTC,
 		},
 		Index: index{},
@@ -480,7 +483,7 @@ func (b *balai) start() {
 	b.post = b.newCourier(s)
 	cfg := handoff.Config{
 		Base: room.Base{
-			Guard: casework.Guard{Store: s, Gate: gate{}, Trail: trail{}},
+			Guard: casework.Guard{Store: s, Gate: access.Gate{Clock: b.now}, Trail: trail{}},
 			Balai: b.code, Zone: time.UTC, Clock: b.now, NewID: newID, Shred: b.shredded, Log: slog.New(slog.DiscardHandler),
 		},
 		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
@@ -549,7 +552,11 @@ func (b *balai) restart() {
 }
 
 var (
-	head   = casework.Actor{User: casework.UserID(strings.Repeat("a", 32)), Roles: []casework.Role{casework.Head}, Via: "test", StepUp: true}
+	// head also supervises, so that she may write cases.
+	head = casework.Actor{
+		User: casework.UserID(strings.Repeat("a", 32)), Roles: []casework.Role{casework.Head, casework.Supervisor, casework.Worker},
+		Grants: casework.Secrecies, Via: "test", StepUp: true,
+	}
 	nobody = casework.Actor{User: casework.UserID(strings.Repeat("b", 32)), Via: "test"}
 )
 

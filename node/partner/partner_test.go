@@ -15,31 +15,10 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
-	"serasi/node/room"
+	"serasi/node/room/roomtest"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
-
-// gate knows three kinds of people: heads do all, workers what is of their
-// cases, and nobody nothing.
-type gate struct{}
-
-func (gate) Check(_ casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	switch {
-	case by.User == unlucky.User && c != nil:
-		return errDisk
-	case len(by.Roles) == 0, by.Roles[0] == casework.Worker && (act == casework.Offer || act == casework.SetUp || c != nil && c.Lead != by.User):
-		return casework.Forbidden.Because("your role may not do this")
-	}
-	return nil
-}
-
-type trail struct{ lines *[]casework.Line }
-
-func (t trail) Record(_ casework.Tx, l casework.Line) error {
-	*t.lines = append(*t.lines, l)
-	return nil
-}
 
 type cases struct{}
 
@@ -53,7 +32,7 @@ func (cases) MayRead(tx casework.Tx, id casework.CaseID, named func(casework.Con
 }
 
 var (
-	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}}
+	head   = casework.Actor{User: "h", Roles: []casework.Role{casework.Head}, StepUp: true}
 	worker = casework.Actor{User: "w", Roles: []casework.Role{casework.Worker}}
 	nobody = casework.Actor{User: "n"}
 
@@ -66,27 +45,22 @@ type world struct {
 	*partner.Register
 	t     *testing.T
 	store *caseworktest.Store
-	lines []casework.Line
+	trail *roomtest.Trail
 	now   time.Time
-	ids   int
 }
 
 func open(t *testing.T) *world {
 	t.Helper()
-	w := &world{t: t, store: &caseworktest.Store{}, now: start}
-	r, err := partner.Open(partner.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: w.store, Gate: gate{}, Trail: trail{&w.lines}},
-			Balai: "SRK",
-			Zone:  time.UTC,
-			Clock: func() time.Time { return w.now },
-			NewID: func() string {
-				w.ids++
-				return strings.Repeat("0", 30) + string("0123456789abcdef"[w.ids/16]) + string("0123456789abcdef"[w.ids%16])
-			},
-		},
-		Cases: cases{},
-	})
+	w := &world{t: t, now: start}
+	b := roomtest.New(t, "SRK", func() time.Time { return w.now })
+	w.store, w.trail, b.Base.Zone = b.Store, b.Trail, time.UTC
+	b.Gate.Refuse = func(by casework.Actor, _ casework.Action, c *casework.Case) error {
+		if by.User == unlucky.User && c != nil {
+			return errDisk
+		}
+		return nil
+	}
+	r, err := partner.Open(partner.Config{Base: b.Base, Cases: cases{}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +174,7 @@ func TestLetterNeeds(t *testing.T) {
 			}
 		})
 	}
-	if last := w.lines[len(w.lines)-1]; last.Act == "" {
+	if lines := w.trail.Lines(); lines[len(lines)-1].Act == "" {
 		t.Error("no audit line")
 	}
 }
@@ -317,13 +291,14 @@ func TestTheListOfLettersIsAuditedAndHidesNoFailure(t *testing.T) {
 	if _, err := w.Refer(t.Context(), head, w.theCase(casework.Open, p.Code), letter(p.Code)); err != nil {
 		t.Fatal(err)
 	}
-	w.lines = nil
-	if _, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{}); err != nil || len(w.lines) != 1 {
-		t.Fatalf("a read leaves the lines %v, %v", w.lines, err)
+	before := len(w.trail.Lines())
+	lines := func() []casework.Line { return w.trail.Lines()[before:] }
+	if _, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{}); err != nil || len(lines()) != 1 {
+		t.Fatalf("a read leaves the lines %v, %v", lines(), err)
 	}
 	_, err := w.Outsides(t.Context(), nobody, referral.OutsideQuery{})
-	if err == nil || len(w.lines) != 2 || w.lines[1].Outcome != casework.Denied {
-		t.Errorf("a refusal leaves the lines %v, %v", w.lines, err)
+	if err == nil || len(lines()) != 2 || lines()[1].Outcome != casework.Denied {
+		t.Errorf("a refusal leaves the lines %v, %v", lines(), err)
 	}
 	if _, err := w.Outsides(t.Context(), unlucky, referral.OutsideQuery{}); !errors.Is(err, errDisk) {
 		t.Errorf("a failing store looks like an empty list: %v", err)

@@ -1,5 +1,7 @@
 package report
 
+import "serasi/node/casework/listing"
+
 // A Worksheet is a table as a spreadsheet holds it. Cells are text or numbers;
 // text stays text, so that sixteen digits are not rounded and nothing is run as
 // a formula.
@@ -40,9 +42,5 @@ func TextCells(texts ...string) (cells []Cell) {
 // NumberCell returns a cell of a number.
 func NumberCell(v float64) Cell { return Cell{Number: v, IsNum: true} }
 
-// A File is something that is downloaded. Its name says nothing of anybody.
-type File struct {
-	Name    string
-	Media   string
-	Content []byte
-}
+// A File is something that is downloaded.
+type File = listing.File

@@ -79,10 +79,6 @@ func (silentIndex) Doubles(p casework.Person, _ int) []caseload.Match {
 	return nil
 }
 
-type noTrail struct{ casework.Trail }
-
-func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
-
 func newWorld(t testing.TB) *world {
 	w := &world{t: t, now: time.Date(2026, 11, 2, 9, 0, 0, 0, wib)}
 	w.bks, w.gwa, w.srk = w.newBalai("BKS"), w.newBalai("GWA"), w.newBalai("SRK")
@@ -100,14 +96,9 @@ func (b *balai) startWithoutIndex(self casework.BalaiCode) {
 	w := b.world
 	clock := func() time.Time { return w.now }
 	newID := func() string { w.ids++; return fmt.Sprintf("%032x", w.ids) }
-	gate := access.Gate{Clock: clock}
-	b.cases = must(caseload.New(caseload.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: b.store, Gate: gate, Trail: noTrail{}},
-			Clock: clock, NewID: newID, Balai: self, Zone: wib,
-		},
-		Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{},
-	}))
+	base := roomtest.Base(self, b.store, clock)
+	base.NewID, base.Zone = newID, wib
+	b.cases = must(caseload.New(caseload.Config{Base: base, Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{}}))
 	b.waits = waits.Over(b.cases)
 	b.store.Wrote = b.waits.Wrote
 	b.post = must(courier.New(courier.Config{

@@ -164,6 +164,8 @@ func (e *Errand) tier() tier {
 }
 
 // News is what an open page is told.
+//
+// Deprecated: the pages use web.Update.
 type News struct {
 	Mark  uint64 // grows with every change
 	Inbox int    // what came in and waits: see Index.Inbox

@@ -25,7 +25,7 @@ func (r *reader) addReview(t *entry, c casework.Case) error {
 	}
 	at := "/kasus/" + string(c.ID) + "/"
 	for _, s := range review.SentBack {
-		e := Errand{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + PageToRework(s), Since: s.At}
+		e := Errand{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + s.Page(), Since: s.At}
 		t.waits = append(t.waits, Wait{Errand: e, For: r.staff.firstActiveOrChiefs(casework.WriteCase, c.Lead)})
 	}
 	if review.ClosureWaits() {
@@ -34,18 +34,6 @@ func (r *reader) addReview(t *entry, c casework.Case) error {
 		t.waits = append(t.waits, Wait{Errand: e, For: For{Roles: chiefs, May: casework.Assign}})
 	}
 	return nil
-}
-
-// PageToRework is the page, under its case, on which an objection is answered.
-func PageToRework(s caseload.SentBack) string {
-	switch s.Subject {
-	case caseload.ReviewPlan:
-		return "rencana"
-	case caseload.ReviewAssessment:
-		return "formulir/" + s.Form
-	default:
-		return "terminasi"
-	}
 }
 
 // watchClosed keeps the risk of a closed case on the list of its supervisor and the head, however it was closed.
@@ -59,3 +47,8 @@ func (r *reader) watchClosed(t *entry, c casework.Case) error {
 	}
 	return err
 }
+
+// PageToRework is the page, under its case, on which an objection is answered.
+//
+// Deprecated: use caseload.SentBack.Page.
+func PageToRework(s caseload.SentBack) string { return s.Page() }

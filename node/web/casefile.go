@@ -8,7 +8,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/waits"
 	"serasi/node/web/internal/sliceutil"
 )
 
@@ -19,9 +18,8 @@ func (v *Visit) CaseFileWithWaits() (f CaseFile, err error) {
 			return f, err
 		}
 	}
-	if f = *v.framed; f.Initials == "" && f.Waits.Items == nil {
-		f.Waits, err = v.site.cfg.Waits.Errands(v.Ctx, v.By, waits.ErrandQuery{Case: v.CaseID()})
-		f.Waits.Items = append([]waits.Errand{}, f.Waits.Items...)
+	if f = *v.framed; f.Initials == "" && f.Waits == nil {
+		f.Waits, err = v.site.cfg.Waits.InCase(v.Ctx, v.By, v.CaseID())
 		v.framed = &f
 	}
 	return f, err
@@ -53,9 +51,11 @@ func (f CaseFile) MayRecordDeath() bool {
 	return f.Can(casework.WriteCase) && (f.Case.InCare() || f.Case.State == casework.Closed)
 }
 
-// PlanErrand is the errand to approve the plan, if that waits for somebody.
-func (f CaseFile) PlanErrand() (waits.Errand, bool) {
-	return casework.First(f.Waits.Items, func(e waits.Errand) bool { return e.Kind == waits.ToApprove })
+func (f CaseFile) taskPages() []string {
+	if f.Waits == nil {
+		return nil
+	}
+	return f.Waits.Pages()
 }
 
 func (f CaseFile) IsUnread(n casework.Note) bool {
@@ -75,8 +75,8 @@ type CaseFile struct {
 	Names      map[casework.UserID]string
 	Colleagues []casework.Colleague
 
-	Waits     waits.Errands // see CaseFileWithWaits
-	ShortPath *ShortPath    // on the first page of the case only; nil: all seven stages
+	Waits     CaseTasks  // see CaseFileWithWaits
+	ShortPath *ShortPath // on the first page of the case only; nil: all seven stages
 }
 
 // CaseFile reads the case of this visit.

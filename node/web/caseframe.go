@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/waits"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
@@ -101,11 +100,12 @@ func (v *Visit) isTab() bool {
 
 func (v *Visit) tabs(f CaseFile, current string) (tabs []ui.Tab) {
 	waiting := map[string]int{}
-	for _, e := range f.Waits.Items {
-		if page, ok := pageUnderCase(paths.Errand(e)); ok && e.Kind != waits.HalfTyped && page != "tugas" && tabOf(page) != "" { // the first page has the tasks that are due
+	for _, address := range f.taskPages() {
+		if page, ok := pageUnderCase(address); ok && page != "tugas" { // the first page has the tasks that are due
 			waiting[tabOf(page)]++
 		}
 	}
+	delete(waiting, "")
 	for _, t := range caseTabs {
 		tab := ui.Tab{Href: paths.Case(f.Case.ID, t.path), Label: v.T("tab." + t.words), Count: t.count(f), Waits: waiting[t.path], Current: t.path == current}
 		gone := f.Initials != "" && t.path != "" && t.path != "privasi"

@@ -48,9 +48,16 @@ func NewChanges() *Changes {
 	return &Changes{written: map[casework.CaseID]uint64{}, stamps: map[string]stamped{}}
 }
 
-// Wrote is a watcher of the store. Whatever is added to a case file also writes the case.
+// chartTables are the tables of a case from which the stamped parts are made.
+var chartTables = []table.Name{
+	table.Cases, table.Persons, table.Steps, table.Stays, table.Teams, table.Decisions, table.CaseHandoffs, table.Retractions,
+	table.Medicines, table.Rounds, table.DoseDigests, table.ReturnChecks, table.Allergies, table.Protections, table.Provisions,
+	table.FormSheets, table.FormAnswers, table.FormsThere,
+}
+
+// Wrote is a watcher of the store.
 func (c *Changes) Wrote(t table.Name, owner, _ string) {
-	if t != table.Cases && t != table.ReturnChecks {
+	if !slices.Contains(chartTables, t) {
 		return
 	}
 	c.mu.Lock()

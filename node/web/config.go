@@ -8,14 +8,12 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
-	"serasi/node/exchange"
 	"serasi/node/once"
 	"serasi/node/training"
 	"serasi/node/trust"
-	"serasi/node/waits"
-	"serasi/node/workshop"
 )
 
 // Config is what the server and the page frame need. An area gets its services from the node, not from here.
@@ -27,12 +25,12 @@ type Config struct {
 	Changes  *Changes   // nil: open pages do not follow a case
 	Once     *once.Book // remembers the forms that were sent
 
-	Cases    *caseload.Cases   // drafts, and the frame of a case
-	People   *access.Privacy   // the names of colleagues
-	Waits    *waits.Index      // the counts on the tabs of a case
-	Handoffs referral.Service  // how far the offer of a case has come
-	Workshop *workshop.Service // whether the menu leads to a workshop
-	Imports  *exchange.Service // lists as CSV
+	Cases    *caseload.Cases  // drafts, and the frame of a case
+	People   *access.Privacy  // the names of colleagues
+	Waits    Tasks            // the counts on the tabs of a case
+	Handoffs referral.Service // how far the offer of a case has come
+	Workshop Workshop         // whether the menu leads to a workshop
+	Imports  Tables           // lists as CSV
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
@@ -118,8 +116,38 @@ type Sessions interface {
 // News tells what changed for somebody while a page is open.
 type News interface {
 	// Now returns how many handoffs wait for an answer, without waiting.
-	Now(ctx context.Context, by casework.Actor) (waits.News, error)
+	Now(ctx context.Context, by casework.Actor) (Update, error)
 	// Watch returns how many handoffs wait for an answer, as soon as there is
 	// something newer than after, or ctx ends.
-	Watch(ctx context.Context, by casework.Actor, after uint64) (waits.News, error)
+	Watch(ctx context.Context, by casework.Actor, after uint64) (Update, error)
+}
+
+// An Update is what an open page is told.
+type Update struct {
+	Mark  uint64 // grows with every change
+	Inbox int    // what came in and waits
+}
+
+// The features below are interfaces, because a change to an imported one would recompile every page.
+
+// Tasks is the task index.
+type Tasks interface {
+	InCase(ctx context.Context, by casework.Actor, id casework.CaseID) (CaseTasks, error)
+	IsOpen(ctx context.Context, by casework.Actor, key string, in casework.CaseID) (bool, error)
+}
+
+// CaseTasks is what waits in one case. Package taskparts reads the tasks themselves.
+type CaseTasks interface {
+	// Pages returns the address to which each task leads.
+	Pages() []string
+}
+
+// Workshop is the balai's workshop for assistive devices.
+type Workshop interface {
+	MakesAnything(ctx context.Context, by casework.Actor) bool
+}
+
+// Tables makes a file of a list.
+type Tables interface {
+	TakeAway(ctx context.Context, by casework.Actor, t listing.Table) (listing.File, error)
 }

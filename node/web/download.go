@@ -13,7 +13,6 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
-	"serasi/node/report"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 )
@@ -105,7 +104,7 @@ func (v *Visit) SendSandboxed(media, name string, content []byte) error {
 }
 
 // SendMade sends the file that a room made, or returns err.
-func (v *Visit) SendMade(f report.File, err error) error {
+func (v *Visit) SendMade(f listing.File, err error) error {
 	if err != nil {
 		return err
 	}
@@ -120,7 +119,7 @@ func (v *Visit) SendBytes(media string, content []byte) error {
 }
 
 // Send gives a file to the browser to keep.
-func (v *Visit) Send(f report.File) error {
+func (v *Visit) Send(f listing.File) error {
 	h := v.Response.Header()
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
@@ -154,15 +153,10 @@ func (v *Visit) TakeAway(t listing.Table, err error) error {
 	return v.SendMade(v.site.cfg.Imports.TakeAway(v.Ctx, v.By, t))
 }
 
-// TakeAwayWorkbook sends a table of figures as XLSX.
-func TakeAwayWorkbook(v *Visit, name string, sheet report.Worksheet) error {
-	if v.site.cfg.Demo || v.Practice {
-		sheet.Footer = report.InventedFooter
-	}
-	return v.SendMade(v.site.cfg.Imports.TakeAwaySheet(v.Ctx, v.By, name, "xlsx", sheet))
-}
-
 // SendFile gives a file to the browser to keep. Its name must say nothing about a person.
 func (v *Visit) SendFile(name, media string, content []byte) error {
-	return v.Send(report.File{Name: name, Media: media, Content: content})
+	return v.Send(listing.File{Name: name, Media: media, Content: content})
 }
+
+// ShowsInventedData reports whether this is a demo or a practice ground, whose printouts must say so.
+func ShowsInventedData(v *Visit) bool { return v.site.cfg.Demo || v.Practice }

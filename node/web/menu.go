@@ -77,9 +77,8 @@ func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
 
 // Activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
 func (v *Visit) Activities(has caseload.Facilities) (tabs []ui.Tab) {
-	promises, err := v.site.cfg.Workshop.Promises(v.Ctx, v.By)
 	instructs := slices.Contains(v.By.Roles, access.Instructor) // somebody has to enter the first course
-	for i, kept := range []bool{err == nil && len(promises.Items) > 0, has.Courses || instructs, has.Outreach} {
+	for i, kept := range []bool{v.site.cfg.Workshop.MakesAnything(v.Ctx, v.By), has.Courses || instructs, has.Outreach} {
 		href := toActivities.under[i]
 		if here := v.Request.URL.Path == href; (kept || here) && v.Opens(href) {
 			tabs = append(tabs, ui.Tab{Href: href, Label: v.T([]string{"workshop.title", "course.title", "trip.title"}[i]), Current: here})

@@ -11,7 +11,6 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/caseload"
-	"serasi/node/waits"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -112,7 +111,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if href := v.CasePath(waits.PageToRework(s)); f.MayEdit() && href != v.Request.URL.Path {
+				if href := v.CasePath(s.Page()); f.MayEdit() && href != v.Request.URL.Path {
 					templ_7745c5c3_Err = ui.More(href, v.T("today.act.rework")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

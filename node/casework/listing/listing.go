@@ -58,3 +58,10 @@ func (t Table) Check() error {
 	}
 	return nil
 }
+
+// A File is something that is downloaded. Its name says nothing of anybody.
+type File struct {
+	Name    string
+	Media   string
+	Content []byte
+}

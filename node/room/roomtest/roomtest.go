@@ -1,4 +1,4 @@
-// Package roomtest builds a room.Base for a feature's unit tests: the real access checks and audit log over an
+// Package roomtest is the fixture for a feature's unit tests: a balai with the real access check and audit trail over an
 // in-memory store.
 package roomtest
 
@@ -8,11 +8,13 @@ import (
 	"log/slog"
 	"slices"
 	"sync/atomic"
+	"testing"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 	"serasi/node/room"
 )
 
@@ -30,5 +32,16 @@ func Base(balai casework.BalaiCode, store *caseworktest.Store, clock func() time
 			return nil
 		},
 		Log: slog.New(slog.DiscardHandler),
+	}
+}
+
+// FormOneUnit stores what the first account of a new balai does: supervisors without a unit oversee the cases without one.
+func FormOneUnit(t testing.TB, store casework.Store, since time.Time) {
+	t.Helper()
+	err := store.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Settings, casework.NodeOwner, access.OneUnitRow, map[string]time.Time{"since": since})
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }

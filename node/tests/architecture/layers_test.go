@@ -193,3 +193,30 @@ func TestANewPackageGetsTheRulesOfItsFolder(t *testing.T) {
 		}
 	}
 }
+
+// Nearly every page imports these packages. A feature that they import recompiles all pages at each change.
+func TestAChangeToAFeatureDoesNotRecompileAllPages(t *testing.T) {
+	shared := []string{"node/web", "node/web/ui", "node/web/words", "node/web/internal/parts", "node/web/internal/format"}
+	allowed := []string{"node/caseload/...", "node/letter", "node/directory", "node/courier", "node/training", "node/partner"}
+	graph := importGraph(t)
+	withCases := reachable(graph, "node/caseload")
+	for _, pkg := range shared {
+		for imported := range reachable(graph, pkg) {
+			isFeature := layers[layerOf(imported)].name == "features"
+			if isFeature && !withCases[imported] && !matchesAny(allowed, imported) {
+				t.Errorf("%s depends on %s: give it an interface instead, or move the code to a package of fewer pages", pkg, imported)
+			}
+		}
+	}
+}
+
+func reachable(graph map[string][]string, from string) map[string]bool {
+	seen := map[string]bool{}
+	for next := slices.Clone(graph[from]); len(next) > 0; next = next[1:] {
+		if pkg := next[0]; !seen[pkg] {
+			seen[pkg] = true
+			next = append(next, graph[pkg]...)
+		}
+	}
+	return seen
+}

@@ -74,7 +74,10 @@ func TestASecretSectionOnItsPage(t *testing.T) {
 	if a := w.Ask(sheet); !a.Has(sheet+"/hiv") || !a.Has("Rahasia: hanya dengan izin khusus") {
 		t.Error("who has the grant is not led to the section")
 	}
-	w.Gate.Hidden = casework.SecretHIV
+	o, err := w.Cases.Get(t.Context(), webtest.Ani, w.C.ID)
+	w.OK(err)
+	w.Rewrite(o.Case, func(c *casework.Case) { c.Cleared, c.Secrecy = c.Secrecy, nil }) // only the section is confidential
+	w.Become(webtest.Supervisor)
 	if a := w.Ask(sheet); a.Has(sheet+"/hiv") || !a.Has("Perlu izin khusus") {
 		t.Error("who has no grant is led to the section")
 	}
@@ -137,6 +140,7 @@ func TestTheLibraryOfForms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	w.Become(webtest.Supervisor)
 	if a := w.Post("/formulir", "json", "{"); a.StatusCode != http.StatusUnprocessableEntity {
 		t.Errorf("no JSON: %d", a.StatusCode)
 	}

@@ -9,8 +9,8 @@ import (
 	"serasi/node/programme"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
-	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 	"serasi/node/workshop"
@@ -87,7 +87,7 @@ func (v *visit) showForm(f *ui.Form) error {
 func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 	switch action {
 	case batch.Assign:
-		workers, err := caseparts.LeadOptions(v.Visit, v.reports, web.CaseFile{Colleagues: v.Colleagues()})
+		workers, err := reportparts.LeadOptions(v.Visit, v.reports, web.CaseFile{Colleagues: v.Colleagues()})
 		if err != nil {
 			return nil, err
 		}

@@ -71,13 +71,16 @@ func TestAnEmergencyIsOfferedABed(t *testing.T) {
 
 func TestAResidentialPlanAsksForABed(t *testing.T) {
 	w := webtest.NewCareWorld(t)
+	w.Become(webtest.Supervisor)
 	w.Send("/hunian/asrama", "/hunian", "name", "Melati", "beds", "M1")
+	w.Become(webtest.Ani)
 	w.Send(w.At+"/rencana/tujuan", w.At+"/rencana", goalFields("0")...)
 	a := w.Send(w.At+"/rencana", w.At+"/rencana", "_versi", "1", "withFamily", "1")
 	o, err := w.Cases.Get(t.Context(), webtest.Ani, w.C.ID)
 	w.OK(err)
 	o.Case.Stage = casework.Implementation // without the assessment that this stage asks for
 	w.Put(table.Cases, string(w.C.ID), string(w.C.ID), o.Case)
+	w.Become(webtest.Supervisor)
 	w.Send(w.At+"/rencana/setujui", w.At, "_versi", a.Seen())
 	w.See(w.Ask("/hunian"), "Rencananya tinggal di asrama", "Beri tempat tidur")
 }

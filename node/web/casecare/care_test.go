@@ -36,11 +36,14 @@ func TestAPlanOnPages(t *testing.T) {
 	if !a.Has("Draf rencana versi 1") || !a.Has("Rp1.500.000") || !a.Has("22 Desember 2026") {
 		t.Errorf("the draft is not shown: %s", a.HTML)
 	}
+	w.Become(webtest.Supervisor)
 	refused := w.Post(w.At+"/rencana/setujui", "_versi", "1")
 	if refused.StatusCode != http.StatusUnprocessableEntity || !refused.Has("harus disepakati dengan penerima manfaat") {
 		t.Errorf("approved without anybody's agreement: %d", refused.StatusCode)
 	}
+	w.Become(webtest.Ani)
 	a = w.Send(w.At+"/rencana", w.At+"/rencana", "_versi", "1", "withFamily", "1")
+	w.Become(webtest.Supervisor)
 	a = w.Send(w.At+"/rencana/setujui", w.At, "_versi", a.Seen())
 	w.See(a, "Rencana disetujui.")
 	if a = w.Ask(w.At + "/rencana"); !a.Has("Rencana yang berlaku, versi 1") {
@@ -141,7 +144,7 @@ func TestEverySheetOnPages(t *testing.T) {
 			if a := w.Ask(w.At + "/" + path); a.Has("care.") {
 				t.Error("a word is missing in English")
 			}
-			w.Gate.May = func(act casework.Action) bool { return act == casework.ReadCase || act == casework.Find }
+			w.Gate.AllowOnly(func(act casework.Action) bool { return act == casework.ReadCase || act == casework.Find })
 			if a := w.Ask(w.At + "/" + path); a.Has("/baru\"") || a.Has(edit[1]) {
 				t.Error("a page offers what its reader may not do")
 			}
@@ -190,6 +193,7 @@ func TestTasksOnPages(t *testing.T) {
 func TestPlacesOnPages(t *testing.T) {
 	w := webtest.NewCareWorld(t)
 	w.MayEver(casework.SetUp)
+	w.Become(webtest.Supervisor)
 	if a := w.Ask("/hunian"); !a.Has("Belum ada asrama") {
 		t.Error("no houses, and no word about it")
 	}
@@ -272,6 +276,7 @@ func TestACaseEndsOnPages(t *testing.T) {
 func TestTheCalendarOnAPage(t *testing.T) {
 	w := webtest.NewCareWorld(t)
 	w.MayEver(casework.SetUp)
+	w.Become(webtest.Supervisor)
 	a := w.Ask("/kalender")
 	if !a.Has("2026-08-17; libur nasional; Proklamasi Kemerdekaan") || !a.Has("Hari libur 2027 belum diisi") {
 		t.Fatalf("the calendar: %s", a.HTML)

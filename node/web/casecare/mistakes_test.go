@@ -10,6 +10,7 @@ func TestAClosedCaseIsCorrectedOnItsPages(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	_, err := w.Cases.Close(t.Context(), webtest.Ani, w.C.ID, w.C.Version, "lainnya", "")
 	w.OK(err)
+	w.Become(webtest.Supervisor)
 	send := func(page string, fields ...string) webtest.Answer {
 		return w.Post(w.At+page, webtest.WithHiddenFields(w.Get(w.At+page), fields...)...)
 	}

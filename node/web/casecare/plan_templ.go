@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/nextstep"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
 )
 
@@ -41,7 +42,7 @@ func planStep(v *visit, t planTab) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if errand, sent := t.file.PlanErrand(); sent && t.plan.Plan.Draft != nil && !t.form.Bad() {
+		if errand, sent := taskparts.PlanErrand(t.file); sent && t.plan.Plan.Draft != nil && !t.form.Bad() {
 			if t.plan.Decide == nil {
 				approve := ui.PostTo(v.CasePath("rencana", "setujui"), v.T("care.plan.approve"), "_versi", strconv.FormatUint(t.plan.Plan.Draft.Version, 10))
 				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("care.plan.yours"), approve.Filled(), ui.GoTo(v.SendBackPath(caseload.ReviewPlan, ""), v.T("sendback.plan"))).Render(ctx, templ_7745c5c3_Buffer)
@@ -68,7 +69,7 @@ func planStep(v *visit, t planTab) templ.Component {
 					var templ_7745c5c3_Var3 string
 					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.ErrandTodo(v.Visit, v.forms, v.directory, t.file, errand).Detail)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 23, Col: 82}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 24, Col: 82}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 					if templ_7745c5c3_Err != nil {
@@ -345,7 +346,7 @@ func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Compon
 							var templ_7745c5c3_Var15 string
 							templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(" " + g.Result)
 							if templ_7745c5c3_Err != nil {
-								return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 76, Col: 22}
+								return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/plan.templ`, Line: 77, Col: 22}
 							}
 							_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var15))
 							if templ_7745c5c3_Err != nil {

@@ -50,7 +50,7 @@ func TestAPlanWaitsOnlyOnceItIsSent(t *testing.T) {
 		t.Fatalf("sent without anybody's agreement: %d", a.StatusCode)
 	}
 	w.Send(at, w.At, "_versi", "1", "kirim", "1", "withPerson", "1")
-	w.Gate.May = func(act casework.Action) bool { return act != casework.Assign }
+	w.Gate.AllowOnly(func(act casework.Action) bool { return act != casework.Assign })
 	a = w.Ask(at)
 	w.See(a, "Rencana sudah dikirim", "Menunggu")
 	w.SeeNone(a, "Kirim ke supervisor")
@@ -102,7 +102,7 @@ func TestAConferenceOnItsPage(t *testing.T) {
 	if a := w.Post(edit, again...); a.StatusCode != http.StatusConflict {
 		t.Errorf("a stale correction: %d", a.StatusCode)
 	}
-	w.Gate.May = func(act casework.Action) bool { return act == casework.ReadCase || act == casework.Find }
+	w.Gate.AllowOnly(func(act casework.Action) bool { return act == casework.ReadCase || act == casework.Find })
 	w.SeeNone(w.Ask(at), "/konferensi/")
 	if a := w.Post(at, again...); a.StatusCode != http.StatusForbidden {
 		t.Errorf("a forbidden conference: %d", a.StatusCode)

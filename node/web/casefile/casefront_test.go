@@ -34,7 +34,6 @@ func TestAnAlertStandsOnThePagesOfItsCase(t *testing.T) {
 
 func TestANoteForAColleague(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.Gate.Real = true
 	stranger := webtest.Actor(0xa9, "Asing", casework.Worker)
 	stranger.Unit = "lansia"
 	for _, who := range []casework.Actor{webtest.Supervisor, stranger} {

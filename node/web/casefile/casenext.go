@@ -41,7 +41,7 @@ var questionsToPerson = []string{waits.AskForFamily, waits.AskForPartner, waits.
 // and later tasks. A case that cannot be edited has no next step: its notice says why.
 func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep.Todo) {
 	var pressing, ofOthers, later, messages []nextstep.Todo
-	for _, e := range f.Waits.Items {
+	for _, e := range taskparts.InCase(f) {
 		switch {
 		case strings.HasPrefix(e.Kind, waits.IsDue), e.Kind == waits.Resting, e.Kind == waits.HalfTyped:
 		case slices.Contains(questionsToPerson, e.Kind):
@@ -68,14 +68,14 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 		}
 	}
 	later = append(ofOthers, v.firstTasks(later)...)
-	needsSafety := len(f.Waits.Items) > 0 && f.Waits.Items[0].Kind == waits.ToProtect
+	needsSafety := len(taskparts.InCase(f)) > 0 && taskparts.InCase(f)[0].Kind == waits.ToProtect
 	if !f.Editable() && needsSafety || f.Case.AwaitsHandover() && len(pressing) > 0 { // safety and care wait for no handoff
 		next, pressing = pressing[0], pressing[1:]
 	}
 	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {
 		return next, slices.Concat(messages, pressing, later)
 	}
-	if _, sent := f.PlanErrand(); f.Case.Died == "" && (!sent || f.Next != casework.PlanApproved) {
+	if _, sent := taskparts.PlanErrand(f); f.Case.Died == "" && (!sent || f.Next != casework.PlanApproved) {
 		pressing = append(pressing, nextstep.StageTodo(v.Visit, v.care, v.people, f))
 	}
 	all := append(pressing, later...)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -46,8 +47,8 @@ func (v *visit) facts(f web.CaseFile) []ui.Fact {
 		v.cameFact(f),
 		{Label: v.T("field.urgency"), Value: v.Code("urgency", string(c.Urgency))},
 		{Label: v.T("field.need"), Value: c.Need},
-		{Label: v.T("field.cluster"), Value: parts.GroupNames(v.Visit, report.ByCluster, c.EffectiveCluster())},
-		{Label: v.T("field.ppks"), Value: parts.GroupNames(v.Visit, report.ByPPKS, c.PPKS...)},
+		{Label: v.T("field.cluster"), Value: reportparts.GroupNames(v.Visit, report.ByCluster, c.EffectiveCluster())},
+		{Label: v.T("field.ppks"), Value: reportparts.GroupNames(v.Visit, report.ByPPKS, c.PPKS...)},
 		{Label: v.T("field.ragam"), Value: strings.Join(parts.Codes(v.Visit, "ragam", c.Ragam), ", ")},
 		{Label: v.T("field.source"), Value: words.Code(v.Ctx, "source", c.Source)},
 		{Label: v.T("field.basis"), Value: v.BasisWords(f)},
@@ -168,7 +169,7 @@ func (v *visit) showAssign(form *ui.Form) error {
 	}
 	form.SetVersion(f.Case.Version)
 	ui.Fill(form, f.Case, "lead", "unit")
-	leads, err := caseparts.LeadOptions(v.Visit, v.reports, f)
+	leads, err := reportparts.LeadOptions(v.Visit, v.reports, f)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: form}, assignBody(v, form, leads))
 }
 

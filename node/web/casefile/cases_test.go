@@ -50,9 +50,11 @@ func TestACaseOnItsPage(t *testing.T) {
 		Certificates: []report.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
 	})
 	w.OK(err)
+	w.Become(webtest.Supervisor)
 	if a := w.Ask(w.At + "/tugaskan"); !a.Has("Ani Pekerja: Pendamping Rehabilitasi Sosial") {
 		t.Error("who assigns a case does not see the certificates")
 	}
+	w.Become(webtest.Ani)
 	if a := w.Get("/kasus/" + strings.Repeat("f", 32)); a.StatusCode != http.StatusNotFound {
 		t.Errorf("a case that is not there: %d", a.StatusCode)
 	}
@@ -60,7 +62,7 @@ func TestACaseOnItsPage(t *testing.T) {
 	if a = w.Ask(w.At); !a.Has("Assessment and plan") || !a.Has("Do the rapid assessment") || a.Has("Ringkasan") {
 		t.Error("the English page speaks Indonesian")
 	}
-	w.Gate.May = func(act casework.Action) bool { return act != casework.ReadCase }
+	w.Gate.AllowOnly(func(act casework.Action) bool { return act != casework.ReadCase })
 	if a := w.Get(w.At); a.StatusCode != http.StatusForbidden || a.Has("Siti") {
 		t.Errorf("a case that is not shared: %d", a.StatusCode)
 	}
@@ -287,7 +289,7 @@ func TestConsentOnItsPage(t *testing.T) {
 // takes what was written.
 func TestACaseThatMayHaveLeftOnItsPages(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.Gate.Held = casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
+	w.Held = casework.Frozen.Because("this case is on offer to another balai; write an addendum, which follows the case")
 	if a := w.Ask(w.At); !a.Has("Untuk sementara hanya bisa menambah catatan susulan") || !a.Has("sedang dirujuk ke balai lain") || a.Has(w.At+"/ubah") {
 		t.Error("the page does not say why the case is not edited, or offers to edit it")
 	}

@@ -9,8 +9,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/waits"
 	"serasi/node/web"
-	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -83,7 +83,7 @@ func (v *visit) showWorker(f *ui.Form) error {
 	}
 	e := page.Items[i]
 	v.Subject = words.Dotted(e.Name, e.Number)
-	leads, err := caseparts.WorkerOptions(v.Visit, v.reports)
+	leads, err := reportparts.WorkerOptions(v.Visit, v.reports)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
 }
 

@@ -46,9 +46,11 @@ func TestTheHeadDecidesOnThePages(t *testing.T) {
 		t.Fatal(err)
 	}
 	at = "/kasus/" + string(theirs.ID) + "/ubah"
+	w.Become(webtest.Supervisor)
 	if a := w.Post(at, "_versi", "1", "urgency", "normal", "basis", "consent", "ppks", "16"); a.Request.URL.Path != "/" || !a.Has("Kategori baru membuat kasus ini rahasia") {
 		t.Errorf("who made a case secret to themselves is led to %s", a.Request.URL.Path)
 	}
+	w.Become(webtest.Head)
 	if a := w.Ask("/rahasia"); !a.Has("Semua sudah diputuskan") {
 		t.Error("something is left to decide")
 	}

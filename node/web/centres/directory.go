@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -171,7 +172,7 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	f.Add(v.T("directory.opening"), p.Opening)
 	f.Prose(v.T("refer.asks"), p.Asks)
 	f.Prose(v.T("directory.sites"), strings.Join(p.Sites, "\n"))
-	f.Add(v.T("directory.clusters"), parts.GroupNames(v.Visit, report.ByCluster, p.Clusters...))
+	f.Add(v.T("directory.clusters"), reportparts.GroupNames(v.Visit, report.ByCluster, p.Clusters...))
 	f.Add(v.T("directory.components"), strings.Join(parts.Codes(v.Visit, "care.component", p.Components), "; "))
 	f.Add(v.T("directory.capabilities"), referralparts.CapabilityWords(v.Visit, p.AllCapabilities()))
 	f.Add(v.T("directory.areas"), strings.Join(areaNames(p.Areas), ", "))

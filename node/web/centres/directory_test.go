@@ -62,6 +62,7 @@ func TestAnAdminITAddsAPartner(t *testing.T) {
 func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
+	w.Become(webtest.Head)
 	details, in := partner.Details{Name: "RSUD", Kind: "rumah sakit"}, report.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
 	choices := []string{"profession", in.Profession}
 	for i := range casework.MaxCodes {

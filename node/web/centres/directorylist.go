@@ -11,9 +11,9 @@ import (
 	"serasi/node/directory"
 	"serasi/node/report"
 	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -180,7 +180,7 @@ func (v *visit) servedWords(c directory.Candidate) string {
 	}
 	var names []string
 	for _, group := range groups {
-		name := parts.GroupNames(v.Visit, report.ByCluster, group)
+		name := reportparts.GroupNames(v.Visit, report.ByCluster, group)
 		if short := "directory.group." + group; v.HasText(short) {
 			name = v.T(short)
 		}

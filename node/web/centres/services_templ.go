@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/requestparts"
 	"serasi/node/web/ui"
 )
@@ -186,7 +187,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = referralparts.PublicText(v.T("public.whom"), parts.GroupNames(v.Visit, report.ByCluster, p.Clusters...)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = referralparts.PublicText(v.T("public.whom"), reportparts.GroupNames(v.Visit, report.ByCluster, p.Clusters...)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -213,7 +214,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				var templ_7745c5c3_Var9 string
 				templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("public.complain.more"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `centres/services.templ`, Line: 47, Col: 35}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `centres/services.templ`, Line: 48, Col: 35}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 				if templ_7745c5c3_Err != nil {

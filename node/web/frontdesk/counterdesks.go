@@ -12,6 +12,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -96,9 +97,9 @@ func (v *visit) counterMonthPage() error {
 	}
 	var months []ui.NavItem
 	for m := month.Add(-2); m <= min(now, month.Add(1)) && len(m.Check()) == 0; m = m.Add(1) {
-		months = append(months, ui.NavItem{Href: "/loket/bulan?bulan=" + string(m), Label: format.MonthName(v.Ctx, m), Current: m == month})
+		months = append(months, ui.NavItem{Href: "/loket/bulan?bulan=" + string(m), Label: reportparts.MonthName(v.Ctx, m), Current: m == month})
 	}
-	page := ui.PageProps{Title: v.T("counter.month"), Lead: format.MonthName(v.Ctx, month)}
+	page := ui.PageProps{Title: v.T("counter.month"), Lead: reportparts.MonthName(v.Ctx, month)}
 	return v.Show(page, counterMonthBody(v, desks, months))
 }
 

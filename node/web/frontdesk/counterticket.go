@@ -12,6 +12,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -194,7 +195,7 @@ func (v *visit) ticketsPage() error {
 
 func (v *visit) ticketsHeading(q counter.Query) string {
 	if q.Month != "" {
-		return format.MonthName(v.Ctx, report.Month(q.Month))
+		return reportparts.MonthName(v.Ctx, report.Month(q.Month))
 	}
 	return words.Day(v.Ctx, q.Day.In(v.Zone))
 }

@@ -39,7 +39,8 @@ func TestTheListsDownloadHasAnswersOnlyIfTheyAreTicked(t *testing.T) {
 func TestACountIsDownloadedWithWhatItCounts(t *testing.T) {
 	w := newVillagers(t)
 	w.Become(webtest.Head)
-	sheets, err := exchange.ReadSheets([]byte(w.Get("/kasus/rekap?by=sex&bentuk=xlsx").HTML))
+	answer := w.Get("/kasus/rekap?by=sex&bentuk=xlsx")
+	sheets, err := exchange.ReadSheets([]byte(answer.HTML))
 	w.OK(err)
 	rows := sheets[0]
 	if total := rows[len(rows)-1]; rows[0][0] != "Rekap · Orang" || !slices.Equal(total, []string{"Semua", fmt.Sprint(len(w.cases))}) {

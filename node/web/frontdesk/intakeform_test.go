@@ -1,12 +1,15 @@
 package frontdesk_test
 
 import (
+	"maps"
 	"net/http"
 	"regexp"
 	"strings"
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/casework/caseworktest"
+	"serasi/node/casework/table"
 	"serasi/node/web/internal/webtest"
 )
 
@@ -57,12 +60,19 @@ func TestAnIntakeOnItsPage(t *testing.T) {
 func TestPossibleDoublesAreShownFirst(t *testing.T) {
 	w := webtest.NewCaseWorld(t, casework.Claim{Kind: casework.ClaimName, Value: "Rahmat", Standing: casework.Stated})
 	fields := []string{"name", "Rahmat", "urgency", "24h", "basis", "public task", "standing", "stated"}
-	before := len(w.Store.Rows())
+	withoutTrail := func() int {
+		rows := w.Store.Rows()
+		maps.DeleteFunc(rows, func(k caseworktest.Key, _ []byte) bool {
+			return strings.HasPrefix(string(k.Table), string(table.Audit))
+		})
+		return len(rows)
+	}
+	before := withoutTrail()
 	a := w.Post("/kasus/baru", fields...)
 	if a.StatusCode != http.StatusOK || !a.Has("Mungkin sudah terdaftar") || !a.Has("Tetap daftarkan sebagai orang baru") || !a.Has(`href="`+w.At+`"`) {
 		t.Fatalf("no warning: %d\n%s", a.StatusCode, a.HTML)
 	}
-	if after := len(w.Store.Rows()); after != before {
+	if after := withoutTrail(); after != before {
 		t.Error("something was created before a person decided")
 	}
 	again := w.Ask("/kasus/baru?lagi=" + string(w.C.ID))
@@ -107,7 +117,7 @@ func TestAGroupOnThePage(t *testing.T) {
 
 func TestADesklessIntake(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.Gate.May = func(act casework.Action) bool { return act != casework.Register }
+	w.Gate.AllowOnly(func(act casework.Action) bool { return act != casework.Register })
 	if a := w.Post("/kasus/baru", "name", "Ani", "urgency", "24h", "basis", "consent", "standing", "stated"); a.StatusCode != http.StatusForbidden {
 		t.Errorf("who may not register: %d", a.StatusCode)
 	}

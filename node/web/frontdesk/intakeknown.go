@@ -12,6 +12,7 @@ import (
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -76,8 +77,8 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	f.Add(v.T("intake.age.or.born"), form.Trim("age"))
 	f.Add(v.T("claim.source"), form.Trim("standing_source"))
 	f.Add(v.T("intake.at"), words.Dotted(parts.AsWritten(v.Visit, form.Date("at")), form.Trim("at.t")))
-	f.Add(v.T("field.cluster"), parts.GroupNames(v.Visit, report.ByCluster, ui.Chosen[string](form, "cluster")...))
-	f.Add(v.T("field.ppks"), parts.GroupNames(v.Visit, report.ByPPKS, ui.Chosen[string](form, "ppks")...))
+	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.Visit, report.ByCluster, ui.Chosen[string](form, "cluster")...))
+	f.Add(v.T("field.ppks"), reportparts.GroupNames(v.Visit, report.ByPPKS, ui.Chosen[string](form, "ppks")...))
 	for _, list := range []string{"ragam", "source", "mode"} {
 		f.Add(v.T("field."+list), strings.Join(parts.Codes(v.Visit, list, ui.Chosen[string](form, list)), ", "))
 	}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/listing"
 	"serasi/node/directory"
+	"serasi/node/exchange"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/caselist"
 	"serasi/node/request"
@@ -28,13 +29,15 @@ type listVisit struct {
 	waits     *waits.Index
 	directory *directory.Directory
 	requests  *request.Service
+	tables    *exchange.Service
 }
 
 // ListPages returns the case list with its search, filters, counts, saved lists and export.
 func ListPages(
 	lists *caselist.Service, cases *caseload.Cases, tasks *waits.Index, balai *directory.Directory, requests *request.Service,
+	tables *exchange.Service,
 ) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *listVisit { return &listVisit{v, lists, cases, tasks, balai, requests} })
+	r := web.NewRouter(func(v *web.Visit) *listVisit { return &listVisit{v, lists, cases, tasks, balai, requests, tables} })
 	r.Page("GET "+listPath, withAddress((*listVisit).listPage), "filterCases getWorklist listCases", casework.Find)
 	r.Page("POST "+listPath, (*listVisit).search, "searchCases", casework.Find)
 	r.Page("GET "+filterPath, withAddress((*listVisit).filterPage), "listCaseAttributes countCases", casework.Find)

@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/exchange"
 	"serasi/node/internal/caselist"
 	"serasi/node/report"
 	"serasi/node/web"
-	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -50,7 +51,7 @@ func (v *listVisit) countPage(a listAddress) error {
 		}
 	}
 	if err == nil && v.Query("bentuk") == "xlsx" {
-		return web.TakeAwayWorkbook(v.Visit, "rekap", v.countSheet(view))
+		return v.sendWorkbook(v.countSheet(view))
 	}
 	return v.Present(err, ui.PageProps{Title: v.T("caselist.count")}, countBody(v, view))
 }
@@ -116,7 +117,7 @@ func (v *listVisit) totalRow(view countView) caselist.CountRow {
 func (v *listVisit) nameMonths(rows []caselist.CountRow) {
 	for i, row := range rows {
 		if month := report.Month(row.Group.Value); len(month.Check()) == 0 {
-			rows[i].Group.Label = format.MonthName(v.Ctx, month)
+			rows[i].Group.Label = reportparts.MonthName(v.Ctx, month)
 		}
 	}
 }
@@ -204,4 +205,11 @@ func (v *listVisit) number(n float64) string {
 		return words.Of(v.Ctx).Number(n, 0)
 	}
 	return words.Of(v.Ctx).Number(n, 1)
+}
+
+func (v *listVisit) sendWorkbook(sheet report.Worksheet) error {
+	if web.ShowsInventedData(v.Visit) {
+		sheet.Footer = report.InventedFooter
+	}
+	return v.SendMade(exchange.TakeAwaySheet(v.Ctx, v.tables, v.By, "rekap", "xlsx", sheet))
 }

@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -143,7 +144,7 @@ func (v *visit) chartsPage() error {
 }
 
 func (v *visit) monthName(first time.Time) string {
-	return format.MonthName(v.Ctx, report.Month(first.Format(shift.MonthLayout)))
+	return reportparts.MonthName(v.Ctx, report.Month(first.Format(shift.MonthLayout)))
 }
 
 func (v *visit) monthsAround(first time.Time) (chips []ui.NavItem) {

@@ -12,8 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/exchange"
 	"serasi/node/web"
-	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -251,13 +250,14 @@ func (v *visit) registerPage() error {
 }
 
 func (v *visit) registerForm(f *ui.Form) error {
-	return v.Show(ui.PageProps{Title: v.T("register.title", "month", format.MonthName(v.Ctx, parts.MonthInPath(v.Visit))), Form: f}, registerBody(v, f))
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+	return v.Show(ui.PageProps{Title: v.T("register.title", "month", month), Form: f}, registerBody(v, f))
 }
 
 func (v *visit) feedRegister() error {
 	f := v.Form()
 	file, err := v.exchange.Feed(v.Ctx, v.By, exchange.FeedOrder{
-		Month:  parts.MonthInPath(v.Visit),
+		Month:  reportparts.MonthInPath(v.Visit),
 		People: f.Value("people") == "yes",
 		Format: f.Value("format"),
 		Basis:  f.Trim("basis"),

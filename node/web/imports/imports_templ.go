@@ -16,8 +16,8 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/exchange"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -1160,7 +1160,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Back("/laporan/"+string(parts.MonthInPath(v.Visit)), v.T("report.of", "month", format.MonthName(ctx, parts.MonthInPath(v.Visit)))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Back("/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.of", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.Visit)))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -9,6 +9,7 @@ import (
 	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -61,7 +62,8 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 // summaryFacts are what the destination decides on. They hold no name.
 func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	var f parts.Facts
-	cluster, categories := parts.GroupNames(v.Visit, report.ByCluster, s.Cluster), parts.GroupNames(v.Visit, report.ByPPKS, s.PPKS...)
+	cluster := reportparts.GroupNames(v.Visit, report.ByCluster, s.Cluster)
+	categories := reportparts.GroupNames(v.Visit, report.ByPPKS, s.PPKS...)
 	if strings.Contains(categories, cluster) {
 		cluster = ""
 	}

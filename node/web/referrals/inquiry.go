@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -83,7 +84,7 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 	f.Add(v.T("f7.age"), q.AgeBand)
 	f.Add(v.T("f7.sex"), words.Code(v.Ctx, "sex", q.Sex))
 	needs := parts.Codes(v.Visit, "care.component", q.Components)
-	f.Add(v.T("field.cluster"), parts.GroupNames(v.Visit, report.ByCluster, q.Clusters...))
+	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.Visit, report.ByCluster, q.Clusters...))
 	f.Add(v.T("around.needs"), format.JoinNonEmpty(strings.Join(needs, ", "), referralparts.CapabilityWords(v.Visit, q.Capabilities)))
 	if q.Residential {
 		f.Add(v.T("around.residential"), v.T("around.yes"))

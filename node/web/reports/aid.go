@@ -7,9 +7,9 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/report"
 	"serasi/node/web/internal/caseparts"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -18,10 +18,10 @@ import (
 const queryAfterSigning = "setelah"
 
 func (v *visit) aidPage() error {
-	period := parts.MonthInPath(v.Visit)
+	period := reportparts.MonthInPath(v.Visit)
 	q := report.AidQuery{AfterSigning: v.Query(queryAfterSigning) != "", Cursor: v.Query("dari")}
 	audit, err := v.reports.AidChanges(v.Ctx, v.By, period, q)
-	return v.Present(err, ui.PageProps{Title: v.T("aid.title", "month", format.MonthName(v.Ctx, period))}, aidBody(v, period, audit))
+	return v.Present(err, ui.PageProps{Title: v.T("aid.title", "month", reportparts.MonthName(v.Ctx, period))}, aidBody(v, period, audit))
 }
 
 func (v *visit) signedRupiah(n int64) string {

@@ -7,8 +7,8 @@ import (
 	"serasi/node/casework"
 	"serasi/node/report"
 	"serasi/node/web"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -21,17 +21,17 @@ func correctionRoutes(r router) {
 }
 
 func (v *visit) showCorrection(f *ui.Form) error {
-	r, err := v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), false)
+	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
 	if err != nil {
 		return err
 	}
 	changes, err := v.reports.Changes(v.Ctx, v.By, r.Month, v.Query("dari"))
-	title := v.T("report.correct", "month", format.MonthName(v.Ctx, r.Month))
+	title := v.T("report.correct", "month", reportparts.MonthName(v.Ctx, r.Month))
 	return v.Present(err, ui.PageProps{Title: title, Form: f}, correctionBody(v, f, r, changes))
 }
 
 func (v *visit) signCorrection() error {
-	f, period := v.Form(), parts.MonthInPath(v.Visit)
+	f, period := v.Form(), reportparts.MonthInPath(v.Visit)
 	_, err := v.reports.SignCorrection(v.Ctx, v.By, period, f.Value("hash"), f.Trim("reason"))
 	if period.Length() == report.OneMonth {
 		return v.Finish(f, err, v.showCorrection, web.NationalPath+"/"+string(period)+"/ralat", v.T("report.correct.national"))
@@ -62,7 +62,7 @@ func (v *visit) revisionPage() error {
 	if err != nil {
 		return web.ErrNoPage
 	}
-	r, err := v.reports.AsSigned(v.Ctx, v.By, parts.MonthInPath(v.Visit), revision)
+	r, err := v.reports.AsSigned(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), revision)
 	if err != nil {
 		return err
 	}

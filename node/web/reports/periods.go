@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"serasi/node/report"
-	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 )
 
@@ -27,7 +27,7 @@ func (v *visit) periodLinks(months []report.MonthLine) (links []ui.NavItem) {
 		}
 	}
 	for _, p := range slices.Compact(periods) {
-		links = append(links, ui.NavItem{Href: reportPath(p, ""), Label: format.MonthName(v.Ctx, p)})
+		links = append(links, ui.NavItem{Href: reportPath(p, ""), Label: reportparts.MonthName(v.Ctx, p)})
 	}
 	return links
 }

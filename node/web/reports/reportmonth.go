@@ -12,8 +12,8 @@ import (
 	"serasi/node/counter"
 	"serasi/node/report"
 	"serasi/node/web"
-	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -33,10 +33,10 @@ func (v *visit) reportPage() (err error) {
 	}
 	p := monthPage{unfolded: v.Query("semua") != ""}
 	if v.Query("untuk") == "luar" {
-		p.Report, err = v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), true)
+		p.Report, err = v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), true)
 	} else {
 		p.isCurrent = true
-		p.Comparison, err = v.reports.Compare(v.Ctx, v.By, parts.MonthInPath(v.Visit))
+		p.Comparison, err = v.reports.Compare(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
 	}
 	if err != nil {
 		return err
@@ -70,7 +70,7 @@ func (v *visit) began(r report.Report) string { return words.Date(v.Ctx, r.Began
 func reportPath(m report.Month, rest string) string { return "/laporan/" + string(m) + rest }
 
 func (v *visit) reportTitle(m report.Month) string {
-	return v.T("report.of", "month", format.MonthName(v.Ctx, m))
+	return v.T("report.of", "month", reportparts.MonthName(v.Ctx, m))
 }
 
 // monthOnly is the name of a month without its year.

@@ -11,8 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/report"
 	"serasi/node/web"
-	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -125,28 +124,29 @@ func groupName(ctx context.Context, by, group string) string {
 
 func (v *visit) breakdownPage() error {
 	by := cmp.Or(v.Query("menurut"), report.BySex)
-	r, err := v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), v.Query("untuk") == "luar")
+	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("untuk") == "luar")
 	if err != nil {
 		return err
 	}
 	if len(r.Breakdown(by)) == 0 && !slices.Contains(report.Breakdowns, by) {
 		return web.ErrNoPage
 	}
-	return v.Show(ui.PageProps{Title: v.T("report.by."+by) + ", " + format.MonthName(v.Ctx, r.Month)}, breakdownBody(v, r, by))
+	return v.Show(ui.PageProps{Title: v.T("report.by."+by) + ", " + reportparts.MonthName(v.Ctx, r.Month)}, breakdownBody(v, r, by))
 }
 
 func (v *visit) behindPage() error {
-	b, err := v.reports.Behind(v.Ctx, v.By, parts.MonthInPath(v.Visit), v.Query("angka"), v.Query("dari"))
-	return v.Present(err, ui.PageProps{Title: v.T("report.behind", "month", format.MonthName(v.Ctx, parts.MonthInPath(v.Visit)))}, behindBody(v, b))
+	b, err := v.reports.Behind(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("angka"), v.Query("dari"))
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+	return v.Present(err, ui.PageProps{Title: v.T("report.behind", "month", month)}, behindBody(v, b))
 }
 
 func (v *visit) takePeople() error {
 	f := v.Form()
-	return v.SendMade(v.reports.People(v.Ctx, v.By, parts.MonthInPath(v.Visit), f.Value("angka"), f.Value("bentuk"), v.Lang))
+	return v.SendMade(v.reports.People(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), f.Value("angka"), f.Value("bentuk"), v.Lang))
 }
 
 func (v *visit) downloadReport() error {
-	return v.SendMade(v.reports.Download(v.Ctx, v.By, parts.MonthInPath(v.Visit), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang))
+	return v.SendMade(v.reports.Download(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang))
 }
 
 // byHand are the figures that people enter.
@@ -155,8 +155,8 @@ func byHand(r report.Report) []report.Figure {
 }
 
 func (v *visit) entriesPage() error {
-	f := v.DraftForm("laporan-"+string(parts.MonthInPath(v.Visit)), "")
-	e, err := v.reports.Entries(v.Ctx, v.By, parts.MonthInPath(v.Visit))
+	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.Visit)), "")
+	e, err := v.reports.Entries(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
 	if err != nil {
 		return err
 	}
@@ -168,35 +168,36 @@ func (v *visit) entriesPage() error {
 }
 
 func (v *visit) entriesForm(f *ui.Form) error {
-	r, err := v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), false)
-	return v.Present(err, ui.PageProps{Title: v.T("report.entries", "month", format.MonthName(v.Ctx, parts.MonthInPath(v.Visit))), Form: f}, entriesBody(v, f, r))
+	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+	return v.Present(err, ui.PageProps{Title: v.T("report.entries", "month", month), Form: f}, entriesBody(v, f, r))
 }
 
 func (v *visit) saveEntries() error {
-	f := v.DraftForm("laporan-"+string(parts.MonthInPath(v.Visit)), "")
-	in := report.Entries{Month: parts.MonthInPath(v.Visit), Values: map[string]string{}}
+	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.Visit)), "")
+	in := report.Entries{Month: reportparts.MonthInPath(v.Visit), Values: map[string]string{}}
 	for name := range f.Values {
 		if code, ok := strings.CutPrefix(name, "values."); ok {
 			in.Values[code] = f.Trim(name)
 		}
 	}
 	_, err := v.reports.Enter(v.Ctx, v.By, v.Version(), in)
-	return v.Finish(f, err, v.entriesForm, "/laporan/"+string(parts.MonthInPath(v.Visit)), v.T("report.entries.saved"))
+	return v.Finish(f, err, v.entriesForm, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.entries.saved"))
 }
 
 func (v *visit) signPage() error {
-	r, err := v.reports.Get(v.Ctx, v.By, parts.MonthInPath(v.Visit), false)
+	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
 	if err != nil {
 		return err
 	}
 	f := v.Form()
 	f.Set("hash", r.Hash)
-	return v.Show(ui.PageProps{Title: v.T("report.sign", "month", format.MonthName(v.Ctx, r.Month))}, signBody(v, f, r))
+	return v.Show(ui.PageProps{Title: v.T("report.sign", "month", reportparts.MonthName(v.Ctx, r.Month))}, signBody(v, f, r))
 }
 
 func (v *visit) sign() error {
-	_, err := v.reports.Sign(v.Ctx, v.By, parts.MonthInPath(v.Visit), v.Form().Value("hash"))
-	return v.Pressed(err, "/laporan/"+string(parts.MonthInPath(v.Visit)), v.T("report.signed"))
+	_, err := v.reports.Sign(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Form().Value("hash"))
+	return v.Pressed(err, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.signed"))
 }
 
 // missingEntries counts the figures that nobody has entered yet.
@@ -218,7 +219,7 @@ func (v *visit) companionPage() error {
 			f.Set("words", x.Text)
 		}
 	}
-	return v.Show(ui.PageProps{Title: v.T("report.mine", "month", format.MonthName(v.Ctx, m)), Form: f}, companionBody(v, f, c))
+	return v.Show(ui.PageProps{Title: v.T("report.mine", "month", reportparts.MonthName(v.Ctx, m)), Form: f}, companionBody(v, f, c))
 }
 
 func (v *visit) tellObstacles() error {

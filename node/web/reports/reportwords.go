@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"serasi/node/report"
-	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -80,7 +80,7 @@ func monthOptions(ctx context.Context, now time.Time) (out []ui.Option) {
 	this := report.MonthOf(now)
 	for i := range 13 {
 		m := this.Add(-i)
-		out = append(out, ui.Option{Value: string(m), Label: format.MonthName(ctx, m)})
+		out = append(out, ui.Option{Value: string(m), Label: reportparts.MonthName(ctx, m)})
 	}
 	return out
 }

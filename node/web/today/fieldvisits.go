@@ -12,9 +12,9 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web"
-	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -171,7 +171,7 @@ func (v *visit) addOverdueVisits(state *fieldState) error {
 	for _, x := range visits {
 		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: words.Dotted(x.Holder, words.Time(v.Ctx, x.Since))})
 	}
-	state.workers, err = caseparts.WorkerOptions(v.Visit, v.reports)
+	state.workers, err = reportparts.WorkerOptions(v.Visit, v.reports)
 	return err
 }
 

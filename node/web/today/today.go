@@ -135,7 +135,7 @@ func (v *visit) dayLead(day waits.Day, chores int) string {
 // errandLine names who waits first: that is what a caseworker looks for.
 func (v *visit) errandLine(e waits.Errand, workers []waits.Carer) (title string, p ui.LineProps) {
 	p = ui.LineProps{
-		Href: paths.Errand(e),
+		Href: e.Page(),
 		Note: cmp.Or(v.YearsOld(e.Age), e.Number),
 		What: taskparts.ErrandDetail(v.Visit, v.directory, e),
 		Late: taskparts.IsLate(v.Visit, e),

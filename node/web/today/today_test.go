@@ -35,11 +35,11 @@ func TestToday(t *testing.T) {
 	if late < 0 || late > soon || soon > rest || !a.Has(`href="/rujukan/`+webtest.HandoffID) || !a.Has(`class="group urgent"`) || a.Has("<script>alert") {
 		t.Errorf("%d %d %d in %s", late, soon, rest, a.HTML)
 	}
-	w.Gate.Failure = errors.New("a source is away")
+	w.Fail(errors.New("a source is away"))
 	if a = w.Get("/"); a.StatusCode != http.StatusOK || !a.Has("Daftar ini belum lengkap") || a.Has("Tidak ada yang menunggu") {
 		t.Errorf("a broken source: %d", a.StatusCode)
 	}
-	w.Gate.Failure = nil
+	w.Fail(nil)
 	for range 40 {
 		untouched()
 	}

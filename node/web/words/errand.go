@@ -4,34 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
-
-	"serasi/node/waits"
 )
-
-// Errand says who waits and for what, and then what it is about. Pages and the
-// command line tell it in the same words.
-func Errand(ctx context.Context, e waits.Errand) (what, about string) {
-	what = Code(ctx, "errand", e.Kind)
-	balai, more := Balai(ctx, e.Balai), e.Words
-	switch {
-	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant
-		what = Dotted(T(ctx, "casefile.secret"), what)
-	case e.Secret:
-		what = Dotted(T(ctx, "errand.secret"), what)
-	case e.Count > 0:
-		more = N(ctx, "classes.count", e.Count)
-	}
-	if e.Reason != "" {
-		more = Reason(ctx, e.Reason)
-	}
-	switch {
-	case e.Name == "":
-		return Dotted(what, balai, e.Number), more
-	case e.Kind == waits.IsDue && e.Words != "": // a task that somebody wrote
-		return Dotted(e.Name, e.Words), Dotted(balai, e.Number)
-	}
-	return Dotted(e.Name, what), Dotted(balai, more, e.Number)
-}
 
 // Advice says what a kind of errand means for the person, and what to do now, where the
 // name of the kind does not. It may be empty.

@@ -2,18 +2,14 @@
 package format
 
 import (
-	"context"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"serasi/node/casework"
 	"serasi/node/directory"
-	"serasi/node/report"
-	"serasi/node/web/words"
 )
 
 // ShortTown is directory.ShortTown.
@@ -73,19 +69,6 @@ func Lines(s string) (out []string) {
 // JoinNonEmpty lists the parts that are not empty.
 func JoinNonEmpty(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ", ")
-}
-
-// MonthName writes a month as people do: November 2026.
-func MonthName(ctx context.Context, m report.Month) string {
-	from, _ := m.Bounds(time.UTC)
-	year := strconv.Itoa(from.Year())
-	switch m.Length() {
-	case report.OneYear:
-		return words.T(ctx, "report.year", "year", year)
-	case report.OneQuarter:
-		return words.T(ctx, "report.quarter", "n", m.Quarter(), "year", year)
-	}
-	return words.Of(ctx).Month(from.Month()) + " " + year
 }
 
 var (

@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/formparts"
 	"serasi/node/web/internal/parts"
-	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
@@ -77,7 +76,7 @@ func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Direct
 			todo.TagKind = ui.Urgent
 		}
 	}
-	if path := paths.Errand(e); v.OpensUnder(f, path) && path != v.CasePath() {
+	if path := e.Page(); v.OpensUnder(f, path) && path != v.CasePath() {
 		todo.Href = path
 	}
 	if e.Kind == waits.ToFillSection && !IsWaitedFor(v, e) { // its page is hers alone
@@ -170,7 +169,7 @@ func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
 	isPsychologist := func(c casework.Colleague) bool {
 		return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist)
 	}
-	asked := slices.ContainsFunc(f.Waits.Items, func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
+	asked := slices.ContainsFunc(taskparts.InCase(f), func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
 	if asked || f.Reached[casework.Assessed] || f.Reached[casework.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
 		return
 	}
@@ -215,7 +214,8 @@ func servicesInPlace(v *web.Visit, careService *caseload.Care) (templ.Component,
 // colleagueTodo is the step of hearing another profession: to ask, or to wait for whoever was asked.
 func colleagueTodo(v *web.Visit, f web.CaseFile, todo *Todo) {
 	todo.Href = v.CasePath("asesmen") + "?minta=1"
-	if e, asked := casework.First(f.Waits.Items, func(e waits.Errand) bool { return e.Kind == waits.ToFillSection }); asked && len(e.Users) > 0 {
+	isSection := func(e waits.Errand) bool { return e.Kind == waits.ToFillSection }
+	if e, asked := casework.First(taskparts.InCase(f), isSection); asked && len(e.Users) > 0 {
 		todo.What, todo.Href, todo.Button = v.T("ask.waiting", "name", f.Names[e.Users[0]]), v.CasePath("asesmen"), v.T("today.act.section")
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/ui"
 )
@@ -73,5 +72,3 @@ func WithFaultsAt(fields map[string]string, show func(*ui.Form) error) func(*ui.
 
 // RowPrefix begins the names of one row. They are the keys of its cells.
 func RowPrefix(name string, n int) string { return name + "." + strconv.Itoa(n) + "." }
-
-func MonthInPath(v *web.Visit) report.Month { return report.Month(v.Part("bulan")) }

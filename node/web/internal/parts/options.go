@@ -1,10 +1,10 @@
 package parts
 
 import (
+	"cmp"
 	"slices"
 
 	"serasi/node/casework"
-	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/sliceutil"
@@ -72,7 +72,8 @@ func Clusters(v *web.Visit) (out []ui.Option) {
 func ClusterOptions(v *web.Visit, now string) []ui.Option {
 	out := v.WithEmpty(Clusters(v))
 	if now != "" && !slices.ContainsFunc(out, func(o ui.Option) bool { return o.Value == now }) {
-		out = append(out, ui.Option{Value: now, Label: GroupNames(v, report.ByCluster, now)})
+		former, _ := casework.ClusterOf(now)
+		out = append(out, ui.Option{Value: now, Label: cmp.Or(former.Name.In(v.Lang), now)})
 	}
 	return out
 }

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/letter"
-	"serasi/node/report"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/sliceutil"
@@ -18,12 +17,6 @@ import (
 // DaySpan writes from when until when.
 func DaySpan(v *web.Visit, from, until casework.Day) string {
 	return v.T("care.span", "from", v.Day(from), "until", v.Day(until))
-}
-
-// GroupNames names what a case belongs to: clusters or categories.
-func GroupNames(v *web.Visit, by string, codes ...string) string {
-	name := func(code string) string { return cmp.Or(report.GroupName(v.Lang, by, code), code) }
-	return strings.Join(sliceutil.Map(codes, name), ", ")
 }
 
 func StageName(v *web.Visit, s casework.Stage) string { return v.T("stage." + strconv.Itoa(int(s))) }

@@ -8,7 +8,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/letter"
-	"serasi/node/waits"
 )
 
 // Pages of the staff.
@@ -73,9 +72,6 @@ func Card(c casework.Card) string {
 func OwnIncident(id casework.CaseID) string { return Brief(id) + "/kejadian" }
 
 func Letter(id letter.ID) string { return "/surat/" + string(id) }
-
-// Errand is where an errand leads.
-func Errand(e waits.Errand) string { return e.Page() }
 
 // WithQuery adds q to path, unless it is empty.
 func WithQuery(path string, q url.Values) string {

@@ -15,6 +15,7 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/words"
 )
@@ -80,7 +81,7 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 	case e.Kind == waits.IsDue && e.Words != "":
 		return words.Stored(v.Ctx, e.Words)
 	case e.Kind == waits.MonthToSign:
-		return v.T("month.sign", "month", format.MonthName(v.Ctx, report.Month(e.Words)))
+		return v.T("month.sign", "month", reportparts.MonthName(v.Ctx, report.Month(e.Words)))
 	case e.Kind == waits.ToGiveDose:
 		return words.Dotted(e.Words, doseErrand(v, e))
 	case strings.HasPrefix(e.Kind, "section "):

@@ -6,12 +6,14 @@ import (
 	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/district"
+	"serasi/node/exchange"
 	"serasi/node/internal/caselist"
 	"serasi/node/letter"
 	"serasi/node/partner"
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
+	"serasi/node/waits"
 	"serasi/node/web"
 	"serasi/node/web/accounts"
 	"serasi/node/web/assessments"
@@ -32,12 +34,16 @@ import (
 	"serasi/node/web/requests"
 	"serasi/node/web/today"
 	"serasi/node/web/workshops"
+	"serasi/node/workshop"
 )
 
 // Config is the server's Config and the services of all areas. A test may replace any of them.
 type Config struct {
 	web.Config
 
+	Tasks     *waits.Index
+	Imports   *exchange.Service
+	Workshop  *workshop.Service
 	Forms     *caseload.Forms
 	Care      *caseload.Care
 	Logins    *access.Sessions
@@ -57,26 +63,27 @@ type Config struct {
 // Site serves all areas, because a saved form often leads to a page of another one.
 func (c Config) Site() (*web.Site, error) {
 	server := c.Config
-	server.Handoffs = c.Handoffs
+	server.Handoffs, server.Imports, server.Workshop = c.Handoffs, c.Imports, workshops.ForMenu(c.Workshop)
+	server.Waits = today.Tasks(c.Tasks)
 	server.Sections = append([]web.Section{
 		accounts.Pages(c.Cases, c.People, c.Logins),
 		nodeadmin.Pages(c.People, c.Console),
 		privacy.Pages(c.Cases, c.People, c.Partners, nil),
-		casefile.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
+		casefile.Pages(c.Cases, c.Forms, c.Care, c.People, c.Tasks, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
 		family.Pages(c.Cases, c.Care, c.People, c.Partners, c.Requests),
-		casecare.Pages(c.Cases, c.Forms, c.Care, c.People, c.Waits, c.Handoffs, c.Directory, c.Letters, c.Proposals),
+		casecare.Pages(c.Cases, c.Forms, c.Care, c.People, c.Tasks, c.Handoffs, c.Directory, c.Letters, c.Proposals),
 		assessments.Pages(c.Cases, c.Forms, c.Care, c.People),
-		frontdesk.Pages(c.Cases, c.Forms, c.Waits, c.Directory, c.Partners, c.Requests, c.Counter, c.Reports),
-		frontdesk.ListPages(c.Lists, c.Cases, c.Waits, c.Directory, c.Requests),
-		referrals.Pages(c.Cases, c.Care, c.Waits, c.Handoffs, c.Directory, c.Partners, c.Letters),
+		frontdesk.Pages(c.Cases, c.Forms, c.Tasks, c.Directory, c.Partners, c.Requests, c.Counter, c.Reports),
+		frontdesk.ListPages(c.Lists, c.Cases, c.Tasks, c.Directory, c.Requests, c.Imports),
+		referrals.Pages(c.Cases, c.Care, c.Tasks, c.Handoffs, c.Directory, c.Partners, c.Letters),
 		centres.Pages(c.Directory, c.Requests),
 		partners.Pages(c.Cases, c.Directory, c.Partners, c.District, c.Requests, c.Imports),
-		requests.Pages(c.Cases, c.Waits, c.Handoffs, c.Directory, c.Partners, c.District, c.Requests, c.Reports),
-		letters.Pages(c.Cases, c.Care, c.People, c.Waits, c.Handoffs, c.Partners, c.Letters, c.Proposals),
+		requests.Pages(c.Cases, c.Tasks, c.Handoffs, c.Directory, c.Partners, c.District, c.Requests, c.Reports),
+		letters.Pages(c.Cases, c.Care, c.People, c.Tasks, c.Handoffs, c.Partners, c.Letters, c.Proposals),
 		reports.Pages(c.People, c.Reports),
 		imports.Pages(c.Cases, c.People, c.Imports),
 		workshops.Pages(c.Cases, c.Care, c.Directory, c.Workshop),
-		today.Pages(c.Cases, c.Care, c.Waits, c.Directory, c.Letters, c.Reports, nil, c.Console),
+		today.Pages(c.Cases, c.Care, c.Tasks, c.Directory, c.Letters, c.Reports, nil, c.Console),
 		help.Pages(c.District, c.Letters),
 	}, c.Sections...)
 	return web.New(server)

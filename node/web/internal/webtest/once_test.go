@@ -81,22 +81,22 @@ func TestARefusedFormMayBeSentAgain(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	at := w.At + "/catatan"
 	form := w.Ask(at).Filled(t, "kind", "progress", "text", "Pelan-pelan")
-	w.Gate.Refuse = casework.Forbidden.Because("you are not on this case")
+	w.Fail(casework.Forbidden.Because("you are not on this case"), casework.AddToCase)
 	if a := w.Do(w.Request(at, form)); a.StatusCode != http.StatusForbidden {
 		t.Fatalf("%d", a.StatusCode)
 	}
-	w.Gate.Refuse = nil
+	w.Fail(nil)
 	if a := w.Do(w.Request(at, form)); a.Request.URL.Path != w.At || w.Notes() != 1 {
 		t.Errorf("led to %s with %d notes", a.Request.URL, w.Notes())
 	}
 
 	// A fault of ours hides whether it was stored: nothing is done again unasked.
 	form = w.Ask(at).Filled(t, "_draf", "catatan", "_kasus", string(w.C.ID), "kind", "progress", "text", "Entah tersimpan")
-	w.Gate.Refuse = errors.New("disk on fire")
+	w.Fail(errors.New("disk on fire"), casework.AddToCase)
 	if a := w.Do(w.Request(at, form)); a.StatusCode != http.StatusInternalServerError || !a.Has("Entah tersimpan") {
 		t.Fatalf("%d", a.StatusCode)
 	}
-	w.Gate.Refuse = nil
+	w.Fail(nil)
 	if a := w.Do(w.Request(at, form)); a.StatusCode != http.StatusConflict || !a.Has("tidak jelas apakah sudah tersimpan") || w.Notes() != 1 {
 		t.Errorf("%d with %d notes", a.StatusCode, w.Notes())
 	}
@@ -111,7 +111,7 @@ func TestWhatIsTypedComesBack(t *testing.T) {
 		"a case that is off": casework.Conflict.Because("this case is with another balai"),
 		"a busy node":        casework.Unavailable.Because("the disk is full"),
 	} {
-		w.Gate.Refuse = refuse
+		w.Fail(refuse, casework.AddToCase)
 		a := w.Do(w.Request(at, form))
 		if a.StatusCode < 400 || !a.Has("Sepuluh menit menulis") || !a.Has("<h3>Tempat</h3>") || a.Has(">progress<") {
 			t.Errorf("%s: %d, and the text is gone", why, a.StatusCode)

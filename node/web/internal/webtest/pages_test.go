@@ -91,9 +91,9 @@ func TestErrorPages(t *testing.T) {
 	} {
 		w := webtest.New(t)
 		w.SignIn()
-		w.Gate.Failure = fmt.Errorf("list: %w", kind.Because("there is no such case"))
+		w.Fail(fmt.Errorf("list: %w", kind.Because("there is no such case")))
 		if want.noReason {
-			w.Gate.Failure = errors.New("write node.db: disk on fire")
+			w.Fail(errors.New("write node.db: disk on fire"))
 		}
 		a := w.Get("/kasus")
 		if a.StatusCode != want.status || !a.Has("<h1>"+want.id) || a.Has("disk on fire") || a.Has("kasus tidak ditemukan") == want.noReason {
@@ -112,7 +112,7 @@ func TestErrorPages(t *testing.T) {
 func TestStaleEditShowsBothTexts(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
-	w.Gate.Failure = casework.Stale(casework.Case{Need: "kursi roda", Version: 3}, casework.Case{Need: "kruk <i>", Version: 2})
+	w.Fail(casework.Stale(casework.Case{Need: "kursi roda", Version: 3}, casework.Case{Need: "kruk <i>", Version: 2}))
 	w.See(w.Get("/kasus"), "<h1>Data sudah berubah")
 	a := w.Get("/kasus")
 	if a.StatusCode != http.StatusConflict || !a.Has("kursi roda") || !a.Has("kruk &lt;i&gt;") || !a.Has("Kebutuhan") || a.Has("version") {

@@ -14,22 +14,14 @@ import (
 	"serasi/node/district"
 	"serasi/node/partner"
 	"serasi/node/request"
-	"serasi/node/room"
 )
 
 func (w *World) newDistrict() *district.Register {
 	accounts, err := access.New(access.Config{Store: w.Store, Clock: w.Clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
 	w.OK(err)
 	register, err := district.Open(district.Config{
-		Blobs: struct{ caseload.Blobs }{},
-		Base: room.Base{
-			Guard: casework.Guard{Store: w.Store, Gate: w.Gate, Trail: access.Trail{Clock: w.Clock}},
-			Balai: "SRK",
-			Zone:  WIB,
-			Clock: w.Clock,
-			NewID: w.NewID,
-			Shred: func(context.Context, ...string) error { return nil },
-		},
+		Blobs:    struct{ caseload.Blobs }{},
+		Base:     w.Base,
 		Accounts: accounts,
 		Cases:    w.Cases,
 		Partners: w.Partners,
@@ -91,13 +83,7 @@ func (r *Services) newRequests() *request.Service {
 	})
 	r.OK(err)
 	s, err := request.New(request.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: r.Store, Gate: access.Gate{Clock: r.Clock}, Trail: noTrail{}},
-			Balai: "SRK",
-			Zone:  WIB,
-			Clock: r.Clock,
-			Shred: func(context.Context, ...string) error { return nil },
-		},
+		Base:      r.Base,
 		Port:      fakePort{},
 		Cases:     r.Cases,
 		Courier:   post,

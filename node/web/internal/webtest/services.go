@@ -1,15 +1,10 @@
 package webtest
 
 import (
-	"bytes"
 	"context"
 	"crypto/ed25519"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
-	"io"
-	"iter"
-	"log/slog"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -17,7 +12,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
-	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/table"
 	"serasi/node/counter"
 	"serasi/node/courier"
@@ -31,8 +25,7 @@ import (
 	"serasi/node/programme"
 	"serasi/node/report"
 	"serasi/node/request"
-	"serasi/node/room"
-	"serasi/node/search"
+	"serasi/node/room/roomtest"
 	"serasi/node/tracing"
 	"serasi/node/waits"
 	"serasi/node/workshop"
@@ -42,12 +35,7 @@ var CounterClerk = Actor(0xa4, "Loket", casework.FrontDesk)
 
 func (r *Services) newCounter(requests *request.Service) *counter.Service {
 	svc, err := counter.New(counter.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: r.Store, Gate: r.Gate, Trail: noTrail{}},
-			Zone:  WIB,
-			Clock: r.Clock,
-			Shred: func(context.Context, ...string) error { return nil },
-		},
+		Base:     r.Base,
 		Cases:    r.Cases,
 		Requests: requests,
 	})
@@ -69,14 +57,7 @@ func (w *World) NewOutreach() *outreach.Service {
 		w.T.Fatal(err)
 	}
 	s, err := outreach.New(outreach.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: w.Store, Gate: access.Gate{Clock: w.Clock}, Trail: access.Trail{Clock: w.Clock}},
-			Balai: "SRK",
-			Zone:  WIB,
-			Clock: w.Clock,
-			NewID: w.NewID,
-			Shred: func(context.Context, ...string) error { return nil },
-		},
+		Base:    w.Base,
 		Cases:   w.Cases,
 		Courier: post,
 		Members: nobody,
@@ -89,10 +70,7 @@ func (w *World) NewOutreach() *outreach.Service {
 
 func (r *Services) newProposals() *programme.Service {
 	proposals, err := programme.New(programme.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: r.Store, Gate: r.Gate, Trail: access.Trail{Clock: r.Clock}},
-			Balai: "SRK", Clock: r.Clock, Zone: WIB, NewID: r.NewID,
-		},
+		Base:    r.Base,
 		Cases:   r.Cases,
 		Letters: r.Letters,
 	})
@@ -116,13 +94,13 @@ func Actor(n int, name string, role casework.Role) casework.Actor {
 
 // Services are the real use cases of a balai over a store in memory.
 type Services struct {
-	T     *testing.T
-	Now   time.Time
-	ids   atomic.Uint64
-	Store *caseworktest.Store
-	Gate  *gate
+	*roomtest.Balai
+	T   *testing.T
+	Now time.Time
+	ids atomic.Uint64
 
-	Cases     *caseload.Cases
+	Held error // of the ledger, which does not let this balai edit
+
 	Waits     *waits.Index
 	people    *access.Privacy
 	Letters   *letter.Service
@@ -134,33 +112,23 @@ type Services struct {
 
 func NewServices(t *testing.T) *Services {
 	t.Helper()
-	r := &Services{T: t, Now: Noon, Store: &caseworktest.Store{}, Gate: &gate{}}
-	guard := casework.Guard{Store: r.Store, Gate: r.Gate, Trail: access.Trail{Clock: r.Clock}}
+	r := &Services{T: t, Now: Noon}
 	r.openCases()
-	r.openLetters(guard)
+	r.openLetters()
 	r.Lists = caselist.New(caselist.Config{
-		Base:  room.Base{Guard: guard, Clock: r.Clock, NewID: r.NewID, Balai: "SRK", Zone: WIB},
+		Base:  r.Base,
 		Cases: r.Cases,
 		Tasks: r.Waits,
 	})
 	var err error
 	r.Reports, err = report.New(report.Config{
-		Base: room.Base{
-			Guard: guard,
-			Clock: r.Clock, Balai: "SRK", Zone: WIB,
-		},
+		Base:     r.Base,
 		Spread:   exchange.WriteSheets,
 		Calendar: caseload.CalendarOf,
 	})
 	r.OK(err)
 	r.Partners, err = partner.Open(partner.Config{
-		Base: room.Base{
-			Guard: guard,
-			Balai: "SRK",
-			Zone:  WIB,
-			Clock: r.Clock,
-			NewID: r.NewID,
-		},
+		Base:    r.Base,
 		Cases:   r.Cases,
 		Letters: r.Letters,
 	})
@@ -172,10 +140,7 @@ func NewServices(t *testing.T) *Services {
 	})
 	r.OK(err)
 	r.Directory, err = directory.Open(directory.Config{
-		Base: room.Base{
-			Guard: guard,
-			Balai: "SRK", NewID: r.NewID, Clock: r.Clock, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
-		},
+		Base:    r.Base,
 		Files:   r.Cases,
 		Gossip:  func() directory.Gossip { return nil },
 		Members: func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
@@ -189,33 +154,27 @@ func NewServices(t *testing.T) *Services {
 }
 
 func (r *Services) openCases() {
-	accounts, err := access.New(access.Config{Store: r.Store, Clock: r.Clock})
-	r.OK(err)
+	r.Balai = roomtest.New(r.T, "SRK", r.Clock, func(c *caseload.Config) {
+		c.NewID, c.Zone = r.NewID, WIB
+		c.Lets = func(casework.Case) error { return r.Held }
+	})
+	var err error
 	r.people, err = access.NewPrivacy(access.PrivacyConfig{
-		Accounts: accounts,
-		Shred:    func(context.Context, ...string) error { return nil },
+		Accounts: r.Accounts,
+		Shred:    r.Base.Shred,
 		Forget:   func(casework.CaseID) {},
 		Zone:     WIB,
 	})
 	r.OK(err)
-	r.Cases, err = caseload.New(caseload.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: r.Store, Gate: r.Gate, Trail: noTrail{}},
-			Clock: r.Clock, NewID: r.NewID, Balai: "SRK", Zone: WIB,
-		},
-		Index: finder{search.New()}, Blobs: Pile{}, Tell: accounts.TellLead, Lets: func(casework.Case) error { return r.Gate.Held },
-	})
-	r.OK(err)
 	r.Waits = waits.Over(r.Cases)
 	r.Store.Wrote = r.Waits.Wrote
-	r.OK(r.Cases.Rebuild(r.T.Context(), nil))
 }
 
-func (r *Services) openLetters(guard casework.Guard) {
+func (r *Services) openLetters() {
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	var err error
 	r.Letters, err = letter.New(letter.Config{
-		Base:     room.Base{Balai: "SRK", Zone: WIB, Guard: guard, Clock: r.Clock, NewID: r.NewID},
+		Base:     r.Base,
 		Handoffs: &FakeHandoffs{},
 		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(casework.BalaiCode) []ed25519.PublicKey {
@@ -277,101 +236,6 @@ func Stated(kind casework.ClaimKind, value string) casework.Claim {
 
 func Named(name string) casework.Claim { return Stated(casework.ClaimName, name) }
 
-// gate lets everybody do everything until a test says otherwise.
-type gate struct {
-	Real    bool                       // the permission table decides
-	May     func(casework.Action) bool // nil: everything
-	Hidden  casework.Secrecy           // the group that nobody has the grant for
-	Failure error                      // the answer to every question
-	Refuse  error                      // the answer to whoever adds to a case
-	Held    error                      // of the ledger, which does not let this balai edit
-}
-
-func (g *gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	switch {
-	case g.Failure != nil:
-		return g.Failure
-	case g.Refuse != nil && act == casework.AddToCase:
-		return g.Refuse
-	case g.May != nil && !g.May(act):
-		return casework.Forbidden.Because("your role may not do this")
-	case g.Real:
-		return access.Gate{}.Check(tx, by, act, c)
-	}
-	return nil
-}
-
-func (g *gate) MaySee(_ casework.Tx, _ casework.Actor, _ casework.Case, _ casework.Class, group casework.Secrecy) error {
-	if group != "" && group == g.Hidden {
-		return casework.Forbidden.Because("this part of the case needs a grant that you do not have")
-	}
-	return nil
-}
-
-// noTrail writes no rows, so that a test can count those of cases.
-type noTrail struct{}
-
-func (noTrail) Record(casework.Tx, casework.Line) error { return nil }
-func (noTrail) OfCase(casework.CaseID, string, int) ([]casework.Line, string, error) {
-	return nil, "", nil
-}
-
-// finder is the search index as caseload wants it.
-type finder struct{ index *search.Index }
-
-func (f finder) Put(e casework.Entry) error { return f.index.Add(search.Entry(e)) }
-
-func (f finder) Load(entries iter.Seq[casework.Entry]) error {
-	for e := range entries {
-		if err := f.Put(e); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (f finder) Find(q casework.Query) (ids []casework.CaseID) {
-	for _, hit := range f.index.Find(search.Query{Text: q.Text, Limit: q.Limit}) {
-		ids = append(ids, hit.ID)
-	}
-	return ids
-}
-
-func (f finder) List(q casework.Query) (ids []casework.CaseID, next string, err error) {
-	refs, next, err := f.index.List(search.Filter{Stage: q.Stage, State: q.State, Lead: q.Lead}, q.Cursor, q.Limit)
-	for _, r := range refs {
-		ids = append(ids, r.ID)
-	}
-	return ids, next, err
-}
-
-func (f finder) Doubles(p casework.Person, limit int) (out []caseload.Match) {
-	for _, d := range f.index.Doubles(search.CandidateOf(p), nil, limit) {
-		out = append(out, caseload.Match{Case: d.ID, Strong: d.Band == search.Strong, Reasons: d.Reasons})
-	}
-	return out
-}
-
-// Pile keeps the contents of documents in a map.
-type Pile map[string][]byte
-
-func (p Pile) PutBlob(_ context.Context, owner string, r io.Reader) (string, int64, string, error) {
-	content, err := io.ReadAll(r)
-	if err != nil {
-		return "", 0, "", err
-	}
-	name := fmt.Sprintf("blob%d", len(p))
-	p[owner+name] = content
-	sum := sha256.Sum256(content)
-	return name, int64(len(content)), hex.EncodeToString(sum[:]), nil
-}
-
-func (p Pile) OpenBlob(owner, name string) (io.ReadCloser, error) {
-	return io.NopCloser(bytes.NewReader(p[owner+name])), nil
-}
-
-func (p Pile) DropBlob(string) error { return nil }
-
 // newTracing has one other balai, which never says anything.
 func (r *Services) newTracing() *tracing.Service {
 	both := func() []casework.BalaiCode { return []casework.BalaiCode{"SRK", "MGL"} }
@@ -381,7 +245,7 @@ func (r *Services) newTracing() *tracing.Service {
 	})
 	r.OK(err)
 	s, err := tracing.New(tracing.Config{
-		Base:  room.Base{Guard: casework.Guard{Store: r.Store, Gate: r.Gate, Trail: noTrail{}}, Balai: "SRK", Zone: WIB, Clock: r.Clock, NewID: r.NewID},
+		Base:  r.Base,
 		Cases: r.Cases, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
 		Phone:  func(casework.BalaiCode) string { return "0271 000" },
 		State:  func([]byte) error { return nil },
@@ -402,14 +266,7 @@ func (r *Services) newWorkshop() *workshop.Service {
 	})
 	r.OK(err)
 	s, err := workshop.New(workshop.Config{
-		Base: room.Base{
-			Guard: casework.Guard{Store: r.Store, Gate: r.Gate, Trail: access.Trail{Clock: r.Clock}},
-			Balai: "SRK",
-			Zone:  WIB,
-			Clock: r.Clock,
-			NewID: r.NewID,
-			Shred: func(context.Context, ...string) error { return nil },
-		},
+		Base:    r.Base,
 		Cases:   r.Cases,
 		Courier: post,
 	})
@@ -421,4 +278,30 @@ func (r *Services) newWorkshop() *workshop.Service {
 	}
 	r.Directory.AddSource(s.Describe)
 	return s
+}
+
+// Fail answers every question to the access check with err, or only those about some actions. nil ends that.
+func (r *Services) Fail(err error, only ...casework.Action) {
+	r.Gate.Refuse = func(_ casework.Actor, act casework.Action, _ *casework.Case) error {
+		if len(only) > 0 && !slices.Contains(only, act) {
+			return nil
+		}
+		return err
+	}
+}
+
+// NewImports returns a service that does no work in the background.
+func (r *Services) NewImports() *exchange.Service {
+	imports, err := exchange.New(exchange.Config{
+		Base:    r.Base,
+		Cases:   r.Cases,
+		Files:   r.Blobs,
+		Doubles: func(casework.Person, int) []caseload.Match { return nil },
+		Forget:  func(casework.CaseID) {},
+		Copy:    r.Cases.Export,
+		Report:  r.Reports.Get,
+		Served:  r.Reports.Served,
+	})
+	r.OK(err)
+	return imports
 }

@@ -124,14 +124,14 @@ func TestTextSurvivesATimeOut(t *testing.T) {
 func TestStepUpDoesWhatWasMeant(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
-	w.Gate.Failure = webtest.ErrStepUp
+	w.Fail(webtest.ErrStepUp)
 	if a := w.Get("/kasus?tahap=3"); a.Request.URL.Path != "/masuk/ulang" || !a.Has("memastikan bahwa ini memang Anda") {
 		t.Fatalf("led to %s", a.Request.URL)
 	}
 	if a := w.Prove("salah"); a.StatusCode != http.StatusUnprocessableEntity || !a.Has(`role="alert"`) {
 		t.Errorf("a wrong password: %d", a.StatusCode)
 	}
-	w.Gate.Failure = nil
+	w.Fail(nil)
 	if a := w.Prove("benar"); a.Request.URL.RequestURI() != "/kasus?tahap=3" {
 		t.Errorf("led to %s", a.Request.URL)
 	}
@@ -146,7 +146,7 @@ func TestStepUpDoesWhatWasMeant(t *testing.T) {
 // Each page that asks for the password names its act and does that one.
 func TestTwoPagesAskForThePassword(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.Gate.Refuse = webtest.ErrStepUp
+	w.Fail(webtest.ErrStepUp, casework.AddToCase)
 	ask := func(text string) (number string) {
 		t.Helper()
 		a := w.Post(w.At+"/catatan", "kind", "visit", "text", text)
@@ -156,7 +156,7 @@ func TestTwoPagesAskForThePassword(t *testing.T) {
 		return a.Request.URL.Query().Get("untuk")
 	}
 	first, second := ask("yang pertama"), ask("yang kedua")
-	w.Gate.Refuse = nil
+	w.Fail(nil)
 	if a := w.Post("/masuk/ulang", "untuk", first, "password", "benar"); a.StatusCode != http.StatusOK || !a.Has("yang pertama") || a.Has("yang kedua") {
 		t.Errorf("the first page: %d at %s", a.StatusCode, a.Request.URL)
 	}

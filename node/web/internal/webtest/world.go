@@ -20,9 +20,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/caseworktest"
-	"serasi/node/exchange"
 	"serasi/node/once"
-	"serasi/node/waits"
 	"serasi/node/web"
 	"serasi/node/web/notices"
 	"serasi/node/web/trips"
@@ -47,12 +45,9 @@ func New(t *testing.T, change ...func(*Config)) *World {
 	cfg := Config{
 		Config: web.Config{
 			Sessions:    w.Sessions,
-			Imports:     new(exchange.Service), // the tests of whole nodes open its pages
 			News:        news{},
 			Cases:       w.Cases,
 			Sections:    []web.Section{trips.Pages(w.NewOutreach()), notices.Pages(w.newTracing())},
-			Workshop:    w.newWorkshop(),
-			Waits:       w.Waits,
 			People:      w.people,
 			Allowed:     func(by casework.Actor, act casework.Action) bool { return act == casework.Find && by.User != "" },
 			NeedsStepUp: func(err error) bool { return errors.As(err, new(stepUpError)) },
@@ -64,6 +59,9 @@ func New(t *testing.T, change ...func(*Config)) *World {
 
 			OtherMembers: w.Directory.OtherMembers,
 		},
+		Tasks:     w.Waits,
+		Imports:   w.NewImports(),
+		Workshop:  w.newWorkshop(),
 		Logins:    w.people.Sessions(),
 		Handoffs:  &FakeHandoffs{},
 		Console:   NewConsole(),
@@ -93,12 +91,10 @@ func New(t *testing.T, change ...func(*Config)) *World {
 	return w
 }
 
-// NewStrict is a world in which the permission table decides, and the given actor is
-// signed in.
+// NewStrict is a world whose pages offer what the permission table allows, and the given actor is signed in.
 func NewStrict(t *testing.T, who casework.Actor, change ...func(*Config)) *World {
 	t.Helper()
 	w := New(t, append(change, func(c *Config) { c.Allowed = access.Gate{}.Ever })...)
-	w.Gate.Real = true
 	w.SignIn()
 	w.Become(who)
 	return w
@@ -358,14 +354,14 @@ func (d *FakeSessions) Pop(_ context.Context, cookie, key string) (value string,
 // news has one handoff waiting, and then nothing more.
 type news struct{}
 
-func (news) Now(context.Context, casework.Actor) (waits.News, error) {
-	return waits.News{Mark: 2, Inbox: 1}, nil
+func (news) Now(context.Context, casework.Actor) (web.Update, error) {
+	return web.Update{Mark: 2, Inbox: 1}, nil
 }
 
-func (news) Watch(ctx context.Context, _ casework.Actor, after uint64) (waits.News, error) {
+func (news) Watch(ctx context.Context, _ casework.Actor, after uint64) (web.Update, error) {
 	if after == 2 {
 		<-ctx.Done()
-		return waits.News{}, ctx.Err()
+		return web.Update{}, ctx.Err()
 	}
-	return waits.News{Mark: 2, Inbox: 1}, nil
+	return web.Update{Mark: 2, Inbox: 1}, nil
 }
