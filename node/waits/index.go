@@ -192,6 +192,22 @@ var caseTables = map[table.Name]bool{
 	table.Allergies:       true,
 	table.Decisions:       true,
 	table.DangerReadings:  true,
+
+	table.CareIncidents: true,
+	table.CivilPapers:   true,
+	table.Dangers:       true,
+	table.DoseDigests:   true,
+	table.FormAnswers:   true,
+	table.FormSheets:    true,
+	table.FormsThere:    true,
+	table.Holds:         true,
+	table.Members:       true,
+	table.Notes:         true,
+	table.Persons:       true,
+	table.Programmes:    true,
+	table.Protections:   true,
+	table.Services:      true,
+	table.TracingWishes: true,
 }
 
 // Wrote says that a row was written or removed.

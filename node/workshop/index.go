@@ -32,7 +32,7 @@ func (s *Service) Wrote(t table.Name, owner, id string) {
 	switch t {
 	case table.WorkshopPromises, table.WorkOrders, table.Courses, table.Enrolments:
 		s.changes.Add(1)
-	case table.Provisions, table.Cases:
+	case table.Provisions, table.Cases, table.FormAnswers:
 		x, c := &s.index, casework.CaseID(owner)
 		x.mu.Lock()
 		defer x.mu.Unlock()

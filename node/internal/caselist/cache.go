@@ -15,7 +15,7 @@ import (
 // sourceTables are all tables that a summary is made of.
 var sourceTables = []table.Name{
 	table.Cases, table.Persons, table.Steps, table.Decisions, table.Services, table.Stays, table.FormSheets, table.FormAnswers,
-	table.Provisions,
+	table.Provisions, table.FormsThere,
 }
 
 // preloadUpTo bounds the memory of an idle node. With more cases, the first query builds the index.
