@@ -17,7 +17,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test proof gate prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test check proof gate prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, one with 600 invented people and a year of history; stays up until Ctrl-C
 demo: build
@@ -67,6 +67,12 @@ test: bin/$(SUM)-$(SUM_VER)
 	$(IN_MEMORY) $(SUMMED) '$(DOORS) ./cmd/...' -- $(TESTFLAGS) $(KEEP_LINKED) -skip '^($(LONG))$$' -p 3; \
 	awk -v code=$$((rooms + $$?)) -v long='$(LONG)' -f .ci/test-summary.awk bin/test-rooms.json bin/test.json
 
+## check: for use after each change. It lints the new lines, and runs the architecture tests and the tests of the changed
+## packages. SINCE is the commit to compare with; by default the last one that was pushed, or else the last commit.
+SINCE ?= $(shell git merge-base HEAD '@{upstream}' 2>/dev/null || echo HEAD)
+check: bin/$(LINT)-$(LINT_VER)
+	@$(IN_MEMORY) LINTER=bin/$(LINT)-$(LINT_VER) LONG='$(LONG)' SLOW='serasi/node/tests/integration $(LEAKS) $(YEAR) $(DOORS)' .ci/check $(SINCE)
+
 bin/$(SUM)-$(SUM_VER):
 	mkdir -p bin
 	$(INSTALL) gotest.tools/gotestsum@$(SUM_VER)
@@ -80,13 +86,21 @@ proof: prove-year prove-races prove-deaths prove-histories prove-repairs prove-d
 	$(MAKE) fuzz FUZZTIME=500x
 
 ## gate: the required checks, which every change must pass after lint and test
-GATE_DOORS := ^(TestReleasesSideBySide|TestAnEarlierLeaderStillReducesTheVoters|TestWordsOutliveANodeOfTheFirstRelease|TestRouters.*)$$|^TestScripts$$/^(rollout|restore-outage|switch-released)$$
+## Only the previous release runs beside today's program here. prove-doors plays all of them.
+GATE_DOORS := ^(TestAnEarlierLeaderStillReducesTheVoters|TestRouters.*)$$|^TestReleasesSideBySide$$/^previous$$|^TestScripts$$/^(rollout|restore-outage)$$
 GATE_RACES := ./federation/... ./replication ./node/store ./node/courier ./node/handoff/...
-gate: SEEDS = 980024787
-gate: prove-deaths prove-histories prove-guide
+## The tests in virtual time take the processor that those on the wall clock leave idle.
+.PHONY: gate-wall-clock
+gate: bin/$(SUM)-$(SUM_VER)
+	@nice -n 19 $(MAKE) prove-deaths prove-histories SEEDS=980024787 >bin/gate-virtual.log 2>&1 & virtual=$$!; \
+	$(MAKE) gate-wall-clock; wall=$$?; \
+	wait $$virtual; code=$$?; cat bin/gate-virtual.log; exit $$((code ? code : wall))
+	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
+
+gate-wall-clock: prove-guide
 	$(IN_MEMORY) $(SUMMED) 'serasi/node/tests/browser serasi/deploy' -- $(TESTFLAGS) -run '^($(LONG_DOORS))$$'
 	@PROOF=1 $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '$(GATE_DOORS)'; code=$$?; $(UNTRIED); exit $$code
-	PROOF=1 CGO_ENABLED=1 $(SUMMED) '$(GATE_RACES)' -- -race $(TESTFLAGS) -p 2
+	@PROOF=1 $(SUMMED) serasi/node/api -- $(TESTFLAGS) -run '^TestRedocly'; code=$$?; $(UNTRIED); exit $$code
 
 SWEEPS := ^(TestWeeksOfOffices|TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
 prove-year prove-races prove-deaths prove-histories prove-repairs prove-doors prove-days: bin/$(SUM)-$(SUM_VER)

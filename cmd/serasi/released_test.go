@@ -87,8 +87,13 @@ func TestReleasesSideBySide(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	previous := release.Previous(t)
 	for _, commit := range release.All(t) {
-		t.Run(commit, func(t *testing.T) {
+		name := commit
+		if commit == previous { // the one that make gate plays
+			name = "previous"
+		}
+		t.Run(name, func(t *testing.T) {
 			before := release.Program(t, commit)
 			dir := t.TempDir()
 			unpack(t, release.Kept(t, commit, ".tar.gz"), dir)

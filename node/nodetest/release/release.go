@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -43,6 +44,19 @@ func All(t testing.TB) []string {
 		all[i] = strings.TrimSuffix(filepath.Base(path), ".tar.gz")
 	}
 	return all
+}
+
+// Previous returns the newest release. Without the history it skips the test.
+func Previous(t testing.TB) string {
+	t.Helper()
+	all := All(t)
+	newestFirst := append([]string{"-C", root(t), "rev-list", "--no-walk"}, all...)
+	out, err := exec.CommandContext(t.Context(), "git", newestFirst...).Output()
+	i := slices.IndexFunc(all, func(release string) bool { return strings.HasPrefix(string(out), release) })
+	if err != nil || i < 0 {
+		t.Skipf("not tried, for want of the history of the project: %s (%v)", t.Name(), err)
+	}
+	return all[i]
 }
 
 // Source returns a folder with the source of a release. Without the history it skips the test.
