@@ -24,7 +24,7 @@ func (g *guard) delayIdleCall(id raft.ServerID, peer string, req *raft.AppendEnt
 		return
 	}
 	limit, news := g.conf.Timing.Heartbeat/restShare, func() bool { return false }
-	every := limit // no news ends the wait of a heartbeat
+	every := limit            // no news ends the wait of a heartbeat
 	if req.PrevLogEntry > 0 { // an append: raft has sent all entries, and heartbeats go beside it
 		limit, every = maxPeerWait, g.pollInterval()
 		news = func() bool {
