@@ -230,12 +230,35 @@ func liveUntil(t *testing.T, c *nodetest.Cluster, plan officePlan, until time.Ti
 	virtual.Sleep(time.Until(until))
 }
 
+// The guide says: a second short outage within a week gives one message, and then only longer ones are reported.
+const shortOutage = 2 * time.Hour
+
+func (p officePlan) followsShortOutage(f officeFault) bool {
+	const measuringError = 5 * time.Minute
+	return f.isSilent() && slices.ContainsFunc(p.faults, func(earlier officeFault) bool {
+		isShort := earlier.isSilent() && earlier.until.Sub(earlier.from) < shortOutage+measuringError
+		isInTheWeekBefore := earlier.from.Before(f.from) && f.from.Sub(earlier.from) < 7*24*time.Hour
+		return earlier.balai == f.balai && isShort && isInTheWeekBefore
+	})
+}
+
 func checkOfficeMails(t *testing.T, c *nodetest.Cluster, box *mailbox, plan officePlan) {
 	const alarm, recovery = "Subject: SERASI: gangguan kritis", " sudah pulih"
 	for _, f := range plan.faults {
 		own := box.with(alarm, "To: <"+adminMail(f.balai), c.Of(f.balai).Name())
 		i := slices.IndexFunc(own, func(m mail) bool { return m.at.After(f.from) })
-		if i < 0 || own[i].at.After(f.alertableFrom.Add(15*time.Minute)) {
+		isToldBy := func(due time.Time) bool { return i >= 0 && !own[i].at.After(due.Add(15*time.Minute)) }
+		if !isToldBy(f.alertableFrom) && plan.followsShortOutage(f) {
+			series := box.with("Subject: SERASI: gangguan singkat berulang", c.Of(f.balai).Name())
+			if len(series) == 0 || series[0].at.After(f.alertableFrom.Add(15*time.Minute)) {
+				t.Errorf("nobody was told in time of the series of %+v", f)
+			}
+			if f.until.After(f.from.Add(shortOutage+15*time.Minute)) && !isToldBy(f.from.Add(shortOutage)) {
+				t.Errorf("the admin was not told that %+v is no longer short", f)
+			}
+			continue
+		}
+		if !isToldBy(f.alertableFrom) {
 			t.Errorf("the admin was not told in time of %+v", f)
 			continue
 		}
