@@ -14,12 +14,11 @@ import (
 
 // announce proposes a command about a member, and turns a refusal into an error.
 func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledger.Act, body ledger.Body) error {
-	if about == c.id.Code { // or the two would race for the member's head
-		if err := c.endPreviousTLSKey(ctx); err != nil {
-			return err
-		}
+	propose := c.propose
+	if about == c.id.Code {
+		propose = c.proposeAboutSelf
 	}
-	res, err := c.propose(ctx, ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
+	res, err := propose(ctx, ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
 	if err != nil {
 		return err
 	}
@@ -27,6 +26,23 @@ func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledg
 		return refusal(res.Refused)
 	}
 	return nil
+}
+
+// proposeAboutSelf repeats a command that another of this node has overtaken, such as a sealing key
+// from the outbox. Nobody decided anything by the earlier head, so the command may follow the new one.
+func (c *Connection) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*proposeTimeout)
+	defer cancel()
+	for {
+		if err := c.endPreviousTLSKey(ctx); err != nil {
+			return ledger.Result{}, err
+		}
+		res, err := c.propose(ctx, cmd)
+		overtaken := err == nil && res.Refused == ledger.MovedOn
+		if !overtaken || !loop.Pause(ctx, c.retryInterval()/5, nil) {
+			return res, err
+		}
+	}
 }
 
 // propose signs a command in the node's name and repeats it until the ledger answers

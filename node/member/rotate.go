@@ -109,7 +109,18 @@ func (c *Connection) rotate(ctx context.Context, use string) error {
 		key := ed25519.NewKeyFromSeed(next.Sign)
 		body.Key, body.Proof = key.Public().(ed25519.PublicKey), ledger.ProveKey(key, c.id.Federation, c.id.Code)
 	}
-	return c.announce(ctx, c.id.Code, ledger.Rotate, body)
+	err = c.announce(ctx, c.id.Code, ledger.Rotate, body)
+	if err != nil && c.ledgerLists(body.Key) { // the yearly rotation and an admin drew the same key
+		return nil
+	}
+	return err
+}
+
+// ledgerLists reports whether key is the node's newest signing key or TLS certificate in the ledger.
+func (c *Connection) ledgerLists(key []byte) bool {
+	var self ledger.Member
+	c.ledger.Present(func(v ledger.View) { self, _ = v.Member(c.id.Code) })
+	return len(self.TLS) > 0 && (bytes.Equal(self.TLS[0], key) || bytes.Equal(self.SignKey(), key))
 }
 
 // adoptKeys makes the next keys the current ones as soon as the ledger here has them.

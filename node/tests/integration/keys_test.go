@@ -144,3 +144,19 @@ func testANewTLSKeyIsBackedUpAtOnce(t *testing.T) {
 		return slices.ContainsFunc(files, func(f backup.File) bool { return f.Made.After(before) })
 	})
 }
+
+// The sealing key goes through the outbox, so the two rotations race for the member's head.
+func TestTwoKeysAreReplacedInARow(t *testing.T) { virtual.Test(t, testTwoKeysAreReplacedInARow) }
+
+func testTwoKeysAreReplacedInARow(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nil, "SRK", "MGL")
+	mgl := c.Of("MGL")
+	for _, use := range []string{"tls", "sign", "tls"} {
+		c.Cut("MGL")
+		mgl.Must("admin", http.MethodPost, "/membership/keys", map[string]any{"use": "seal"}, nil)
+		time.Sleep(time.Second)
+		time.AfterFunc(7*time.Second, func() { c.Heal("MGL") }) // both commands wait, and name the same head
+		rotateKey(c, mgl, use)
+		c.WaitFor("the sealing key to reach the ledger", func() bool { return len(mgl.Outbox("pending")) == 0 })
+	}
+}
