@@ -14,11 +14,14 @@ import (
 
 // announce proposes a command about a member, and turns a refusal into an error.
 func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledger.Act, body ledger.Body) error {
-	propose := c.propose
+	cmd := ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body}
+	var res ledger.Result
+	var err error
 	if about == c.id.Code {
-		propose = c.proposeAboutSelf
+		res, err = proposeAboutSelf(ctx, c, cmd)
+	} else {
+		res, err = c.propose(ctx, cmd)
 	}
-	res, err := propose(ctx, ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
 	if err != nil {
 		return err
 	}
@@ -30,7 +33,7 @@ func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledg
 
 // proposeAboutSelf repeats a command that another of this node has overtaken, such as a sealing key
 // from the outbox. Nobody decided anything by the earlier head, so the command may follow the new one.
-func (c *Connection) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
+func proposeAboutSelf(ctx context.Context, c *Connection, cmd ledger.Command) (ledger.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*proposeTimeout)
 	defer cancel()
 	for {

@@ -85,7 +85,7 @@ func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (
 	if err := f.SaveIdentity(ctx, id); err != nil {
 		return Made{}, err
 	}
-	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: reviewLinks(f)}
+	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: ReviewLinks(f)}
 	return made, f.DB.Update(ctx, handoff.BeginNewFederation)
 }
 
@@ -108,7 +108,7 @@ func reincarnate(
 	if err != nil {
 		return made, err
 	}
-	made.Code, made.Federation, made.Review = string(id.Code), id.Federation.String(), reviewLinks(f)
+	made.Code, made.Federation, made.Review = string(id.Code), id.Federation.String(), ReviewLinks(f)
 	id.Incarnation++
 	if len(known) > 0 {
 		id.Introduced = known
@@ -146,8 +146,8 @@ func notInvited(code ledger.NodeID) error {
 	return casework.Faulty(casework.Fault{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
 }
 
-// reviewLinks are the links of a folder that was just restored, at the address that its pages will have.
-func reviewLinks(f *folder.Folder) (links [2]string) {
+// ReviewLinks are the links of a folder that was just restored, at the address that its pages will have.
+func ReviewLinks(f *folder.Folder) (links [2]string) {
 	for i, code := range f.ReviewCodes {
 		scheme := "https://"
 		if f.Config.InsecureHTTP {
