@@ -7,7 +7,8 @@ import (
 	"serasi/node/casework/table"
 )
 
-// All visits the rows of the file first, and then those that only memory has.
+// All visits the rows of the file first, and then those that only memory has. It passes over the gaps of
+// cases, so that one damaged case stops no list. Whoever shows the result says so while there is Damage.
 func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
 	if err := v.check(t, "", "-"); err != nil {
 		return err
@@ -23,7 +24,7 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 	}
 	more, err := v.walk(t, visit)
 	if err != nil || !more {
-		return err
+		return v.file.outcome(err)
 	}
 	for _, it := range v.onlyInMemory(t) {
 		if err != nil || !more {
@@ -34,13 +35,16 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 			more, err = visit(cellOf(it), owner, id)
 		}
 	}
-	return err
+	if own := tablePrefix(t, casework.NodeOwner); err == nil && more && v.mayLack(casework.NodeOwner, own, prefixEnd(own)) {
+		return lacking(t)
+	}
+	return v.file.outcome(err)
 }
 
 // onlyInMemory lists the rows of t that the file does not have at all.
 func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
 	v.mem.AscendGreaterOrEqual(slotOf(&item{key: string(rune(inRows))}), func(it slot) bool {
-		if rt, _, _ := partsOfKey(it.key[1:]); rt == t && !it.deletes() && v.rows.Get([]byte(it.key[1:])) == nil {
+		if rt, _, _ := partsOfKey(it.key[1:]); rt == t && !it.deletes() && v.seeker.rows.Get([]byte(it.key[1:])) == nil {
 			fresh = append(fresh, it.item)
 		}
 		return true
@@ -53,7 +57,7 @@ func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
 // jumps over one with many.
 func (v *view) walk(t table.Name, f func(c cell, owner, id string) (bool, error)) (more bool, err error) {
 	const patience = 16 // steps that cost about as much as a jump
-	cur := v.rows.Cursor()
+	cur := v.file.cursor(v.rows)
 	key, value := cur.Seek(tablePrefix(t, casework.NodeOwner))
 	ofCases := v.db.hasOwned(t)
 	for missed := 0; key != nil; {

@@ -32,6 +32,8 @@ type BackupInfo struct {
 	Bytes   int64     `json:"bytes"`             // before encryption
 	Digest  string    `json:"digest"`            // SHA-256 of the content, hex
 	Damaged int       `json:"damaged,omitempty"` // blobs that were left out because they do not open; only Backup knows
+
+	Lacks *Damage `json:"lacks,omitempty"` // the rows that the store had lost; nil if none
 }
 
 // header is the first frame of a backup.
@@ -39,6 +41,7 @@ type header struct {
 	Node   string              `json:"node"`
 	Made   time.Time           `json:"made"`
 	Schema map[table.Name]byte `json:"schema"` // tables beyond schema version 1
+	Lacks  *Damage             `json:"lacks,omitempty"`
 }
 
 // fileFrame announces a file; frames of its data follow.
@@ -175,10 +178,7 @@ func (b *backup) run(ctx context.Context, w io.Writer, to []age.Recipient) error
 	if err != nil {
 		return fmt.Errorf("store: encrypt backup: %w", err)
 	}
-	if b.out, err = newFrameWriter(sealed, backupMagic); err != nil {
-		return err
-	}
-	files, err := b.rows(ctx)
+	files, err := b.rows(ctx, sealed)
 	if err != nil {
 		return fileErr(err)
 	}
@@ -206,28 +206,44 @@ type switchWriter struct{ w io.Writer }
 
 func (t *switchWriter) Write(p []byte) (int, error) { return t.w.Write(p) }
 
-// rows writes header, rows and data keys as of one moment, and lists the files
-// of that moment. No file goes while the backup holds them.
-func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
-	tx, err := b.db.settled(ctx)
+// begin takes the moment of the backup, and writes the magic that fits it.
+func (b *backup) begin(ctx context.Context, w io.Writer, magic, ifIncomplete string) (*reader, error) {
+	r, err := b.db.verified(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = tx.Rollback() }()
+	if b.info.Lacks = r.damage; r.damage != nil {
+		magic = ifIncomplete
+	}
+	if b.out, err = newFrameWriter(w, magic); err != nil {
+		r.end()
+		return nil, err
+	}
+	return r, nil
+}
+
+// rows writes header, rows and data keys as of one moment, and lists the files
+// of that moment. No file goes while the backup holds them.
+func (b *backup) rows(ctx context.Context, w io.Writer) (files []fileFrame, err error) {
+	tx, err := b.begin(ctx, w, backupMagic, incompleteBackupMagic)
+	if err != nil {
+		return nil, err
+	}
+	defer tx.end()
 	if files, err = b.list(); err != nil {
 		return nil, err
 	}
-	head := header{Node: b.info.Node, Made: b.info.Made, Schema: map[table.Name]byte{}}
+	head := header{Node: b.info.Node, Made: b.info.Made, Schema: map[table.Name]byte{}, Lacks: b.info.Lacks}
 	for t := range b.db.cfg.Migrate {
 		head.Schema[t] = b.db.cfg.schema(t)
 	}
 	if err := b.out.json(frameHeader, head); err != nil {
 		return nil, err
 	}
-	keys, v := tx.Bucket(keysBucket), b.db.newView(tx, newMemory())
+	keys, v := tx.Bucket(keysBucket), tx.view(newMemory())
 	var owner []byte // the entry of the owner of the rows that follow
-	cur := tx.Bucket(rowsBucket).Cursor()
-	for key, value := cur.First(); key != nil; key, value = cur.Next() {
+	cur := tx.cursor(v.rows)
+	for key, value := cur.Seek(nil); key != nil; key, value = cur.Next() {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -257,7 +273,7 @@ func (b *backup) rows(ctx context.Context) (files []fileFrame, err error) {
 		}
 		b.info.Rows++
 	}
-	return files, b.skipOrphans(v, files)
+	return files, tx.outcome(b.skipOrphans(v, files))
 }
 
 // owner writes the data key of an owner and the entry that names it.
@@ -329,6 +345,7 @@ func isSystemFailure(err error) bool {
 
 func (b *backup) leaveOut(f fileFrame, why error) {
 	b.info.Damaged++
+	b.db.Documents().Suspect(f.Name)
 	b.db.cfg.Log.Error("a damaged document is left out of the backup", "blob", f.Name, "err", why)
 }
 

@@ -16,3 +16,12 @@ func (db *DB) Birthmark() (string, error) {
 	}
 	return fmt.Sprintf("%d %d.%09d", s.Ino, s.Btime.Sec, s.Btime.Nsec), nil
 }
+
+func birthmarkOf(db *DB) string {
+	ask := db.cfg.Birthmark
+	if ask == nil {
+		ask = db.Birthmark
+	}
+	mark, _ := ask() // without it, a copy counts as the original
+	return mark
+}

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"crypto/cipher"
 	"crypto/rand"
@@ -18,6 +19,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/durable"
 )
 
 // A blob is the content of a document in a file of its own: magic, number of
@@ -33,6 +35,22 @@ type blobs struct {
 	holds    int        // backups that still read
 	dropped  []string   // paths to remove when the last hold ends
 	partials map[string]bool
+	suspects map[string]bool // see Documents.Suspects
+	removed  map[string]bool // on purpose, in this run
+
+	alarm chan struct{}
+}
+
+func (b *blobs) wasRemoved(name string) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.removed[name]
+}
+
+func (b *blobs) forgetRemoved() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	clear(b.removed)
 }
 
 // PutBlob encrypts what r holds with the key of owner and keeps it under a new
@@ -107,19 +125,25 @@ func (db *DB) OpenBlob(owner, name string) (io.ReadCloser, error) {
 	}
 	f, err := os.Open(filepath.Join(db.path(blobFolder), name))
 	if errors.Is(err, fs.ErrNotExist) {
+		if !db.blobs.wasRemoved(name) {
+			db.Documents().Suspect(name)
+		}
 		return nil, noContent()
 	}
 	if err != nil {
 		return nil, fmt.Errorf("store: open blob: %w", err)
 	}
 	no, err := readBlobHead(f)
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
+	if err != nil || no != key.no {
+		_ = f.Close() // it was only read
+		if err := db.Documents().Verify(name); errors.Is(err, ErrDamaged) {
+			return nil, err
+		} else if errors.Is(err, errKeyGone) && key.no != 0 { // its owner has one, so the head is wrong
+			db.Documents().Suspect(name)
+		}
+		return nil, cmp.Or(err, noContent())
 	}
-	if no != key.no {
-		return nil, errors.Join(noContent(), f.Close())
-	}
-	return openBlob{db.cfg.Vault.OpenStream(f, key.box, blobPlace(name)), f}, nil
+	return watchedBlob{db.cfg.Vault.OpenStream(f, key.box, blobPlace(name)), f, name, db.Documents()}, nil
 }
 
 // HasBlob is false only if the file of a blob is surely not there. It does not read the content.
@@ -129,11 +153,6 @@ func (db *DB) HasBlob(name string) bool {
 	}
 	_, err := os.Stat(filepath.Join(db.path(blobFolder), name))
 	return !errors.Is(err, fs.ErrNotExist)
-}
-
-type openBlob struct {
-	io.Reader
-	io.Closer
 }
 
 func noContent() error { return casework.NotFound.Because("there is no such file") }
@@ -151,7 +170,7 @@ func readBlobHead(r io.Reader) (no uint64, err error) {
 
 // scrubBlob reads a whole blob as OpenBlob would, with the key it names.
 func scrubBlob(v Vault, box func(no uint64) (cipher.AEAD, error), path string) error {
-	f, err := os.Open(path)
+	f, err := durable.OpenUncached(path)
 	if err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
@@ -179,8 +198,11 @@ func (db *DB) DropBlob(name string) error {
 
 // SweepBlobs removes the blobs that keep does not want, if they are older than
 // olderThan: a younger one may belong to a transaction still to come. It
-// returns how many went.
+// returns how many went. None goes while rows are lost, because those may name it.
 func (db *DB) SweepBlobs(keep func(name string) bool, olderThan time.Duration) (int, error) {
+	if db.Damage() != nil {
+		return 0, nil
+	}
 	return db.sweep(db.path(blobFolder), keep, olderThan)
 }
 
@@ -203,8 +225,11 @@ func (db *DB) sweep(dir string, keep func(string) bool, olderThan time.Duration)
 	return swept, nil
 }
 
-// sweepDead removes blobs whose data key was shredded.
+// sweepDead removes blobs whose data key was shredded. While rows are lost, so may be keys.
 func (db *DB) sweepDead() error {
+	if db.Damage() != nil {
+		return nil
+	}
 	entries, err := os.ReadDir(db.path(blobFolder))
 	if err != nil {
 		return fmt.Errorf("store: sweep: %w", err)

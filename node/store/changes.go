@@ -30,12 +30,14 @@ type changes struct {
 type change struct {
 	at  uint64 // commit or epoch
 	key string // of a row, or an owner
+
+	deletes bool
 }
 
 func (c *changes) noteCommit(seq uint64, items []*item, leftOut func(key string) bool) {
 	for _, it := range items {
 		if it.key[0] == inRows && !leftOut(it.key[1:]) {
-			c.rows = append(c.rows, change{seq, it.key[1:]})
+			c.rows = append(c.rows, change{at: seq, key: it.key[1:], deletes: it.value == nil})
 		}
 	}
 	if len(c.rows) > 2*changesKept {
@@ -45,7 +47,7 @@ func (c *changes) noteCommit(seq uint64, items []*item, leftOut func(key string)
 
 func (c *changes) noteShredded(epoch uint64, owners []string) {
 	for _, owner := range owners {
-		c.erased = append(c.erased, change{epoch, owner})
+		c.erased = append(c.erased, change{at: epoch, key: owner})
 	}
 	if len(c.erased) > 2*changesKept {
 		c.forget(Point{Epoch: epoch})

@@ -2,13 +2,14 @@ package store
 
 import (
 	"context"
-	"crypto/cipher"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 
-	"go.etcd.io/bbolt"
+	"golang.org/x/sys/unix"
 
 	"serasi/node/casework/table"
 )
@@ -32,109 +33,134 @@ func (r *Report) fault(format string, args ...any) {
 	}
 }
 
-// Check reads everything: the pages of the file, each row and each blob, and opens what is
-// sealed, because bbolt itself notices no changed byte. Updates go on meanwhile. It reads
-// at disk speed and should run in a quiet hour. The error says that the check could not be
-// ended; what is wrong is in the report.
+// Check reads everything from the device, and opens what is sealed. It salvages a damaged node.db, and lists
+// damaged blobs in [Documents.Suspects]. Updates go on meanwhile. It reads at disk speed and should run in a
+// quiet hour. The error says that the check could not be ended; what is lost is in the report.
 func (db *DB) Check(ctx context.Context) (Report, error) {
-	r := Report{Rows: map[table.Name]int64{}}
-	release := db.hold()
-	defer release()
-	if err := db.checkPages(ctx, &r); err != nil {
-		return r, err
-	}
-	tx, err := db.settled(ctx)
-	if err != nil {
-		return r, err
-	}
-	defer func() { _ = tx.Rollback() }()
-	if err := db.checkRows(ctx, tx, &r); err != nil {
-		return r, err
-	}
-	r.Keys = int64(tx.Bucket(keysBucket).Stats().KeyN) - 1 // the store's own
-	return r, db.checkFiles(ctx, tx, &r)
-}
-
-// checkPages has bbolt look whether each page is in use once, or free. The list of free
-// pages belongs to the writer, so this is done in a transaction that could write: while it
-// lasts, commits stay in the journals.
-func (db *DB) checkPages(ctx context.Context, r *Report) error {
-	var tx *bbolt.Tx
-	err := db.runExclusive(ctx, func() (err error) {
-		if err = db.checkpointAll(); err == nil {
-			tx, err = db.file.Begin(true)
+	c := &checker{db: db}
+	err := c.checkRows(ctx)
+	if errors.Is(err, ErrDamaged) {
+		if err = (salvager{db}).run(ctx); err == nil {
+			err = c.checkRows(ctx)
 		}
-		return err
-	})
+	}
 	if err != nil {
-		return fmt.Errorf("store: check pages: %w", err)
+		return c.Report, err
 	}
-	for fault := range tx.Check() {
-		r.fault("pages: %v", fault)
+	if c.differsOnDevice { // the page cache still has the good pages
+		db.cfg.Log.Warn("node.db is damaged or gone on the disk, and is written anew from memory")
+		if err := db.Compact(ctx); err != nil {
+			return c.Report, err
+		}
+		db.cfg.Repaired(fileName)
 	}
-	return tx.Rollback()
+	if d := db.Damage(); d != nil {
+		c.fault("in %d places rows are damaged, older than they were, or missing", d.Places())
+	}
+	if err := db.runExclusive(ctx, c.checkJournals); err != nil {
+		return c.Report, err
+	}
+	return c.Report, c.checkFiles(ctx)
 }
 
-func (db *DB) checkRows(ctx context.Context, tx *bbolt.Tx, r *Report) error {
-	v := db.newView(tx, newMemory())
-	was, err := db.seal.read(tx)
+type checker struct {
+	Report
+	db              *DB
+	differsOnDevice bool
+}
+
+func (c *checker) checkRows(ctx context.Context) error {
+	r, err := c.db.settled(ctx)
 	if err != nil {
 		return err
 	}
-	is := db.seal.marking()
-	cur := v.rows.Cursor()
-	for key, value := cur.First(); key != nil; key, value = cur.Next() {
-		if err := ctx.Err(); err != nil {
+	defer r.end()
+	if !r.guard.Sums.FitAll(r.guard.File) {
+		return ErrDamaged
+	}
+	found, err := beginSurvey(c.db, r.guard.File)
+	if err == nil {
+		err = found.readAll(func(_, _ []byte) {})
+	}
+	if err != nil {
+		return err
+	}
+	if !found.isSound() {
+		return ErrDamaged
+	}
+	c.Rows, c.Keys = found.counts, int64(len(found.keys))-1 // without the store's own
+	return c.compareDevice(ctx, r)
+}
+
+// compareDevice uses direct reads, because the system drops no page of a mapped file from its cache.
+func (c *checker) compareDevice(ctx context.Context, r *reader) error {
+	c.db.fileMu.RLock()
+	replaced := c.db.file != r.DB()
+	compacted := c.db.figures.snapshot().Compacted
+	c.db.fileMu.RUnlock()
+	if replaced {
+		return nil
+	}
+	device, err := os.OpenFile(c.db.path(fileName), os.O_RDONLY|unix.O_DIRECT, 0)
+	if errors.Is(err, unix.EINVAL) { // this file system has none
+		device, err = os.Open(c.db.path(fileName))
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		c.differsOnDevice = true
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("store: %w", err)
+	}
+	defer device.Close() //nolint:errcheck // it was only read
+	aligned, err := unix.Mmap(-1, 0, 1<<20, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE)
+	if err != nil {
+		return fmt.Errorf("store: %w", err)
+	}
+	fits := r.guard.Sums.FitDevice(device, aligned, r.guard.File.PageSize, func() bool { return ctx.Err() != nil })
+	c.differsOnDevice = !fits && c.db.figures.snapshot().Compacted == compacted
+	return errors.Join(unix.Munmap(aligned), ctx.Err())
+}
+
+// checkJournals makes a journal anew that is gone or cut. Its commits are in node.db by then. It runs on the writer.
+func (c *checker) checkJournals() error {
+	for i, old := range c.db.journals.pair {
+		path := c.db.path(journalNames[i])
+		if info, err := os.Stat(path); err == nil && info.Size() >= old.size {
+			continue
+		}
+		if err := c.db.checkpointAll(); err != nil {
 			return err
 		}
-		is.row(key, value)
-		t, _, _, err := splitKey(key)
-		switch {
-		case err != nil:
-			r.fault("%v", err)
-		case t == "":
-			if no, err := readKeyNo(value); err != nil {
-				r.fault("%v", err)
-			} else if _, err := unwrapBox(db.cfg.Vault, v.keys.Get(keyNo(no)), no); err != nil {
-				r.fault("%v", err)
-			}
-		default:
-			r.Rows[t]++
-			if version, _, err := v.open(cell{key: key, value: value, listed: true}); err != nil {
-				r.fault("table %s: %v", t, err)
-			} else if version > db.cfg.schema(t) {
-				r.fault("table %s: a row has schema version %d", t, version)
-			}
+		fresh, err := openJournal(path, old.size)
+		if err != nil {
+			return err
 		}
-	}
-	if n := was.differ(&is.marks); n > 0 {
-		r.fault("in %d places rows are older than they were, or missing", n)
+		fresh.seal, c.db.journals.pair[i] = old.seal, fresh
+		c.db.cfg.Repaired(journalNames[i])
+		if err := errors.Join(old.f.Close(), syncDir(c.db.cfg.Dir)); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-func (db *DB) checkFiles(ctx context.Context, tx *bbolt.Tx, r *Report) error {
-	v := db.newView(tx, newMemory())
-	box := func(no uint64) (cipher.AEAD, error) { return v.box(no, false) }
-	err := eachFile(ctx, db.path(blobFolder), func(path string) error {
-		r.Blobs++
-		if err := scrubBlob(db.cfg.Vault, box, path); err != nil {
-			r.fault("blob %s: %v", filepath.Base(path), err)
+func (c *checker) checkFiles(ctx context.Context) error {
+	err := eachFile(ctx, c.db.path(blobFolder), func(name string) {
+		c.Blobs++
+		if err := c.db.Documents().Verify(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			c.fault("blob %s: %v", name, err)
 		}
-		return nil
 	})
 	if err != nil {
 		return err
 	}
-	return eachFile(ctx, db.path(packFolder), func(string) error {
-		r.Packets++
-		return nil
-	})
+	return eachFile(ctx, c.db.path(packFolder), func(string) { c.Packets++ })
 }
 
 // eachFile calls f for the whole files of a folder.
-func eachFile(ctx context.Context, dir string, f func(path string) error) error {
-	entries, err := os.ReadDir(dir)
+func eachFile(ctx context.Context, dir string, f func(name string)) error {
+	entries, err := os.ReadDir(filepath.Clean(dir))
 	if err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
@@ -142,11 +168,8 @@ func eachFile(ctx context.Context, dir string, f func(path string) error) error 
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if strings.HasPrefix(e.Name(), halfMade) || strings.HasSuffix(e.Name(), partSuffix) {
-			continue
-		}
-		if err := f(filepath.Join(dir, e.Name())); err != nil {
-			return err
+		if !strings.HasPrefix(e.Name(), halfMade) && !strings.HasSuffix(e.Name(), partSuffix) {
+			f(e.Name())
 		}
 	}
 	return nil

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ var journalNames = [2]string{"journal-a", "journal-b"}
 func noJournals(dir string) error {
 	for _, name := range journalNames {
 		if _, err := os.Stat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
-			return casework.Conflict.Because("%s is here without the store it belongs to; restore a backup into an empty folder", name)
+			return errors.Join(casework.Conflict.Because("%s is here without %s: run serasi doctor", name, fileName), ErrDamaged)
 		}
 	}
 	return nil
@@ -67,52 +68,78 @@ func (db *DB) openJournals() error {
 
 // replay applies the commits after stored.
 func (db *DB) replay(stored uint64) error {
-	var all, readable []record
-	for _, j := range db.journals.pair {
+	var readable []record
+	var lost error
+	var ends [2]record
+	for i, j := range db.journals.pair {
 		info, err := j.f.Stat()
 		if err != nil {
 			return fmt.Errorf("store: journal: %w", err)
 		}
 		records, err := readRecords(j.f, info.Size(), stored)
-		if err != nil {
-			return err
-		}
-		readable = append(readable, records...)
-		for _, r := range records {
-			if r.seq > stored {
-				all = append(all, r)
-			}
+		readable, lost = append(readable, records...), cmp.Or(lost, err)
+		if len(records) > 0 {
+			ends[i] = records[len(records)-1]
 		}
 	}
-	slices.SortFunc(all, func(a, b record) int { return int(a.seq) - int(b.seq) }) //nolint:gosec // sequences are small
-	last := stored
-	var items []*item
-	for _, r := range all {
-		if r.seq != last+1 {
-			return fmt.Errorf("store: commit %d is missing in the journal", last+1)
-		}
-		last = r.seq
-		if db.seal != nil && !db.seal.genuine(r) {
-			return errors.New("store: the journal was changed while the node was off; restore a backup")
-		}
-		more, err := r.entries()
-		if err != nil {
-			return err
-		}
-		items = append(items, more...)
+	items, last, err := commitsAfter(db.seal, readable, stored)
+	if lost = cmp.Or(lost, err); lost == nil && last < db.lock.acknowledged {
+		lost = fmt.Errorf("store: the journal ends at commit %d of %d", last, db.lock.acknowledged)
+	}
+	if lost != nil && !db.cfg.AcceptLostCommits {
+		return fmt.Errorf("%w: %w", lost, ErrLostCommits)
 	}
 	db.journals.seq, db.journals.movedTo = last, last
 	db.recallChanges(readable, last)
-	if len(items) == 0 {
+	if len(items) > 0 {
+		db.cfg.Log.Info("commits were taken from the journal", "count", last-stored)
+		into := func(tx *bbolt.Tx) error { return apply(db.seal, tx, items, last) }
+		err = db.change(nil, into)
+		if err != nil && db.spent.Load() { // on a full disk a node starts with the room of the ballast
+			err = db.change(nil, into)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if lost == nil {
+		db.journals.resume(ends)
 		return nil
 	}
-	db.cfg.Log.Info("commits were taken from the journal", "count", len(all))
-	into := func(tx *bbolt.Tx) error { return apply(db.seal, tx, items, last) }
-	err := db.change(into)
-	if err != nil && db.spent.Load() { // on a full disk a node starts with the room of the ballast
-		err = db.change(into)
+	db.lock.noteCommit(last)
+	return errors.Join(db.journals.pair[0].wipe(), db.journals.pair[1].wipe())
+}
+
+// resume goes on behind the last commit, given the last record of each journal. The earlier records tell the
+// next start what has changed, even if this run ends before it has cut a batch.
+func (js *journals) resume(ends [2]record) {
+	for i, last := range ends {
+		if last.seq == js.seq {
+			js.active, js.pair[i].offset = i, last.end
+			return
+		}
 	}
-	return err
+}
+
+// commitsAfter returns the entries of the commits that follow stored without a gap, also with an error.
+func commitsAfter(s *seal, records []record, stored uint64) (items []*item, last uint64, err error) {
+	later := slices.DeleteFunc(slices.Clone(records), func(r record) bool { return r.seq <= stored })
+	slices.SortFunc(later, func(a, b record) int { return cmp.Compare(a.seq, b.seq) })
+	last = stored
+	for _, r := range later {
+		if r.seq != last+1 {
+			return items, last, fmt.Errorf("store: commit %d is missing in the journal", last+1)
+		}
+		if s != nil && !s.genuine(r) {
+			return items, last, errors.New("store: the journal was changed while the node was off")
+		}
+		more, err := r.entries()
+		if err != nil {
+			return items, last, err
+		}
+		items, last = append(items, more...), r.seq
+	}
+	return items, last, nil
 }
 
 // apply writes items into the buckets, with the number of the last commit that
@@ -233,11 +260,7 @@ func (db *DB) checkpointAll() error {
 		return nil
 	}
 	db.startCheckpoint()
-	if err := db.awaitCheckpoint(); err != nil {
-		return err
-	}
-	db.journals.pair[db.journals.active].offset = 0
-	return nil
+	return db.awaitCheckpoint()
 }
 
 // startCheckpoint writes all commits so far into node.db. The writer goes on
@@ -252,7 +275,7 @@ func (db *DB) startCheckpoint() {
 			items = append(items, it.item)
 			return true
 		})
-		err := db.change(func(tx *bbolt.Tx) error { return apply(db.seal, tx, items, goal) })
+		err := db.change(items, func(tx *bbolt.Tx) error { return apply(db.seal, tx, items, goal) })
 		if err == nil && db.capture != nil {
 			db.capture.add(items)
 		}
@@ -265,6 +288,7 @@ func (db *DB) awaitCheckpoint() error {
 	if db.journals.moving == nil {
 		return nil
 	}
+	defer db.figures.awaitDisk()()
 	return db.endCheckpoint(<-db.journals.moving)
 }
 

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"time"
 
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
 	"serasi/node/loop"
+	"serasi/node/store/internal/pages"
 )
 
 // bbolt never gives pages back and keeps the bytes of what was deleted. So the
@@ -65,6 +67,14 @@ func (db *DB) runJanitor() {
 		select {
 		case <-db.ctx.Done():
 			return
+		case <-db.doubt:
+			err := salvager{db}.run(db.ctx)
+			db.figures.note(func(s *Stats) { s.Unsalvaged = err != nil })
+			if err != nil && db.ctx.Err() == nil {
+				db.cfg.Log.Error("the damaged file could not be salvaged", "err", err)
+				loop.Pause(db.ctx, time.Minute, nil) // each reader asks again
+			}
+			continue
 		case <-db.tidy:
 		}
 		err := db.Compact(db.ctx)
@@ -89,6 +99,11 @@ func (db *DB) Compact(ctx context.Context) error {
 	defer func() { db.chore <- struct{}{} }()
 
 	old, err := db.rewrite(ctx)
+	if errors.Is(err, ErrDamaged) {
+		if err = (salvager{db}).runAsChore(ctx); err == nil {
+			old, err = db.rewrite(ctx)
+		}
+	}
 	if old != nil {
 		err = errors.Join(err, old.Close()) // waits for its views
 	}
@@ -96,16 +111,18 @@ func (db *DB) Compact(ctx context.Context) error {
 		return err
 	}
 	db.cfg.Vault.Forget()
-	db.figures.note(func(s *Stats) { s.Compacted++ })
 	return nil
 }
 
 // rewrite copies the file and puts the copy in its place. It returns the old
 // file, still open, if it was replaced.
 func (db *DB) rewrite(ctx context.Context) (old *bbolt.DB, err error) {
-	var src *bbolt.Tx
+	var src *reader
 	err = db.runExclusive(ctx, func() (err error) {
-		if src, err = db.beginSettled(); err == nil {
+		if err := db.checkpointAll(); err != nil {
+			return err
+		}
+		if src, err = db.begin(); err == nil {
 			db.capture = &capture{}
 		}
 		return err
@@ -128,13 +145,16 @@ func (db *DB) rewrite(ctx context.Context) (old *bbolt.DB, err error) {
 		return err
 	})
 	if old == nil && dst != nil {
-		swapErr = errors.Join(swapErr, dst.Close(), os.Remove(db.path(compactName)))
+		swapErr = errors.Join(swapErr, dst.Close(), os.RemoveAll(db.path(compactName)))
 	}
 	return old, swapErr
 }
 
 // copyOf writes what src sees to a new file.
-func (db *DB) copyOf(ctx context.Context, src *bbolt.Tx) (*bbolt.DB, error) {
+func (db *DB) copyOf(ctx context.Context, src *reader) (*bbolt.DB, error) {
+	if !src.guard.Sums.FitAll(src.guard.File) {
+		return nil, ErrDamaged
+	}
 	living := src.Size() - int64(src.DB().Stats().FreePageN)*int64(src.DB().Info().PageSize)
 	if free, err := db.cfg.Free(db.cfg.Dir); err != nil || free < uint64(max(living, 0))+db.minFree.Load() {
 		return nil, errors.Join(err, casework.Unavailable.Because("too little room on the disk to compact the store"))
@@ -144,7 +164,7 @@ func (db *DB) copyOf(ctx context.Context, src *bbolt.Tx) (*bbolt.DB, error) {
 		return nil, err
 	}
 	dst.NoSync = true // nothing depends on it before the swap syncs it
-	if err := copyBuckets(ctx, dst, src); err != nil {
+	if err := copyBuckets(ctx, dst, src.Tx); err != nil {
 		return nil, errors.Join(err, dst.Close(), os.Remove(db.path(compactName)))
 	}
 	return dst, nil
@@ -196,19 +216,36 @@ func (db *DB) swap(dst *bbolt.DB, c *capture) (old *bbolt.DB, err error) {
 		}
 		return apply(db.seal, tx, c.items, db.journals.seq)
 	})
-	if err == nil {
-		dst.NoSync = false
-		err = dst.Sync()
+	if err != nil {
+		return nil, fmt.Errorf("store: compact: %w", err)
 	}
+	return db.adopt(dst, db.damage.Load())
+}
+
+// adopt puts a file that was written under compactName in the place of node.db, and returns the old one,
+// still open. If it fails before that, it removes the new file.
+func (db *DB) adopt(fresh *bbolt.DB, damage *Damage) (old *bbolt.DB, err error) {
+	var sums *pages.Sums
+	fresh.NoSync = false
+	err = errors.Join(fresh.Sync(), fresh.View(func(tx *bbolt.Tx) error {
+		sums = pages.Sum(pagesOf(tx))
+		return nil
+	}))
 	if err == nil {
 		err = os.Rename(db.path(compactName), db.path(fileName))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("store: compact: %w", err)
+		return nil, errors.Join(fmt.Errorf("store: replace the file: %w", err), fresh.Close(), os.Remove(db.path(compactName)))
 	}
 	db.fileMu.Lock()
-	old, db.file = db.file, dst
+	old, db.file = db.file, fresh
+	db.sums.Store(sums)
+	earlier := db.damage.Swap(damage)
 	db.fileMu.Unlock()
+	db.figures.note(func(s *Stats) { s.Compacted++ })
+	if old != nil && damage != earlier {
+		db.cfg.Lost()
+	}
 	if err := syncDir(db.cfg.Dir); err != nil {
 		return old, db.fail(err) // after a power cut either file may be there
 	}

@@ -81,6 +81,15 @@ type Config struct {
 	Now   func() time.Time                 // nil = time.Now
 	Fatal func(error)                      // told once that the store stopped for good; must not wait for the store; nil = nobody
 	Log   *slog.Logger                     // nil = nothing is logged
+
+	// Repaired is told the name of a damaged file or folder that was repaired without a loss. It must not wait for the store.
+	Repaired func(name string)
+	// Lost is told when rows were lost while the store is open. It must not wait for the store.
+	Lost func()
+	// Birthmark replaces DB.Birthmark.
+	Birthmark func() (string, error)
+	// AcceptLostCommits opens a store despite ErrLostCommits, with the commits before the first lost one.
+	AcceptLostCommits bool
 }
 
 // Check returns all that is wrong with c.
@@ -111,6 +120,12 @@ func (c Config) Check() error {
 }
 
 func (c Config) withDefaults() Config {
+	if c.Repaired == nil {
+		c.Repaired = func(string) {}
+	}
+	if c.Lost == nil {
+		c.Lost = func() {}
+	}
 	c.MaxBlob = cmp.Or(c.MaxBlob, 100<<20)
 	c.MaxPacket = cmp.Or(c.MaxPacket, 1<<30)
 	c.MinFree = cmp.Or(c.MinFree, 200e6)

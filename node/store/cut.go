@@ -35,14 +35,22 @@ const (
 )
 
 // CutBase gives part the texts of the pieces that hold the whole store as it is at one moment, but for
-// the rows of Config.NoBackup and Config.NotKept, and packets. Updates go on meanwhile.
+// the rows of Config.NoBackup and Config.NotKept, and packets. Updates go on meanwhile. The error is
+// ErrDamaged while rows are lost: such a base would replace a good one.
 func (db *DB) CutBase(ctx context.Context, part func(text []byte) error) (Cut, error) {
-	tx, err := db.settled(ctx)
+	if db.Damage() != nil {
+		return Cut{}, ErrDamaged
+	}
+	r, err := db.verified(ctx)
 	if err != nil {
 		return Cut{}, err
 	}
-	defer func() { _ = tx.Rollback() }()
-	c := &cutting{v: db.newView(tx, newMemory()), text: newPieceText(), omits: db.notKept}
+	defer r.end()
+	if r.damage != nil {
+		return Cut{}, ErrDamaged
+	}
+	tx := r.Tx
+	c := &cutting{v: r.view(newMemory()), text: newPieceText(), omits: db.notKept}
 	if c.cut.At.Commit, err = readSeq(tx); err != nil {
 		return Cut{}, err
 	}
@@ -55,14 +63,14 @@ func (db *DB) CutBase(ctx context.Context, part func(text []byte) error) (Cut, e
 	if err != nil {
 		return Cut{}, err
 	}
-	owners, err := ownersByAge(c.v.rows)
+	owners, err := ownersByAge(r.cursor(c.v.rows))
 	for _, o := range owners {
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return Cut{}, err
 		}
 		err = c.wholeOwner(o.key, documents[o.at], part)
 	}
-	if err != nil {
+	if err = r.outcome(err); err != nil {
 		return Cut{}, err
 	}
 	return c.cut, c.endPart(part)
@@ -75,15 +83,14 @@ func epochOf(tx *bbolt.Tx) uint64 {
 
 // ownersByAge lists the owners with the numbers of their keys, the oldest first: cases that are closed
 // lie together, and so do those on which people work.
-func ownersByAge(rows *bbolt.Bucket) (owners []change, err error) {
-	cur := rows.Cursor()
-	for key, value := cur.First(); key != nil; {
+func ownersByAge(cur *cursor) (owners []change, err error) {
+	for key, value := cur.Seek(nil); key != nil; {
 		t, owner, _, err := splitKey(key)
 		no, also := readKeyNo(value)
 		if err = cmp.Or(err, also); err != nil || t != "" {
 			return nil, cmp.Or(err, errors.New("store: rows have no owner"))
 		}
-		owners = append(owners, change{no, owner})
+		owners = append(owners, change{at: no, key: owner})
 		key, value = cur.Seek(ownerEnd(owner))
 	}
 	slices.SortFunc(owners, func(a, b change) int { return cmp.Compare(a.at, b.at) })
@@ -102,7 +109,7 @@ type cutting struct {
 
 func (c *cutting) wholeOwner(owner string, documents []string, part func([]byte) error) error {
 	prefix, rows := ownerKey(owner)[:1+len(owner)], 0
-	cur := c.v.rows.Cursor()
+	cur := c.v.file.cursor(c.v.rows)
 	for key, value := cur.Seek(prefix); bytes.HasPrefix(key, prefix); key, value = cur.Next() {
 		if c.omits(string(key)) {
 			continue
@@ -168,43 +175,78 @@ func (c *cutting) document(no []byte, name string) {
 // anything has changed. named are the blobs of the cuts so far. The store forgets what came before since.
 // The error is ErrGap if it has forgotten more.
 func (db *DB) CutBatch(ctx context.Context, since Point, named map[string]bool) (text []byte, cut Cut, changed bool, err error) {
-	var tx *bbolt.Tx
-	var mem *memory
+	var r *reader
 	var rows, erased []change
 	err = db.runExclusive(ctx, func() (err error) {
 		if from := db.changes.from; since.Commit < from.Commit || since.Epoch < from.Epoch || since.Commit > db.journals.seq {
 			return ErrGap
 		}
 		db.changes.forget(since)
-		rows, erased, cut.At.Commit = db.changes.rows, db.changes.erased, db.journals.seq
-		tx, mem, err = db.begin()
+		rows, erased = db.changes.rows, db.changes.erased
+		cut.At = Point{db.journals.seq, db.figures.snapshot().KeyEpoch}
+		r, err = db.begin()
 		return err
 	})
 	if err != nil {
 		return nil, cut, false, err
 	}
-	defer func() { _ = tx.Rollback() }()
-	cut.At.Epoch = epochOf(tx)
-	c := &cutting{v: db.newView(tx, mem), cut: cut, text: newPieceText()}
+	c := &cutting{v: r.view(r.mem), cut: cut, text: newPieceText()}
 	if len(rows)+len(erased) == 0 {
+		r.end()
 		return c.text, cut, false, nil
 	}
 	for _, owner := range keysAfter(erased, since.Epoch) {
 		c.text.add(entryShredded, []byte(owner))
 	}
-	for _, key := range keysAfter(rows, since.Commit) {
+	skipped, err := c.changedRows(after(rows, since.Commit))
+	if err == nil {
+		err = c.changedDocuments(named)
+	}
+	r.end()
+	if err = r.outcome(err); err == nil && skipped && !r.damage.NotInBatches {
+		err = db.runExclusive(ctx, func() error {
+			d := *db.Damage()
+			d.NotInBatches = true
+			return replaceDamage(db, &d, nil)
+		})
+	}
+	return c.text, c.cut, true, err
+}
+
+// changedRows leaves out a row that is lost, so that the copy keeps its earlier state, and reports that.
+func (c *cutting) changedRows(rows []change) (skipped bool, err error) {
+	deleted := map[string]bool{}
+	for _, row := range rows {
+		deleted[row.key] = row.deletes
+	}
+	for _, key := range slices.Sorted(maps.Keys(deleted)) {
 		_, owner, _ := partsOfKey(key)
-		if value := c.v.stored(inRows, []byte(key)); value == nil {
+		value := c.v.stored(inRows, []byte(key))
+		switch {
+		case !deleted[key] && c.isLost(owner, []byte(key), value):
+			skipped = true
+		case value == nil:
 			c.text.add(entryGone, []byte(key))
-		} else if err := c.row(owner, []byte(key), value); err != nil {
-			return nil, cut, false, err
+		default:
+			if err := c.row(owner, []byte(key), value); err != nil {
+				return false, err
+			}
 		}
 		if len(c.text) > maxBatch {
-			return nil, cut, false, ErrGap
+			return false, ErrGap
 		}
 	}
-	err = c.changedDocuments(named)
-	return c.text, c.cut, true, err
+	return skipped, nil
+}
+
+func (c *cutting) isLost(owner string, key, value []byte) bool {
+	if c.v.file.damage == nil {
+		return false
+	}
+	if value == nil {
+		return c.v.mayLack(owner, key, keyAfter(key))
+	}
+	return c.v.stored(inKeys, c.v.stored(inRows, ownerKey(owner))) == nil
 }
 
 // changedDocuments looks at the folder after the view began, and a blob is there before its row.
@@ -214,7 +256,7 @@ func (c *cutting) changedDocuments(named map[string]bool) error {
 		return err
 	}
 	for name := range named {
-		if _, there := slices.BinarySearch(names, name); !there {
+		if _, there := slices.BinarySearch(names, name); !there && c.v.db.blobs.wasRemoved(name) { // else it is lost
 			c.text.add(entryDropped, []byte(name))
 			c.cut.Dropped = append(c.cut.Dropped, name)
 		}
@@ -234,6 +276,7 @@ func (c *cutting) changedDocuments(named map[string]bool) error {
 func (db *DB) ForgetChanges(ctx context.Context) error {
 	return db.runExclusive(ctx, func() error {
 		db.changes.forget(Point{db.journals.seq, db.Stats().KeyEpoch})
+		db.blobs.forgetRemoved()
 		return nil
 	})
 }

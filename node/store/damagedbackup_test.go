@@ -3,13 +3,10 @@ package store_test
 import (
 	"bytes"
 	"errors"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"go.etcd.io/bbolt"
 
 	"serasi/node/casework/table"
 	"serasi/node/store"
@@ -67,30 +64,5 @@ func TestADocumentThatCannotBeOpenedFailsTheBackup(t *testing.T) {
 	}
 	if err := os.Rename(blobs+".away", blobs); err != nil {
 		t.Fatal(err)
-	}
-}
-
-func TestADamagedRowFailsTheBackup(t *testing.T) {
-	db, c := fresh(t)
-	put(t, db, table.Notes, "a", "n", "x")
-	recipient, _, err := store.RecoveryKey()
-	if err := errors.Join(err, db.Close()); err != nil {
-		t.Fatal(err)
-	}
-	withFile(t, c.Dir, func(tx *bbolt.Tx) error {
-		rows, key := tx.Bucket([]byte("rows")), store.JoinKey(table.Notes, "a", "n")
-		value := bytes.Clone(rows.Get(key))
-		value[len(value)-1] ^= 1
-		return rows.Put(key, value)
-	})
-	damaged, err := store.Open(c)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := damaged.Backup(t.Context(), io.Discard, recipient); err == nil || !strings.Contains(err.Error(), "table notes") {
-		t.Errorf("the backup: %v", err)
-	}
-	if err := damaged.Close(); err != nil {
-		t.Error(err)
 	}
 }

@@ -22,31 +22,73 @@ func errClosed() error {
 // change runs f in one bbolt transaction and makes it durable. It is called on
 // the writer only. After an error of which nobody can say what the disk now
 // holds, the store writes nothing more: a second fsync would say yes to pages
-// that the first one lost.
-func (db *DB) change(f func(*bbolt.Tx) error) (err error) {
+// that the first one lost. The pages of items are checked first, so that no damage is copied.
+func (db *DB) change(items []*item, f func(*bbolt.Tx) error) (err error) {
+	if err := checkPagesOf(db, items); err != nil {
+		return err
+	}
 	tx, err := db.file.Begin(true)
 	if err != nil {
 		return db.fail(fmt.Errorf("store: begin: %w", err))
 	}
+	trapped := debug.SetPanicOnFault(true)
 	defer func() {
+		debug.SetPanicOnFault(trapped)
 		if p := recover(); p != nil { // bbolt panics on a page that cannot be
-			err = db.fail(fmt.Errorf("store: the database file is damaged: %v\n%s", p, debug.Stack()))
+			db.cfg.Log.Error("a write met a damaged page", "stack", string(debug.Stack()))
+			err = db.fail(fmt.Errorf("store: %v: %w", p, ErrDamaged))
 			_ = tx.Rollback() // frees its lock; the file is not written any more
 		}
 	}()
 	if err := f(tx); err != nil {
+		if errors.Is(err, ErrDamaged) {
+			_ = db.suspect()
+		}
 		return errors.Join(err, tx.Rollback())
 	}
 	err = tx.Commit()
 	switch {
 	case err == nil:
-		return nil
+		return updateSums(db)
 	case surelyNotWritten(err):
 		db.cfg.Log.Error("the disk is full", "err", err)
 		db.dropBallast()
 		return errFull()
 	}
 	return db.fail(fmt.Errorf("store: commit: %w", err))
+}
+
+func checkPagesOf(db *DB, items []*item) error {
+	r, err := db.begin()
+	if err != nil {
+		return err
+	}
+	defer r.end()
+	if r.guard.Sums == nil || !r.guard.Sums.FitFreelist(r.guard.File) {
+		return db.suspect()
+	}
+	cursors := map[byte]*cursor{}
+	for letter, name := range buckets {
+		cursors[letter] = r.cursor(r.Bucket(name))
+	}
+	cursors[inMeta].enter(seqKey, false)
+	cursors[inMeta].enter(marksKey, false)
+	var key []byte
+	for _, it := range items {
+		key = append(key[:0], it.key[1:]...)
+		cursors[it.key[0]].enter(key, false)
+	}
+	return r.outcome(nil)
+}
+
+func updateSums(db *DB) error {
+	return db.file.View(func(tx *bbolt.Tx) error {
+		sums, intact := db.sums.Load().After(pagesOf(tx))
+		if db.sums.Store(sums); !intact { // bbolt merged a page with a damaged neighbour
+			_ = db.suspect()
+		}
+		return nil
+	})
 }
 
 // surelyNotWritten reports whether a commit failed for lack of room while it
@@ -85,12 +127,14 @@ func errFull() error {
 	return casework.Unavailable.Because("the disk of this node is nearly full; nothing can be stored until there is room")
 }
 
-// stalledAfter is how long a commit may hang before callers behind it are told
-// that the disk does not answer.
+// stalledAfter is how long a commit may take before the callers behind it stop waiting.
 const stalledAfter = 10 * time.Second
 
-func errStalled() error {
-	return casework.Unavailable.Because("the disk of this node does not answer; this was not stored")
+func errStalled(db *DB) error {
+	if db.figures.snapshot().Hanging > stalledAfter/2 {
+		return casework.Unavailable.Because("the disk of this node does not answer; this was not stored")
+	}
+	return casework.Unavailable.Because("this node is busy with a long write; this was not stored")
 }
 
 // Reserve is how many bytes a store with this MinFree keeps free.

@@ -57,6 +57,10 @@ func (c ctxReader) Read(p []byte) (int, error) {
 func (db *DB) dropFile(path string) error {
 	db.blobs.mu.Lock()
 	held := db.blobs.holds > 0
+	if name := filepath.Base(path); isBlobName(name) {
+		db.blobs.removed[name] = true
+		delete(db.blobs.suspects, name)
+	}
 	if held {
 		db.blobs.dropped = append(db.blobs.dropped, path)
 	}

@@ -31,7 +31,7 @@ func (f *fingerprint) sum() (sum [20]byte) {
 func (v *view) Fingerprint(t table.Name, owner, idPrefix string) ([20]byte, error) {
 	var rows fingerprint
 	prefix := rowKey(t, owner, idPrefix)
-	err := v.scan(v.rows.Cursor(), prefix, prefix, func(c cell) (bool, error) {
+	err := v.scan(v.file.cursor(v.rows), prefix, prefix, func(c cell) (bool, error) {
 		rows.add(c.value)
 		return true, nil
 	})
@@ -43,7 +43,7 @@ func (v *view) Owners(after string, yield func(owner string, fingerprint [20]byt
 	var current []byte
 	var rows fingerprint
 	more := true
-	err := v.scan(v.rows.Cursor(), nil, ownerEnd(after), func(c cell) (bool, error) {
+	err := v.scan(v.file.cursor(v.rows), nil, ownerEnd(after), func(c cell) (bool, error) {
 		_, owner, _, err := cutKey(c.key)
 		if err != nil {
 			return false, err

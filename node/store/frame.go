@@ -31,9 +31,14 @@ const (
 const (
 	backupMagic   = "SERASI backup 2\n" // the frames of 1, with rows of store format 3
 	snapshotMagic = "SERASI backup 3\n" // header, pieces and end
-	olderMagic    = "SERASI backup 1\n"
-	maxFrame      = maxRow + maxRow/8 + 4<<10 // a row that did not pack, and its key
-	dataFrame     = 256 << 10                 // bytes of a file in one frame
+
+	// As 2 and 3, of a store that has lost rows. The header says which.
+	incompleteBackupMagic   = "SERASI backup 4\n"
+	incompleteSnapshotMagic = "SERASI backup 5\n"
+
+	olderMagic = "SERASI backup 1\n"
+	maxFrame   = maxRow + maxRow/8 + 4<<10 // a row that did not pack, and its key
+	dataFrame  = 256 << 10                 // bytes of a file in one frame
 )
 
 var errBackup = errors.New("this backup is damaged")
@@ -99,8 +104,11 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	if err := fr.read(magic[:]); err != nil {
 		return nil, err
 	}
-	fr.isSnapshot = string(magic[:]) == snapshotMagic
-	if !fr.isSnapshot && string(magic[:]) != backupMagic && string(magic[:]) != olderMagic {
+	switch string(magic[:]) {
+	case snapshotMagic, incompleteSnapshotMagic:
+		fr.isSnapshot = true
+	case backupMagic, incompleteBackupMagic, olderMagic:
+	default:
 		return nil, casework.Invalid.Because("this is no backup of this program, or one of a newer version")
 	}
 	return fr, nil

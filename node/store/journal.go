@@ -61,6 +61,18 @@ func openJournal(path string, size int64) (*journal, error) {
 	return &journal{f: f, size: size}, nil
 }
 
+// wipe removes all records, so that later commits may take their numbers.
+func (j *journal) wipe() error {
+	if err := j.f.Truncate(0); err != nil {
+		return fmt.Errorf("store: journal: %w", err)
+	}
+	fresh, err := openJournal(j.f.Name(), j.size)
+	if err != nil {
+		return err
+	}
+	return fresh.f.Close()
+}
+
 // add writes one record and makes it durable.
 func (j *journal) add(seq uint64, items []*item) error {
 	b := append(j.buf[:0], make([]byte, recordHead)...)
@@ -105,6 +117,7 @@ func (j *journal) add(seq uint64, items []*item) error {
 type record struct {
 	seq     uint64
 	payload []byte
+	end     int64 // where the next one begins
 }
 
 // readRecords returns the records at the beginning of a journal, up to the
@@ -113,28 +126,31 @@ type record struct {
 // is whole, because then the disk has lost one that was acknowledged. Commits up
 // to stored are in node.db, and what the file has of them does not matter.
 func readRecords(f io.ReaderAt, size int64, stored uint64) (records []record, err error) {
-	at := int64(0)
-	for {
+	for at := int64(0); ; {
 		rec, length, ok := readRecord(f, at, size)
-		if !ok || len(records) > 0 && rec.seq != records[len(records)-1].seq+1 {
-			break
+		last := stored
+		if len(records) > 0 {
+			last = max(stored, records[len(records)-1].seq)
+			ok = ok && rec.seq == records[len(records)-1].seq+1
 		}
-		records = append(records, rec)
+		if !ok {
+			if at, ok = findLaterRecord(f, at, size, last); !ok {
+				return records, nil
+			}
+			rec, length, _ = readRecord(f, at, size)
+			if rec.seq != last+1 {
+				return records, fmt.Errorf("store: the journal is damaged between commits %d and %d", last, rec.seq)
+			}
+		}
 		at += length
+		rec.end = at
+		records = append(records, rec)
 	}
-	last := stored
-	if len(records) > 0 {
-		last = max(stored, records[len(records)-1].seq)
-	}
-	if later, found := findLaterRecord(f, at, size, last); found {
-		return nil, fmt.Errorf("store: the journal is damaged between commits %d and %d", last, later)
-	}
-	return records, nil
 }
 
 // findLaterRecord looks at every page from at on for a whole record after commit last. It reads many
 // pages at once, because each start looks at thousands, and their heads rule out nearly all of them.
-func findLaterRecord(f io.ReaderAt, at, size int64, last uint64) (seq uint64, found bool) {
+func findLaterRecord(f io.ReaderAt, at, size int64, last uint64) (offset int64, found bool) {
 	pages := make([]byte, 32*journalPage)
 	for ; at < size; at += int64(len(pages)) {
 		n, _ := f.ReadAt(pages, at) // the pages after an unreadable one are tried one by one
@@ -143,7 +159,7 @@ func findLaterRecord(f io.ReaderAt, at, size int64, last uint64) (seq uint64, fo
 				continue
 			}
 			if rec, _, ok := readRecord(f, at+int64(page), size); ok && rec.seq > last {
-				return rec.seq, true
+				return at + int64(page), true
 			}
 		}
 	}
@@ -166,7 +182,7 @@ func readRecord(f io.ReaderAt, at, size int64) (rec record, length int64, ok boo
 	if crc32.Checksum(body, castagnoli) != binary.BigEndian.Uint32(head[4:]) {
 		return rec, 0, false
 	}
-	rec = record{binary.BigEndian.Uint64(body), body[8:]}
+	rec = record{seq: binary.BigEndian.Uint64(body), payload: body[8:]}
 	length = (recordHead + n + journalPage - 1) / journalPage * journalPage
 	return rec, length, rec.seq > 0
 }

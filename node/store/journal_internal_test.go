@@ -28,17 +28,20 @@ func TestACommitAfterALostOneIsFoundOnEveryPage(t *testing.T) {
 		file := make([]byte, pages*journalPage)
 		size := int64(len(file))
 		copy(file[page*journalPage:], record)
-		if _, err := readRecords(bytes.NewReader(file), size, seq-1); err == nil {
+		if _, err := readRecords(bytes.NewReader(file), size, seq-2); err == nil {
 			t.Errorf("page %d: the loss is not reported", page)
 		}
-		if _, err := readRecords(diskWithBadPage(file), size, seq-1); err == nil {
+		if _, err := readRecords(diskWithBadPage(file), size, seq-2); err == nil {
 			t.Errorf("page %d: an unreadable page hides the loss", page)
 		}
 		if _, err := readRecords(bytes.NewReader(file), size, seq); err != nil {
 			t.Errorf("page %d: a commit that node.db has counts as a loss: %v", page, err)
 		}
+		if got, err := readRecords(bytes.NewReader(file), size, seq-1); err != nil || len(got) != 1 {
+			t.Errorf("page %d: the commit after those that node.db has is not read: %v", page, err)
+		}
 		file[page*journalPage+recordHead]++
-		if _, err := readRecords(bytes.NewReader(file), size, seq-1); err != nil {
+		if _, err := readRecords(bytes.NewReader(file), size, seq-2); err != nil {
 			t.Errorf("page %d: a torn record counts as a loss: %v", page, err)
 		}
 	}

@@ -45,6 +45,12 @@ func (r *ring) drop(no uint64) {
 	delete(r.boxes, no)
 }
 
+func (r *ring) clear() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.boxes)
+}
+
 // keyNo is the stored form of a key's number.
 func keyNo(no uint64) []byte { return binary.BigEndian.AppendUint64(nil, no) }
 

@@ -12,6 +12,8 @@ import (
 	"fmt"
 	"hash"
 	"hash/crc32"
+	"iter"
+	"slices"
 
 	"go.etcd.io/bbolt"
 )
@@ -58,7 +60,11 @@ func sealOf(v Vault, raw []byte) (*seal, error) {
 
 // openSeal reads the key of a file.
 func openSeal(v Vault, tx *bbolt.Tx) (*seal, error) {
-	raw, err := v.Unwrap(keyPlace(ownKey), tx.Bucket(keysBucket).Get(keyNo(ownKey)))
+	return unwrapSeal(v, tx.Bucket(keysBucket).Get(keyNo(ownKey)))
+}
+
+func unwrapSeal(v Vault, wrapped []byte) (*seal, error) {
+	raw, err := v.Unwrap(keyPlace(ownKey), wrapped)
 	if err != nil {
 		return nil, fmt.Errorf("store: the store's own key: %w", err)
 	}
@@ -95,27 +101,43 @@ func groupOf(key []byte) uint32 {
 	return crc32.Checksum(key[:min(len(key), 1+int(key[0]))], castagnoli) % markGroups
 }
 
-// marksPlace binds the marks to the last commit, and to the list of tables that have rows
-// of cases: whoever leaves one out hides its rows from every walk.
-func marksPlace(tx *bbolt.Tx) ([]byte, error) {
-	seq, err := readSeq(tx)
-	place := binary.BigEndian.AppendUint64([]byte("serasi marks\x00"), seq)
-	cur := tx.Bucket(metaBucket).Cursor()
-	for k, _ := cur.Seek(ownedStart); bytes.HasPrefix(k, ownedStart); k, _ = cur.Next() {
-		place = append(append(place, k...), 0)
+func metaOf(tx *bbolt.Tx) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, value []byte) bool) {
+		cur := tx.Bucket(metaBucket).Cursor()
+		for key, value := cur.First(); key != nil && yield(key, value); {
+			key, value = cur.Next()
+		}
 	}
-	return place, err
+}
+
+// marksPlace binds the marks to the last commit, to the list of tables that have rows of cases, and to the
+// Damage: whoever leaves a table out hides its rows from every walk. It also returns the marks, sealed.
+func marksPlace(meta iter.Seq2[[]byte, []byte]) (place, sealed []byte) {
+	seq := make([]byte, 8)
+	var tables, damage []byte
+	for key, value := range meta {
+		switch {
+		case bytes.HasPrefix(key, ownedStart):
+			tables = append(append(tables, key...), 0)
+		case bytes.Equal(key, seqKey):
+			seq = value
+		case bytes.Equal(key, marksKey):
+			sealed = value
+		case bytes.Equal(key, damageKey):
+			damage = value
+		}
+	}
+	return slices.Concat([]byte("serasi marks\x00"), seq, tables, damage), sealed
 }
 
 // read returns the marks of a file.
-func (s *seal) read(tx *bbolt.Tx) (*marking, error) {
-	place, err := marksPlace(tx)
-	if err != nil {
-		return nil, err
-	}
-	text, err := s.box.Open(nil, nil, tx.Bucket(metaBucket).Get(marksKey), place)
+func (s *seal) read(tx *bbolt.Tx) (*marking, error) { return s.open(metaOf(tx)) }
+
+func (s *seal) open(meta iter.Seq2[[]byte, []byte]) (*marking, error) {
+	place, sealed := marksPlace(meta)
+	text, err := s.box.Open(nil, nil, sealed, place)
 	if err != nil || len(text) != markGroups*markSize {
-		return nil, errors.New("store: the marks of the file do not fit it: a part of it was put back from an older copy; restore a backup")
+		return nil, fmt.Errorf("store: the marks of the file do not fit it, so a part of it is changed or older: %w", ErrDamaged)
 	}
 	m := s.marking()
 	for i := range m.marks {
@@ -126,10 +148,7 @@ func (s *seal) read(tx *bbolt.Tx) (*marking, error) {
 
 // write keeps the marks with the number of the last commit, which is in tx already.
 func (s *seal) write(tx *bbolt.Tx, m *marking) error {
-	place, err := marksPlace(tx)
-	if err != nil {
-		return err
-	}
+	place, _ := marksPlace(metaOf(tx))
 	text := make([]byte, 0, markGroups*markSize)
 	for i := range m.marks {
 		text = append(text, m.marks[i][:]...)
@@ -150,30 +169,15 @@ func (s *seal) count(tx *bbolt.Tx) *marking {
 	return m
 }
 
-// differ is how many groups are not as they were.
-func (m *marks) differ(is *marks) (n int) {
-	for i := range m {
-		if m[i] != is[i] {
-			n++
-		}
-	}
-	return n
-}
-
-// Altered returns in how many places rows are older than they were, or missing: somebody
-// changed the file while the store was closed. It reads the whole file, and updates go on
-// meanwhile.
+// Altered returns in how many places rows are lost, or older than they were. It compares the whole
+// file with its marks, and updates go on meanwhile.
 func (db *DB) Altered() (places int, err error) {
-	tx, _, err := db.begin()
+	r, err := db.verified(db.ctx)
 	if err != nil {
 		return 0, err
 	}
-	defer func() { _ = tx.Rollback() }()
-	was, err := db.seal.read(tx)
-	if err != nil {
-		return 0, err
-	}
-	return was.differ(&db.seal.count(tx).marks), nil
+	defer r.end()
+	return r.damage.Places(), nil
 }
 
 // upgrade turns an older file into one of this program. One of format 1 gets marks, and its keys
@@ -181,7 +185,7 @@ func (db *DB) Altered() (places int, err error) {
 func (db *DB) upgrade(tx *bbolt.Tx) error {
 	keys, meta := tx.Bucket(keysBucket), tx.Bucket(metaBucket)
 	marked := meta.Get(formatKey)[0] > 1
-	if err := errors.Join(meta.Put(formatKey, []byte{Format}), raiseSchemas(&db.cfg, meta)); err != nil || marked {
+	if err := errors.Join(putFormat(meta), raiseSchemas(&db.cfg, meta)); err != nil || marked {
 		return err
 	}
 	type renewal struct{ key, value []byte }

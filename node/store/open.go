@@ -20,6 +20,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/internal/durable"
+	"serasi/node/store/internal/pages"
 )
 
 // The files of a store. What begins with a dot is half made and removed at
@@ -64,6 +65,9 @@ type DB struct {
 	memory *memory      // what only the journal has; never changed once it is here
 	moment uint64       // grows whenever memory is published
 
+	sums   atomic.Pointer[pages.Sums] // of the last commit to file
+	damage atomic.Pointer[Damage]     // of file
+
 	seal      *seal    // the store's own key; not changed once the store is open
 	outdated  bool     // an older program wrote the file last
 	journals  journals // of the writer
@@ -76,6 +80,7 @@ type DB struct {
 	cancel  context.CancelFunc
 	chore   chan struct{} // one token: compaction, shredding
 	tidy    chan struct{} // one token: the janitor has work
+	doubt   chan struct{} // one token: a reader has met damage
 	written chan struct{} // closed when the writer has ended
 	cleaned chan struct{} // closed when the janitor has ended
 
@@ -96,6 +101,8 @@ func Open(c Config) (*DB, error) {
 		queue:   queue{bell: make(chan struct{}, 1)},
 		chore:   make(chan struct{}, 1),
 		tidy:    make(chan struct{}, 1),
+		doubt:   make(chan struct{}, 1),
+		blobs:   blobs{suspects: map[string]bool{}, removed: map[string]bool{}, alarm: make(chan struct{}, 1)},
 		written: make(chan struct{}),
 		cleaned: make(chan struct{}),
 		memory:  newMemory(),
@@ -107,10 +114,11 @@ func Open(c Config) (*DB, error) {
 	if err := db.prepareFolder(); err != nil {
 		return nil, err
 	}
+	db.ctx, db.cancel = context.WithCancel(context.Background())
 	if err := db.load(); err != nil {
+		db.cancel()
 		return nil, errors.Join(err, db.release(false))
 	}
-	db.ctx, db.cancel = context.WithCancel(context.Background())
 	go db.runWriter()
 	go db.runJanitor()
 	return db, nil
@@ -158,8 +166,13 @@ func (db *DB) load() error {
 	if db.pack, err = newPacker(); err != nil {
 		return err
 	}
-	if err := db.noteUnclean(); err != nil {
+	unclean, err := db.lock.beginRun(birthmarkOf(db))
+	if err != nil {
 		return err
+	}
+	if unclean {
+		db.cfg.Log.Warn("the store was not closed in order; a check is due")
+		db.figures.note(func(s *Stats) { s.Unclean = true })
 	}
 	path := db.path(fileName)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
@@ -173,20 +186,18 @@ func (db *DB) load() error {
 		if err := createFile(&db.cfg, path, epoch); err != nil {
 			return err
 		}
+		db.lock.acknowledged = 0
 	}
-	if db.file, err = openFile(&db.cfg, path); err != nil {
-		return err
-	}
-	if err := db.readMeta(); err != nil {
+	if err := (opener{db}).open(); err != nil {
 		return err
 	}
 	if err := db.openJournals(); err != nil {
 		return err
 	}
 	if db.outdated {
-		err := db.change(db.upgrade)
+		err := db.change(nil, db.upgrade)
 		if err != nil && db.spent.Load() { // on a full disk a node starts with the room of the ballast
-			err = db.change(db.upgrade)
+			err = db.change(nil, db.upgrade)
 		}
 		if err != nil {
 			return err
@@ -217,7 +228,7 @@ func openFile(c *Config, path string) (*bbolt.DB, error) {
 	case errors.Is(err, berrors.ErrTimeout):
 		return nil, casework.Conflict.Because("another process uses %s: stop that node first", path)
 	case errors.Is(err, berrors.ErrInvalid), errors.Is(err, berrors.ErrChecksum), errors.Is(err, berrors.ErrVersionMismatch):
-		return nil, fmt.Errorf("store: %s is damaged or no database; keep it and restore a backup: %w", path, err)
+		return nil, fmt.Errorf("store: %s is no database (%w): %w", path, err, ErrDamaged)
 	case err != nil:
 		return nil, fmt.Errorf("store: open %s: %w", path, err)
 	}
@@ -290,25 +301,6 @@ func (db *DB) release(inOrder bool) error {
 	return errors.Join(errs...)
 }
 
-// noteUnclean reads the mark that a run leaves in the lock file until it ends in
-// order, and sets it for this run.
-func (db *DB) noteUnclean() error {
-	info, err := db.lock.Stat()
-	if err != nil {
-		return fmt.Errorf("store: lock: %w", err)
-	}
-	db.figures.note(func(s *Stats) { s.Unclean = info.Size() > 0 })
-	if info.Size() > 0 {
-		db.cfg.Log.Warn("the store was not closed in order; a check is due")
-		return nil
-	}
-	_, err = db.lock.WriteAt([]byte("in use\n"), 0)
-	if err = errors.Join(err, db.lock.Sync()); err != nil {
-		return fmt.Errorf("store: lock: %w", err)
-	}
-	return nil
-}
-
 // The bucket meta.
 var (
 	formatKey   = []byte("format")   // of the whole file
@@ -321,6 +313,7 @@ var (
 
 // Format is the version of the whole file. Format 1 had no marks. Formats 2 and 3 have the same
 // bytes, but up to 2 the episodes of a person shared one row, where an older program would look.
+// The number 4 is taken: see formatWithDamage.
 const Format = 3
 
 func ownedKey(t table.Name) []byte { return append(append([]byte{}, ownedStart...), t...) }
@@ -361,12 +354,15 @@ func Exists(dir string) bool {
 	return err == nil
 }
 
-// Damaged reports whether the database file in dir is one that no program can open.
-// It changes nothing, and nobody may have the store open.
+// Damaged reports whether the database file in dir is lost, or so damaged that no start can salvage it.
+// It needs no key and changes nothing. Nobody may have the store open.
 func Damaged(dir string) bool {
-	file, err := bbolt.Open(filepath.Join(dir, fileName), 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
-	if err == nil {
-		err = file.Close()
+	if !Exists(dir) {
+		return noJournals(dir) != nil
 	}
-	return errors.Is(err, berrors.ErrInvalid) || errors.Is(err, berrors.ErrChecksum)
+	err := readPagesOf(filepath.Join(dir, fileName), func(file pages.File) error {
+		_, err := beginSurvey(nil, file)
+		return err
+	})
+	return errors.Is(err, ErrDamaged)
 }

@@ -168,7 +168,7 @@ func (db *DB) wait(ctx context.Context, j *job) error {
 		return err
 	}
 	if j.f != nil && db.figures.hanging() > stalledAfter {
-		return errStalled()
+		return errStalled(db)
 	}
 	if err := db.queue.add(j); err != nil {
 		return err
@@ -187,7 +187,7 @@ func (db *DB) wait(ctx context.Context, j *job) error {
 			return j.err
 		case <-late.C: // what is begun must be waited for: nobody knows whether it will be stored
 			if j.f != nil && db.figures.hanging() > stalledAfter && j.state.CompareAndSwap(queued, cancelled) {
-				return errStalled()
+				return errStalled(db)
 			}
 			late.Reset(time.Second)
 		}

@@ -29,7 +29,7 @@ type Generation struct {
 	Key    []byte                   // from NewPieceKey
 	Pieces iter.Seq2[[]byte, error] // sealed: the parts of the base, then the batches, in order
 	// Document gives take one copy of a blob after the other, as SealedDocument had it, until take is
-	// content. The error is fs.ErrNotExist if no copy is left.
+	// content. The error is fs.ErrNotExist if no copy is left. If it is nil, only rows are restored.
 	Document func(name string, take func(io.Reader) (good bool, err error)) error
 }
 
@@ -148,6 +148,9 @@ func (r *replaying) row(version byte, key, text []byte) error {
 }
 
 func (r *replaying) takeDocuments(ctx context.Context, g Generation) error {
+	if g.Document == nil {
+		return nil
+	}
 	for _, name := range slices.Sorted(maps.Keys(r.documents)) {
 		no := r.documents[name]
 		if r.tx.Bucket(keysBucket).Get(keyNo(no)) == nil { // erased

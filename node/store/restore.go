@@ -116,7 +116,7 @@ func (s *restoring) build(fill func() (digest string, err error)) (info BackupIn
 	}
 	return BackupInfo{
 		Node: s.head.Node, Made: s.head.Made, Rows: s.got.Rows, Keys: s.got.Keys,
-		Blobs: s.got.Blobs, Packets: s.got.Packets, Digest: digest,
+		Blobs: s.got.Blobs, Packets: s.got.Packets, Digest: digest, Lacks: s.head.Lacks,
 	}, nil
 }
 
@@ -135,6 +135,9 @@ func (s *restoring) begin() (lock *fileLock, err error) {
 	}
 	if lock, err = takeLock(s.path(lockName), 2*time.Second); err != nil {
 		return nil, err
+	}
+	if err := lock.Truncate(0); err != nil { // it may tell of the commits of a lost store
+		return nil, errors.Join(err, lock.Close())
 	}
 	if err := s.create(); err != nil {
 		return nil, errors.Join(err, s.undo(), lock.Close())

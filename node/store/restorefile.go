@@ -95,6 +95,9 @@ func (s *restoring) finish(digest string) error {
 	if err := s.leaveRow(digest); err != nil {
 		return err
 	}
+	if err := putDamage(s.tx, s.head.Lacks); err != nil {
+		return err
+	}
 	own, err := openSeal(s.c.Vault, s.tx)
 	if err == nil {
 		err = own.write(s.tx, own.count(s.tx))

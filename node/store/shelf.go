@@ -72,14 +72,14 @@ func (v *view) cursorOf(owner string) fileCursor {
 	if rows := v.shelved(owner); len(rows) > 0 {
 		return &shelfCursor{rows}
 	}
-	return v.rows.Cursor()
+	return v.file.cursor(v.rows)
 }
 
 // valueOf returns a row as the file has it, or nil.
 func (v *view) valueOf(owner string, key []byte) []byte {
 	rows := v.shelved(owner)
 	if len(rows) == 0 {
-		return valueAt(v.seeker.rows, key)
+		return v.seeker.rows.Get(key)
 	}
 	if found, value := (&shelfCursor{rows}).Seek(key); bytes.Equal(found, key) {
 		return value

@@ -40,6 +40,11 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 	}
 	defer func() { db.chore <- struct{}{} }()
 	err := db.runExclusive(ctx, func() error { return db.shred(owners) })
+	if errors.Is(err, ErrDamaged) {
+		if err = (salvager{db}).runAsChore(ctx); err == nil {
+			err = db.runExclusive(ctx, func() error { return db.shred(owners) })
+		}
+	}
 	if err == nil {
 		db.wakeJanitor()
 	}
@@ -58,6 +63,12 @@ func (db *DB) shred(owners []string) error {
 	if err := db.checkpointAll(); err != nil {
 		return err
 	}
+	if err := checkAllPages(db); err != nil {
+		return err
+	}
+	if err := removeAside(db.cfg.Dir); err != nil { // it may have keys of its own
+		return fmt.Errorf("store: %w", err)
+	}
 	db.cacheMu.Lock()
 	defer db.cacheMu.Unlock()
 	db.RemoveCache()
@@ -66,7 +77,7 @@ func (db *DB) shred(owners []string) error {
 		return fmt.Errorf("store: %w", err)
 	}
 	var gone []uint64
-	err = db.change(func(tx *bbolt.Tx) (err error) {
+	err = db.change(nil, func(tx *bbolt.Tx) (err error) {
 		m, err := db.seal.read(tx)
 		if err != nil {
 			return err
@@ -96,6 +107,18 @@ func (db *DB) shred(owners []string) error {
 	db.figures.note(func(s *Stats) { s.KeyEpoch = next })
 	if err := db.cfg.Vault.Commit(); err != nil {
 		return fmt.Errorf("store: the old key epoch is not destroyed yet; restart this node: %w", err)
+	}
+	return nil
+}
+
+func checkAllPages(db *DB) error {
+	r, err := db.begin()
+	if err != nil {
+		return err
+	}
+	defer r.end()
+	if !r.guard.Sums.FitAll(r.guard.File) {
+		return ErrDamaged
 	}
 	return nil
 }

@@ -296,12 +296,15 @@ func TestChangedBytesAreNoticed(t *testing.T) {
 			if err = errors.Join(err, bolt.Close()); err != nil {
 				t.Fatal(err)
 			}
+			repaired := false
+			c.Repaired = func(string) { repaired = true }
 			db, err := store.Open(c)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if r, err := db.Check(t.Context()); err != nil || r.Sound() {
-				t.Errorf("Check found nothing: %v", err)
+			onlyAdded := strings.HasPrefix(name, "a row moved")
+			if r, err := db.Check(t.Context()); err != nil || r.Sound() != onlyAdded || repaired != onlyAdded || r.Rows[table.Notes] > 2 {
+				t.Errorf("Check found %+v, repaired %t: %v", r, repaired, err)
 			}
 			if err := db.Close(); err != nil {
 				t.Error(err)

@@ -59,13 +59,9 @@ func (db *DB) Snapshot(ctx context.Context, w io.Writer, recipients string, arch
 	if err != nil {
 		return BackupInfo{}, fmt.Errorf("store: %w", err)
 	}
-	s.out, err = newFrameWriter(sealed, snapshotMagic)
-	if err != nil {
-		return BackupInfo{}, err
-	}
 	release := db.hold()
 	defer release()
-	if err := s.write(ctx, archive); err != nil {
+	if err := s.write(ctx, sealed, archive); err != nil {
 		return BackupInfo{}, err
 	}
 	return s.info, sealed.Close()
@@ -84,11 +80,8 @@ type ownedDocument struct {
 	key  uint64 // number of the data key
 }
 
-func (s *snapshot) write(ctx context.Context, archive DocumentArchive) error {
-	if err := s.out.json(frameHeader, header{Node: s.info.Node, Made: s.info.Made}); err != nil {
-		return err
-	}
-	if err := s.writeRows(ctx); err != nil {
+func (s *snapshot) write(ctx context.Context, w io.Writer, archive DocumentArchive) error {
+	if err := s.writeRows(ctx, w); err != nil {
 		return err
 	}
 	for _, d := range s.documents {
@@ -114,18 +107,21 @@ func (s *snapshot) write(ctx context.Context, archive DocumentArchive) error {
 }
 
 // writeRows writes the rows of one moment, and lists the documents of their owners.
-func (s *snapshot) writeRows(ctx context.Context) error {
-	tx, err := s.db.settled(ctx)
+func (s *snapshot) writeRows(ctx context.Context, w io.Writer) error {
+	tx, err := s.begin(ctx, w, snapshotMagic, incompleteSnapshotMagic)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = tx.Rollback() }()
-	c := &cutting{v: s.db.newView(tx, newMemory()), text: newPieceText(), omits: s.db.notInBackup}
+	defer tx.end()
+	if err := s.out.json(frameHeader, header{Node: s.info.Node, Made: s.info.Made, Lacks: s.info.Lacks}); err != nil {
+		return err
+	}
+	c := &cutting{v: tx.view(newMemory()), text: newPieceText(), omits: s.db.notInBackup}
 	documents, err := s.listDocuments(c.v)
 	if err != nil {
 		return err
 	}
-	owners, err := ownersByAge(c.v.rows)
+	owners, err := ownersByAge(tx.cursor(c.v.rows))
 	if err != nil {
 		return err
 	}
@@ -145,7 +141,7 @@ func (s *snapshot) writeRows(ctx context.Context) error {
 			s.documents = append(s.documents, ownedDocument{name, o.at})
 		}
 	}
-	return c.endPart(s.addPart)
+	return tx.outcome(c.endPart(s.addPart))
 }
 
 func (db *DB) notInBackup(key string) bool {

@@ -16,6 +16,7 @@ type Stats struct {
 	DiskLow    bool          // below Config.MinFree: only Config.Reserve is written
 	Stopped    bool          // a write failed; only a restart helps
 	Unclean    bool          // the last run did not close the store: Check is due
+	Unsalvaged bool          // a reader has met damage, and the file could not be written anew
 	Commits    uint64        // since the start
 	Updates    uint64        // in these commits
 	Compacted  uint64        // times the file was rewritten since the start
@@ -24,7 +25,7 @@ type Stats struct {
 	CommitP50  time.Duration // from the first update run to durable
 	CommitP99  time.Duration //
 	LastCommit time.Duration
-	Hanging    time.Duration // since the commit began that has not ended
+	Hanging    time.Duration // for how long the writer has been waiting for the disk
 	Journaled  int           // rows that only the journal has
 	KeyEpoch   uint64        // of the data keys
 }
@@ -39,6 +40,7 @@ type figures struct {
 	commits [remembered]time.Duration
 	ends    [remembered]time.Time
 	begun   time.Time // of the commit under way; zero between two
+	waiting time.Time // since when the writer waits for the disk; zero if it does not
 }
 
 // statsWindow is how long a commit counts in the percentiles: a quiet node commits rarely,
@@ -49,6 +51,20 @@ func (f *figures) begin() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.begun = time.Now()
+}
+
+// awaitDisk notes that the writer waits for the disk, until done is called.
+func (f *figures) awaitDisk() (done func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.waiting = time.Now()
+	return f.endWait
+}
+
+func (f *figures) endWait() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.waiting = time.Time{}
 }
 
 func (f *figures) commit(updates int) {
@@ -92,8 +108,8 @@ func (f *figures) snapshot() Stats {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	s := f.stats
-	if !f.begun.IsZero() {
-		s.Hanging = time.Since(f.begun)
+	if !f.waiting.IsZero() {
+		s.Hanging = time.Since(f.waiting)
 	}
 	var groups []int
 	var commits []time.Duration
@@ -117,12 +133,12 @@ func (f *figures) snapshot() Stats {
 func (db *DB) Stats() Stats {
 	s := db.figures.snapshot()
 	s.Stopped, s.MinFree = db.broken() != nil, db.minFree.Load()
-	tx, mem, err := db.begin()
+	tx, err := db.begin()
 	if err != nil {
 		return s
 	}
-	defer func() { _ = tx.Rollback() }()
-	s.Journaled = mem.Len()
+	defer tx.end()
+	s.Journaled = tx.mem.Len()
 	s.FreeBytes = int64(tx.DB().Stats().FreePageN) * int64(tx.DB().Info().PageSize)
 	if info, err := os.Stat(db.path(fileName)); err == nil {
 		s.FileBytes = info.Size()

@@ -103,8 +103,11 @@ func (u *update) ownerKey(owner string) (dataKey, error) {
 // storedKey returns the data key of an owner; its number is 0 if there is none.
 func (v *view) storedKey(owner string) (dataKey, error) {
 	entry := v.stored(inRows, ownerKey(owner))
+	if entry == nil && v.isLostOwner(owner) {
+		return dataKey{}, ErrDamaged
+	}
 	if entry == nil {
-		return dataKey{}, nil
+		return dataKey{}, v.file.outcome(nil)
 	}
 	no, err := readKeyNo(entry)
 	if err != nil {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"bytes"
-	"context"
 	"crypto/cipher"
 	"errors"
 	"fmt"
@@ -21,6 +20,7 @@ var errEnded = errors.New("store: transaction is used after its function returne
 // update.
 type view struct {
 	db         *DB
+	file       *reader
 	rows, keys *bbolt.Bucket
 	mem        *memory
 	scratch    []byte // of the row opened last
@@ -34,15 +34,15 @@ type view struct {
 	lastBox cipher.AEAD
 }
 
-func (db *DB) newView(tx *bbolt.Tx, mem *memory) *view {
-	rows := tx.Bucket(rowsBucket)
-	return &view{db: db, rows: rows, keys: tx.Bucket(keysBucket), mem: mem, seeker: &seeker{rows: rows.Cursor()}}
+func (r *reader) view(mem *memory) *view {
+	rows := r.Bucket(rowsBucket)
+	return &view{db: r.db, file: r, rows: rows, keys: r.Bucket(keysBucket), mem: mem, seeker: &seeker{rows: r.cursor(rows)}}
 }
 
 // A seeker is what one lookup after the other can use again.
 type seeker struct {
-	rows   *bbolt.Cursor
-	keys   *bbolt.Cursor // nil until it is needed
+	rows   *cursor
+	keys   *cursor // nil until it is needed
 	key    []byte
 	wanted item
 }
@@ -62,14 +62,6 @@ func (v *view) findRow(key []byte) *item {
 	return v.find(inBucket(inRows, key))
 }
 
-// valueAt is Bucket.Get, which makes a new cursor each time.
-func valueAt(c *bbolt.Cursor, key []byte) []byte {
-	if found, value := c.Seek(key); bytes.Equal(found, key) {
-		return value
-	}
-	return nil
-}
-
 // View runs f on what was durable when it began. Views inside views, and
 // updates inside views, may wait for themselves.
 func (db *DB) View(f func(casework.Tx) error) error {
@@ -77,55 +69,15 @@ func (db *DB) View(f func(casework.Tx) error) error {
 }
 
 func (db *DB) read(f func(*view) error) error {
-	tx, mem, moment, err := db.beginAtMoment()
+	r, err := db.begin()
 	if err != nil {
 		return err
 	}
-	defer func() { _ = tx.Rollback() }() // fails only if tx is closed
-	v := db.newView(tx, mem)
-	v.moment = moment
+	defer r.end()
+	v := r.view(r.mem)
+	v.moment = r.moment
 	defer func() { v.ended = true }()
-	return f(v)
-}
-
-// begin starts a read transaction on the file now in use, with the memory that
-// belongs above it. Commits reach the file before they leave memory, so one
-// that is in both is read twice the same.
-func (db *DB) begin() (*bbolt.Tx, *memory, error) {
-	tx, mem, _, err := db.beginAtMoment()
-	return tx, mem, err
-}
-
-func (db *DB) beginAtMoment() (*bbolt.Tx, *memory, uint64, error) {
-	db.fileMu.RLock()
-	defer db.fileMu.RUnlock()
-	if db.file == nil {
-		return nil, nil, 0, errClosed()
-	}
-	tx, err := db.file.Begin(false)
-	if err != nil {
-		return nil, nil, 0, fmt.Errorf("store: begin view: %w", err)
-	}
-	return tx, db.memory, db.moment, nil
-}
-
-// beginSettled starts a read transaction on the file when it holds all commits.
-// It runs on the writer.
-func (db *DB) beginSettled() (*bbolt.Tx, error) {
-	if err := db.checkpointAll(); err != nil {
-		return nil, err
-	}
-	tx, _, err := db.begin()
-	return tx, err
-}
-
-// settled does the same for other goroutines.
-func (db *DB) settled(ctx context.Context) (tx *bbolt.Tx, err error) {
-	err = db.runExclusive(ctx, func() (err error) {
-		tx, err = db.beginSettled()
-		return err
-	})
-	return tx, err
+	return r.outcome(f(v))
 }
 
 // cell is one row found: as stored, or, inside the commit that writes it, as
@@ -153,11 +105,11 @@ func (v *view) stored(letter byte, key []byte) []byte {
 	}
 	if letter == inKeys {
 		if v.seeker.keys == nil {
-			v.seeker.keys = v.keys.Cursor()
+			v.seeker.keys = v.file.cursor(v.keys)
 		}
-		return valueAt(v.seeker.keys, key)
+		return v.seeker.keys.Get(key)
 	}
-	return valueAt(v.seeker.rows, key)
+	return v.seeker.rows.Get(key)
 }
 
 // box returns the cipher of the data key with number no. Keep says whether to
@@ -170,7 +122,7 @@ func (v *view) box(no uint64, keep bool) (cipher.AEAD, error) {
 	if box == nil {
 		var err error
 		if box, err = unwrapBox(v.db.cfg.Vault, v.stored(inKeys, keyNo(no)), no); err != nil {
-			return nil, err
+			return nil, fmt.Errorf("%w: %w", err, ErrDamaged)
 		}
 		if keep {
 			v.db.ring.put(no, box)
@@ -189,6 +141,17 @@ func (v *view) open(c cell) (version byte, text []byte, err error) {
 		text, err = encodeHot(c.decoded)
 		return c.ver, text, err
 	}
+	version, text, err = v.unseal(c)
+	if err != nil && v.findRow(c.key) == nil { // a row in memory fails only for a key that is known to be lost
+		_ = v.db.suspect()
+	}
+	if err != nil {
+		return 0, nil, fmt.Errorf("%w: %w", err, ErrDamaged)
+	}
+	return version, text, nil
+}
+
+func (v *view) unseal(c cell) (version byte, text []byte, err error) {
 	h, sealed, err := cutHead(c.value)
 	if err != nil {
 		return 0, nil, err
@@ -232,8 +195,11 @@ func (v *view) Get(t table.Name, owner, id string, into any) (bool, error) {
 	switch {
 	case it == nil:
 		value := v.valueOf(owner, key)
+		if value == nil && v.file.damage != nil && v.mayLack(owner, key, keyAfter(key)) {
+			return false, lacking(t)
+		}
 		if value == nil {
-			return false, nil
+			return false, v.file.outcome(nil)
 		}
 		return true, v.decode(t, cell{key: key, value: value}, into)
 	case it.deletes():
@@ -259,14 +225,29 @@ func (v *view) Each(t table.Name, owner, from string, f func(string, func(any) e
 	if err := v.check(t, owner, "-"); err != nil {
 		return err
 	}
-	if v.shelfLacks(t, owner) {
+	if v.file.damage == nil && v.shelfLacks(t, owner) {
 		return nil
 	}
 	first := rowKey(t, owner, from)
 	prefix := first[:len(first)-len(from)]
-	return v.scan(v.cursorOf(owner), prefix, first, func(c cell) (bool, error) {
-		return f(string(c.key[len(prefix):]), func(into any) error { return v.decode(t, c, into) })
+	var stoppedAt []byte
+	err := v.scan(v.cursorOf(owner), prefix, first, func(c cell) (bool, error) {
+		more, err := f(string(c.key[len(prefix):]), func(into any) error { return v.decode(t, c, into) })
+		if !more {
+			stoppedAt = c.key
+		}
+		return more, err
 	})
+	if err != nil || v.file.damage == nil {
+		return err
+	}
+	if stoppedAt == nil {
+		stoppedAt = prefixEnd(prefix)
+	}
+	if v.mayLack(owner, first, stoppedAt) {
+		return lacking(t)
+	}
+	return nil
 }
 
 // scan calls f for the rows with a prefix, from a key on, in order: it merges
@@ -308,7 +289,7 @@ func (v *view) scan(cur fileCursor, prefix, from []byte, f func(cell) (bool, err
 	if more {
 		upTo(nil)
 	}
-	return err
+	return v.file.outcome(err)
 }
 
 func (v *view) Last(t table.Name, owner string) (string, error) {
@@ -328,19 +309,17 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 		}
 		return it.deletes()
 	})
-	cur := v.rows.Cursor()
-	key, _ := cur.Seek(end)
-	if key == nil {
-		key, _ = cur.Last()
-	} else {
-		key, _ = cur.Prev()
-	}
-	for ; bytes.HasPrefix(key, prefix); key, _ = cur.Prev() {
+	cur := v.file.cursor(v.rows)
+	for key := cur.Before(end); bytes.HasPrefix(key, prefix); key = cur.Before(key) {
 		if it := v.findRow(key); it == nil || !it.deletes() {
-			return max(last, string(key[len(prefix):])), nil
+			last = max(last, string(key[len(prefix):]))
+			break
 		}
 	}
-	return last, nil
+	if v.file.damage != nil && v.mayLack(owner, keyAfter(rowKey(t, owner, last)), end) {
+		return "", lacking(t)
+	}
+	return last, v.file.outcome(nil)
 }
 
 // prefixEnd returns the least key that is beyond all with this prefix. The last

@@ -70,7 +70,9 @@ func (db *DB) runAlone(j *job) {
 // commit runs the functions of jobs one after the other, from an index on, and makes all that
 // succeeded durable together. It returns the index of the first that did not fit.
 func (db *DB) commit(jobs *[]*job, from int) (next int) {
+	done := db.figures.awaitDisk()
 	low, err := db.low()
+	done()
 	if err := errors.Join(db.broken(), err); err != nil {
 		refuse(*jobs, err)
 		return len(*jobs)
@@ -112,14 +114,14 @@ const joinFor = 2 * time.Millisecond
 // that fail, and returns those that wait for the commit. Updates that are queued
 // meanwhile join jobs, and share the sync.
 func (db *DB) runAll(g *group, jobs *[]*job, from int) (kept []*job, next int, err error) {
-	tx, _, err := db.begin()
+	tx, err := db.begin()
 	if err != nil {
 		refuse(*jobs, err)
 		return nil, len(*jobs), err
 	}
-	defer func() { _ = tx.Rollback() }()
+	defer tx.end()
 	const usualRows = 8 // of one update
-	base, steps := db.newView(tx, g.mem), make([]undo, 0, 2*usualRows)
+	base, steps := tx.view(g.mem), make([]undo, 0, 2*usualRows)
 	for next = from; g.size <= groupSize; next++ {
 		// A caller who was refused may come back, and must be judged by the disk as it is then.
 		if next == len(*jobs) && len(kept) == next && db.figures.hanging() < joinFor {
@@ -158,7 +160,8 @@ func (db *DB) run(j *job, u *update) (err error) {
 			err = fmt.Errorf("store: a transaction panicked (%T)", p)
 		}
 	}()
-	if err := j.f(u); err != nil {
+	u.file.failed = false // the last update has had its answer
+	if err := u.file.outcome(j.f(u)); err != nil {
 		return err
 	}
 	return u.lack
@@ -197,10 +200,13 @@ func (db *DB) flush(g *group) error {
 			db.owned.Store(table.Name(it.key[1+len(ownedStart):]), true)
 		}
 	}
-	began := time.Now()
+	began, done := time.Now(), db.figures.awaitDisk()
+	defer done()
 	if err := db.journals.pair[db.journals.active].add(seq, items); err != nil {
 		return db.fail(err)
 	}
+	db.lock.noteCommit(seq)
+	done()
 	db.journals.seq, db.journals.syncTook = seq, time.Since(began)
 	db.history.noteCommit(db.moment+1, items)
 	db.changes.noteCommit(seq, items, db.notKept)
