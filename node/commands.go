@@ -8,6 +8,7 @@ import (
 	"serasi/node/bench"
 	"serasi/node/casework"
 	"serasi/node/folder"
+	"serasi/node/internal/repair"
 	"serasi/node/keeping"
 	"serasi/node/member"
 	"serasi/node/monitor"
@@ -187,3 +188,14 @@ func EndRestore(dir string) error { return folder.EndRestore(dir) }
 
 // StandInState says who has dialled a machine that waits for the other balai: see Restoring.StandingIn.
 type StandInState = member.StandInState
+
+// NeedsRepair reports whether the database in the data folder dir has lost rows, or is too damaged to open.
+func NeedsRepair(dir string) bool { return folder.NeedsRepair(dir) }
+
+// Repaired says how a Repair went.
+type Repaired = repair.Repaired
+
+// Repair repairs the database of a stopped node in place, from a backup or, with nil, from the newest source on its disk.
+func Repair(ctx context.Context, cfg Config, recovery string, backup io.Reader) (Repaired, error) {
+	return repair.Run(ctx, cfg, recovery, backup)
+}

@@ -1,20 +1,15 @@
 package node
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"serasi/node/access"
 	"serasi/node/api"
 	"serasi/node/backup"
-	"serasi/node/casework"
 	"serasi/node/doorway"
 	"serasi/node/monitor"
-	"serasi/node/store"
-	"serasi/node/waits"
 	"serasi/node/web"
 	"serasi/node/web/accounts"
 	"serasi/node/web/assessments"
@@ -139,6 +134,7 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 		Clock:   f.Clock,
 
 		UnitName: f.Config.UnitName,
+		Damaged:  f.DamagedCases,
 	})
 }
 
@@ -151,10 +147,11 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Practice:    n.ground != nil,
 		Demo:        f.Config.IsDemo(),
 		Replaced:    n.member.IsReplaced,
+		Damaged:     f.DamagedCases,
 		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,
 		Sections:    n.doors.sections,
-		News:        inboxNews{f.DB, n.waits},
+		News:        today.News(n.waits, func() uint64 { return f.DB.Stats().Updates }),
 		People:      n.privacy,
 		Handoffs:    n.handoffs,
 		Workshop:    workshops.ForMenu(n.workshop),
@@ -187,40 +184,4 @@ func route(rest, pages http.Handler) http.Handler {
 			pages.ServeHTTP(w, r)
 		}
 	})
-}
-
-// inboxNews tells open pages when the number of things in the inbox changes.
-type inboxNews struct {
-	db    *store.DB
-	waits *waits.Index
-}
-
-// newsEvery is how often Watch counts.
-const newsEvery = 3 * time.Second
-
-// Now returns the number of things in the inbox. Its mark is that number plus one, so
-// that an empty inbox differs from no mark.
-func (n inboxNews) Now(ctx context.Context, by casework.Actor) (web.Update, error) {
-	inbox, err := n.waits.Inbox(ctx, by)
-	return web.Update{Mark: uint64(inbox) + 1, Inbox: inbox}, err
-}
-
-// Watch waits until the mark differs from after.
-func (n inboxNews) Watch(ctx context.Context, by casework.Actor, after uint64) (web.Update, error) {
-	tick := time.NewTicker(newsEvery)
-	defer tick.Stop()
-	for looked, first := uint64(0), true; ; first = false {
-		// The number cannot change without a write.
-		if updates := n.db.Stats().Updates; first || updates != looked {
-			looked = updates
-			if news, err := n.Now(ctx, by); err != nil || news.Mark != after {
-				return news, err
-			}
-		}
-		select {
-		case <-ctx.Done():
-			return web.Update{}, ctx.Err()
-		case <-tick.C:
-		}
-	}
 }

@@ -73,6 +73,8 @@ func (n *Node) openMonitor() error {
 		return err
 	}
 	n.keeping = keeping.New(n.folder, n.member, n.backups.Recipient, rules)
+	atPeers := keeping.PeerCopies{Service: n.keeping}
+	n.house.Copies, n.house.CopyBegun = []housekeeping.DocumentSource{n.backups, atPeers}, atPeers.Begun
 	n.keeping.OnGiveUp = n.courier.NoteReverted
 	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
 	n.doors.add(api.ReplacedCalls(n.privacy), replaced.Pages(n.privacy))
@@ -94,7 +96,6 @@ func (n *Node) openMonitor() error {
 		Names:    n.directory,
 		Indexed:  n.house.Started.Load,
 		Started:  n.house.Started.Load,
-		Damage:   n.house.Damage.Load,
 		Lost:     n.house.LostDocuments.Load,
 		Fail:     n.fail,
 	}

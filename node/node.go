@@ -65,7 +65,11 @@ var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 // if it has been admitted. Nothing moves before Run. The error says what to do
 // if the folder holds no node. A node whose raft files are lost or of no use opens
 // without a vote, and Run returns ErrRejoin once a rejoin would lose nothing.
-func Open(cfg Config) (*Node, error) { return open(cfg, nil) }
+func Open(cfg Config) (*Node, error) {
+	n, err := open(cfg, nil)
+	folder.NoteFailure(cfg, err)
+	return n, err
+}
 
 func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
@@ -141,6 +145,7 @@ func (n *Node) Run(ctx context.Context) error {
 		n.shutDown(ctx)
 		return nil
 	case err := <-n.dead:
+		folder.NoteFailure(n.folder.Config, err) // the next start that succeeds forgets it
 		return withRemedy(err)
 	}
 }

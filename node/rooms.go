@@ -297,7 +297,7 @@ func (n *Node) openReports() (err error) {
 	f := n.folder
 	n.reports, err = report.New(report.Config{
 		Base: f.Base(), Calendar: caseload.CalendarOf, Tell: n.accounts.Tell, BalaiName: n.BalaiName,
-		Spread: exchange.SheetWriter(f.Config.IsDemo()),
+		Spread: exchange.SheetWriter(f.Config.IsDemo()), Damaged: f.DamagedCases,
 	})
 	if err != nil {
 		return fmt.Errorf("reports: %w", err)

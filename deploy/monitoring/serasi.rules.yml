@@ -319,8 +319,8 @@ groups:
         annotations:
           summary: 'Places of node.db do not open'
           ringkasan: 'Ada bagian node.db yang tidak terbuka'
-          langkah: 'Buat cadangan sekarang, lalu panduan, "Disk rusak".'
-          runbook: 'Make a backup now, then the guide, "A broken disk".'
+          langkah: 'serasi doctor; panduan, "Basis data rusak".'
+          runbook: 'serasi doctor; guide, "The database is damaged".'
       - alert: SerasiRestarts
         expr: 'serasi_starts_last_hour > 3'
         labels:

@@ -619,8 +619,8 @@ tests:
             exp_annotations:
               summary: 'Places of node.db do not open'
               ringkasan: 'Ada bagian node.db yang tidak terbuka'
-              langkah: 'Buat cadangan sekarang, lalu panduan, "Disk rusak".'
-              runbook: 'Make a backup now, then the guide, "A broken disk".'
+              langkah: 'serasi doctor; panduan, "Basis data rusak".'
+              runbook: 'serasi doctor; guide, "The database is damaged".'
   - name: 'SerasiStoreDamaged is silent'
     interval: 1m
     input_series:

@@ -31,6 +31,8 @@ const (
 
 	NoticeUnsent = "erased unsent" // an erasure destroyed what a balai was still owed; About: the erasure, By: those balai
 
+	NoticeOldCopy = "old copy" // the last good backup is kept beyond its term, because the database is damaged
+
 	NoticeMerger     = "merger"      // this balai merges into another, or another into it; By: the name of the merged one
 	NoticeMergerDone = "merger done" // its cases have moved; the same
 	NoticeFormDraft  = "form draft"  // only the head may publish a draft; About: the form's code, By: its title
@@ -79,6 +81,25 @@ func (a *Accounts) Tell(tx casework.Tx, n Notice, to ...casework.UserID) error {
 		}
 	}
 	return nil
+}
+
+// oldCopyID is the row of Settings with the time of the damage that NoticeOldCopy has told of.
+const oldCopyID = "told of old copy"
+
+// TellOfOldCopy gives NoticeOldCopy to those who answer for privacy, once for the damage that began at since.
+func TellOfOldCopy(tx casework.Tx, a *Accounts, since time.Time) error {
+	var told time.Time
+	if _, err := tx.Get(table.Settings, casework.NodeOwner, oldCopyID, &told); err != nil || told.Equal(since) {
+		return err
+	}
+	to, err := activeAccounts(tx, account.answersForPrivacy)
+	if err != nil {
+		return err
+	}
+	if err := a.Tell(tx, Notice{Kind: NoticeOldCopy}, to...); err != nil {
+		return err
+	}
+	return tx.Put(table.Settings, casework.NodeOwner, oldCopyID, since)
 }
 
 // onceADay lets n replace that day's notice about the same case, so that five searches for a name

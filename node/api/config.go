@@ -27,6 +27,8 @@ type Config struct {
 	MaxBody int64            // bytes of a JSON body; 0: 1 MiB. Documents have casework.MaxDocument
 
 	UnitName string // what Indonesian messages call a centre: balai (or empty), or sentra
+
+	Damaged func() int // counts the cases that a damaged database may lack; nil: none
 }
 
 // Calls are the calls of one room. A function such as OutreachCalls makes them.

@@ -47,6 +47,9 @@ func (a *API) serve(rw http.ResponseWriter, r *http.Request) {
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 	h.Set("X-Request-Id", req.id)
+	if a.cfg.Damaged != nil && a.cfg.Damaged() > 0 {
+		h.Set("Serasi-Incomplete", "true") // lists and reports may lack cases
+	}
 	defer func() {
 		cause := recover()
 		if cause != nil && !isAbort(cause) {

@@ -17,6 +17,7 @@ import (
 
 const (
 	backupName    = "20060102T150405Z" // the time in the name of a backup
+	incompleteTag = "-incomplete-"     // before that time, if rows are missing
 	scratchPrefix = ".test-"           // of the folder in which Try restores
 )
 
@@ -25,6 +26,13 @@ type File struct {
 	File  string    `json:"file"`
 	Made  time.Time `json:"made"`
 	Bytes int64     `json:"bytes"`
+
+	Incomplete bool `json:"incomplete,omitempty"` // the node had lost rows by then
+
+	// Only Try counts these.
+	DamagedPlaces    int `json:"damagedPlaces,omitempty"`
+	DamagedCases     int `json:"damagedCases,omitempty"` // at most
+	MissingDocuments int `json:"missingDocuments,omitempty"`
 }
 
 // List returns the backups that the node in dir keeps, the newest first.
@@ -52,7 +60,8 @@ func listFolder(dir string) ([]File, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, File{File: filepath.Join(dir, e.Name()), Made: made, Bytes: info.Size()})
+		incomplete := strings.Contains(stem, incompleteTag)
+		all = append(all, File{File: filepath.Join(dir, e.Name()), Made: made, Bytes: info.Size(), Incomplete: incomplete})
 	}
 	slices.SortFunc(all, func(a, b File) int { return b.Made.Compare(a.Made) })
 	return all, nil
@@ -78,15 +87,35 @@ func Try(ctx context.Context, cfg folder.Config, path, recovery string) (_ File,
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	cfg.Dir = dir
-	made, err := folder.TryRestore(ctx, cfg, f, recovery)
+	tried, err := folder.TryRestore(ctx, cfg, f, recovery)
 	if err != nil {
 		return File{}, err
 	}
 	size, err := f.Seek(0, io.SeekEnd)
-	return File{File: path, Made: made, Bytes: size}, err
+	file := File{File: path, Made: tried.Made, Bytes: size, MissingDocuments: tried.Documents}
+	if d := tried.Lacks; d != nil {
+		file.Incomplete, file.DamagedPlaces, file.DamagedCases = true, d.Places(), d.Cases
+	}
+	return file, err
+}
+
+// Complete returns the backups of the node in dir that lack no rows, the newest first.
+func Complete(dir string) ([]File, error) {
+	files, err := List(dir)
+	return slices.DeleteFunc(files, func(f File) bool { return f.Incomplete }), err
 }
 
 // KeyFingerprint tells recovery keys apart for people: it is made of the public half.
 func KeyFingerprint(recipient string) string {
 	return membership.Fingerprint(sha256.Sum256([]byte(strings.TrimSpace(recipient))))
+}
+
+// CodeIn returns the code of the balai whose daily backups are in the data folder dir, or "" if there are none.
+func CodeIn(dir string) string {
+	files, _ := Complete(dir) // an unreadable folder tells nothing
+	if len(files) == 0 {
+		return ""
+	}
+	name := filepath.Base(files[0].File)
+	return name[:max(0, strings.LastIndexByte(name, '-'))]
 }

@@ -22,6 +22,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/handoff"
 	"serasi/node/health"
+	"serasi/node/internal/docarchive"
 	"serasi/node/internal/schedule"
 	"serasi/node/loop"
 	"serasi/node/member"
@@ -54,6 +55,8 @@ type Keeper struct {
 	bell     chan struct{}         // rings when the recovery key becomes known
 	failure  atomic.Pointer[error] // of the last try in the node's folder
 	second   *copyJob              // nil: no second folder is set
+
+	documents archiveReader
 }
 
 // NewKeeper returns a keeper that makes no backup by itself before Run.
@@ -158,6 +161,9 @@ func (k *Keeper) Facts(now time.Time) *health.Backup {
 		b.Failed, b.NoRoom = true, store.Full(*err)
 		b.Expired = k.expiredAge(now)
 	}
+	if k.folder.DB.Damage() != nil {
+		b.Expired = k.expiredAge(now)
+	}
 	if k.second != nil {
 		b.Copy = k.second.facts(now)
 	}
@@ -232,6 +238,33 @@ func (k *Keeper) askAboutKey(ctx context.Context) error {
 	return k.accounts.AskSecond(ctx, access.Second{Act: access.SecondKeyInUse, About: KeyFingerprint(to)})
 }
 
+// FindDocument gives take each copy of a document in the daily backups, until one is good. The error is
+// fs.ErrNotExist if none is.
+func (k *Keeper) FindDocument(_ context.Context, name string, take func(io.Reader) (good bool, err error)) error {
+	archive, err := k.documents.open(repository{k.folder}.dir())
+	if err != nil {
+		return err
+	}
+	return archive.Find(name, take)
+}
+
+// An archiveReader opens the packs again only when the folder has changed: a lost folder of documents asks for each.
+type archiveReader struct {
+	mu      sync.Mutex // guards what follows
+	files   string
+	archive *docarchive.Archive
+}
+
+func (r *archiveReader) open(dir string) (_ *docarchive.Archive, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if files := describeFiles(dir); r.archive == nil || files != r.files {
+		r.files = files
+		r.archive, err = docarchive.Open(dir)
+	}
+	return r.archive, err
+}
+
 // Recipient returns the public half of the recovery key, or "" if none is set.
 func (k *Keeper) Recipient() (to string, err error) {
 	err = k.folder.Setting(recipientID, &to)
@@ -250,7 +283,8 @@ func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	now, rotated := k.folder.LocalTime(), k.folder.ID.TLSSince.Truncate(time.Second)
 	fresh := func(file File) bool {
 		hasFormerKey := file.Made.Before(rotated) && !rotated.After(now) // restoring it would need the officers
-		return !hasFormerKey && casework.Elapsed(now, file.Made) < backupEvery && schedule.DaysBetween(file.Made, now) == 0
+		isOutdated := hasFormerKey || file.Incomplete && k.folder.DB.Damage() == nil
+		return !isOutdated && casework.Elapsed(now, file.Made) < backupEvery && schedule.DaysBetween(file.Made, now) == 0
 	}
 	var newKey bool
 	err = cmp.Or(err, k.folder.Setting(newKeyID, &newKey))

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -36,30 +37,35 @@ func AddDaily(ctx context.Context, f *folder.Folder, recipient string) error {
 
 func (r repository) dir() string { return filepath.Join(r.Config.Dir, "backups") }
 
-func (r repository) nameOf(made time.Time) string {
-	return string(r.ID.Code) + "-" + made.Format(backupName) + ".age"
+func (r repository) nameOf(made time.Time, incomplete bool) string {
+	tag := "-"
+	if incomplete {
+		tag = incompleteTag
+	}
+	return string(r.ID.Code) + tag + made.Format(backupName) + ".age"
 }
 
-// add makes a backup, and returns how many documents are damaged. With test it first repairs the
-// shared documents, and keeps the backup only if it restores with a second key that exists only in memory.
+// add makes a backup, and returns how many documents are damaged. With test it first checks the earlier
+// files, and keeps the backup only if it restores with a second key that exists only in memory.
 func (r repository) add(ctx context.Context, recipient string, test bool) (damaged int, err error) {
 	if err := os.MkdirAll(r.dir(), 0o700); err != nil {
 		return 0, err
 	}
+	known := r.checksums()
 	var testKey string
 	if test {
 		extra, identity, err := store.TrialKey(recipient)
 		if err != nil {
 			return 0, err
 		}
-		if err := docarchive.Scrub(ctx, r.dir()); err != nil {
+		if err := r.scrub(ctx, known); err != nil {
 			return 0, err
 		}
 		recipient, testKey = recipient+"\n"+extra, identity
 	}
-	untested := filepath.Join(r.dir(), untestedName)
+	untested, sum := filepath.Join(r.dir(), untestedName), sha256.New()
 	defer func() { _ = os.Remove(untested) }() // removeLeftovers tries again
-	info, err := r.write(ctx, untested, recipient)
+	info, err := r.write(ctx, untested, recipient, sum)
 	if err != nil {
 		return 0, err
 	}
@@ -68,15 +74,31 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 			return 0, fmt.Errorf("the new backup does not restore: %w", err)
 		}
 	}
-	path := filepath.Join(r.dir(), r.nameOf(info.Made))
+	name := r.nameOf(info.Made, info.Lacks != nil)
 	if stat, err := os.Stat(untested); err == nil { // "ls -t" must list it before a pack of the same clock tick
 		_ = os.Chtimes(untested, time.Time{}, stat.ModTime().Add(time.Microsecond))
 	}
-	return info.Damaged, durable.Rename(untested, path)
+	if err := durable.Rename(untested, filepath.Join(r.dir(), name)); err != nil {
+		return 0, err
+	}
+	known[name] = sum.Sum(nil)
+	return info.Damaged, r.saveChecksums(known)
 }
 
-// write makes the documents durable before the snapshot that names them.
-func (r repository) write(ctx context.Context, path, recipients string) (info store.BackupInfo, err error) {
+func (r repository) scrub(ctx context.Context, known checksums) error {
+	inPacks, err := docarchive.Scrub(ctx, r.dir())
+	if err != nil {
+		return err
+	}
+	inBackups, err := r.removeDamaged(ctx, known)
+	if inPacks || inBackups {
+		r.NoteRepair("backups")
+	}
+	return err
+}
+
+// write makes the documents durable before the snapshot that names them. It also writes the snapshot to sum.
+func (r repository) write(ctx context.Context, path, recipients string, sum io.Writer) (info store.BackupInfo, err error) {
 	archive, err := docarchive.Open(r.dir())
 	if err != nil {
 		return info, err
@@ -87,7 +109,7 @@ func (r repository) write(ctx context.Context, path, recipients string) (info st
 		return info, err
 	}
 	err = durable.Write(path, func(w io.Writer) error {
-		info, err = r.DB.Snapshot(ctx, w, recipients, documents)
+		info, err = r.DB.Snapshot(ctx, io.MultiWriter(w, sum), recipients, documents)
 		return err
 	})
 	return info, err

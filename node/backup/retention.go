@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/access"
@@ -18,7 +19,8 @@ const (
 )
 
 // surplus returns the backups to remove from a list that has the newest first. All of the last seven days
-// stay, and the first of each calendar week until it is 35 days old. The newest stays at any age.
+// stay, and the first of each calendar week until it is 35 days old. The newest stays at any age,
+// and so does the newest that lacks no rows.
 //
 // A backup dated after now stays too, because its age is unknown. If the clock is not confirmed, a long gap
 // counts as a day: a start in the wrong year then costs no history, and a node without a network still prunes.
@@ -27,6 +29,7 @@ func surplus(files []File, now time.Time, clockConfirmed bool) (gone []File) {
 		files = files[1:]
 	}
 	age, later := 0, now
+	lastGood := slices.IndexFunc(files, func(f File) bool { return !f.Incomplete })
 	for i, file := range files {
 		gap := schedule.DaysBetween(file.Made, later)
 		if gap > longestGapDays && !clockConfirmed {
@@ -35,7 +38,8 @@ func surplus(files []File, now time.Time, clockConfirmed bool) (gone []File) {
 		age += gap
 		later = file.Made.In(now.Location())
 		firstOfWeek := i == len(files)-1 || !sameWeek(later, files[i+1].Made.In(now.Location()))
-		if i > 0 && (age >= expiryDays || age >= keepAllDays && !firstOfWeek) {
+		isOld := age >= expiryDays || age >= keepAllDays && !firstOfWeek
+		if isOld && i > 0 && i != lastGood {
 			gone = append(gone, file)
 		}
 	}

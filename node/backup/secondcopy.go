@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"serasi/node/internal/docarchive"
@@ -56,14 +55,9 @@ func newSecondCopy(source repository) *secondCopy {
 		source: source,
 		dir:    filepath.Join(source.Config.BackupCopy, "serasi-"+string(source.ID.Code)),
 		isApart: func(dir string) bool {
-			return source.Config.IsRehearsal() || !sameDisk(dir, source.Config.Dir) && !sameDisk(dir, "/")
+			return source.Config.IsRehearsal() || thisMachine.isApart(dir, source.Config.Dir, "/")
 		},
 	}
-}
-
-func sameDisk(a, b string) bool {
-	var statA, statB syscall.Stat_t
-	return syscall.Stat(a, &statA) == nil && syscall.Stat(b, &statB) == nil && statA.Dev == statB.Dev
 }
 
 // update brings the copy up to date, and tests it once a week.
@@ -163,7 +157,7 @@ func (c *secondCopy) saveMarker() error {
 // list returns the node's backups in the copy, the newest first.
 func (c *secondCopy) list() ([]File, error) {
 	files, err := listFolder(c.dir)
-	return slices.DeleteFunc(files, func(f File) bool { return filepath.Base(f.File) != c.source.nameOf(f.Made) }), err
+	return slices.DeleteFunc(files, func(f File) bool { return filepath.Base(f.File) != c.source.nameOf(f.Made, f.Incomplete) }), err
 }
 
 func (c *secondCopy) pathOf(original File) string {
@@ -250,12 +244,24 @@ func (c *secondCopy) fill(ctx context.Context, originals []File) error {
 	return nil
 }
 
+var errDamagedOriginal = errors.New("the backup has changed since it was made")
+
 // copyBackup copies one backup, reads it back, and notes its checksum.
 func (c *secondCopy) copyBackup(ctx context.Context, original File) error {
 	written := sha256.New()
 	err := durable.Write(c.pathOf(original), func(w io.Writer) error {
-		return readInto(ctx, io.MultiWriter(w, written), original.File)
+		if err := readInto(ctx, io.MultiWriter(w, written), original.File); err != nil {
+			return err
+		}
+		if want := c.source.checksums()[filepath.Base(original.File)]; want != nil && !bytes.Equal(want, written.Sum(nil)) {
+			return errDamagedOriginal
+		}
+		return nil
 	})
+	if errors.Is(err, errDamagedOriginal) { // the weekly check removes it
+		c.source.Log.Warn("a damaged backup is not copied to the second folder", "made", original.Made)
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -269,7 +275,8 @@ func (c *secondCopy) copyBackup(ctx context.Context, original File) error {
 // repair reads the whole copy, and replaces what is damaged. The node cannot decrypt its
 // backups, so it compares checksums. The originals have a test restore of their own.
 func (c *secondCopy) repair(ctx context.Context, originals []File) error {
-	if err := docarchive.Scrub(ctx, c.dir); err != nil {
+	damaged, err := docarchive.Scrub(ctx, c.dir)
+	if err != nil {
 		return err
 	}
 	if err := c.fill(ctx, originals); err != nil {
@@ -282,7 +289,10 @@ func (c *secondCopy) repair(ctx context.Context, originals []File) error {
 		if err := c.copyBackup(ctx, original); err != nil {
 			return err
 		}
-		c.source.Log.Warn("the second copy of a backup was damaged, and is replaced", "made", original.Made)
+		damaged = true
+	}
+	if damaged {
+		c.source.NoteRepair(c.dir)
 	}
 	return nil
 }
@@ -294,9 +304,9 @@ func (c *secondCopy) isIntact(ctx context.Context, original File) bool {
 	return err == nil && bytes.Equal(sum.Sum(nil), c.marker.Checksums[filepath.Base(original.File)])
 }
 
-// readInto copies a file to w in steps, so that a slow disk does not delay a shutdown.
+// readInto copies a file from its device to w in steps, so that a slow disk does not delay a shutdown.
 func readInto(ctx context.Context, w io.Writer, path string) error {
-	file, err := os.Open(path)
+	file, err := durable.OpenUncached(path)
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"serasi/node/caseload"
@@ -47,6 +48,11 @@ type Folder struct {
 	Changes, News *loop.Signal // as in room.Base
 
 	ReviewCodes []string // of the two links, if Restore opened this folder
+
+	// MissingDocuments counts those that the backup lacked, if Restore opened this folder.
+	MissingDocuments int
+
+	repaired atomic.Pointer[SelfRepair]
 
 	starts []time.Time       // of the node, this one included
 	token  [sha256.Size]byte // hash of the status token; zero without one
@@ -122,10 +128,17 @@ func unlock(cfg Config, doing string) (*Folder, error) {
 
 // open opens the database, and closes it again if the first step on it fails.
 func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err error) {
-	if f.DB, err = store.Open(f.storeConfig(fatal)); err != nil {
+	if f.DB, err = store.Open(f.storeConfig(fatal)); errors.Is(err, store.ErrDamaged) {
+		f.markForRepair(true)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
+	f.markForRepair(f.DB.Damage() != nil)
 	f.ringAtWrites()
+	if err := f.RepairKeys(); err != nil {
+		f.Log.Warn("the key epoch has no second file", "err", err)
+	}
 	if err = first(); err == nil {
 		err = f.upgradeRows()
 	}
@@ -162,6 +175,13 @@ func (f *Folder) storeConfig(fatal func(error)) store.Config {
 		Now:      f.Clock,
 		Fatal:    fatal,
 		Log:      f.Log,
+
+		Birthmark: f.Config.Tuning.System.Disk,
+		Repaired:  f.NoteRepair,
+		Lost: func() {
+			f.markForRepair(true)
+			f.News.Ring()
+		},
 	}
 	if ask := f.Config.Tuning.System.Room; ask != nil {
 		c.Free = func(dir string) (uint64, error) {

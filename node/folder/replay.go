@@ -34,7 +34,10 @@ func Replay(ctx context.Context, cfg Config, g store.Generation, recovery string
 		return nil, 0, err
 	}
 	f, err = f.open(nil, func() error { return f.finishRestore(ctx, access.AfterKeepers, info.Made) })
-	return f, info.Damaged, err
+	if err != nil {
+		return nil, 0, err
+	}
+	return f, max(info.Damaged, f.MissingDocuments), nil
 }
 
 // Discard closes a folder that was just restored and takes its store and keys out again. The documents
@@ -48,5 +51,6 @@ func (f *Folder) Discard(documentsTo string) error {
 
 // Unopened returns a Folder with settings, clock and log only, for a node that has no store yet.
 func Unopened(cfg Config) *Folder {
-	return &Folder{Config: cfg, Clock: cfg.clock(), Log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))}
+	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	return &Folder{Config: cfg, Clock: cfg.clock(), Log: log, Changes: newSignal(cfg), News: newSignal(cfg)}
 }

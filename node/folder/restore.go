@@ -8,12 +8,14 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/internal/lostdocs"
 	"serasi/node/letter"
 	"serasi/node/search"
 	"serasi/node/store"
@@ -103,8 +105,10 @@ func (f *Folder) markLostDocuments(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	absent, unread := lostdocs.Absent(ctx, f.DB, f.DB.HasBlob)
+	f.MissingDocuments = len(slices.DeleteFunc(absent, func(d lostdocs.AbsentDocument) bool { return d.Known }))
 	_, err = cases.LostDocuments().MarkLostDocuments(ctx, f.DB.HasBlob)
-	return err
+	return errors.Join(unread, err)
 }
 
 // scratchRoot is a random root key. Unlike a passphrase it needs no stretching, which takes 64 MiB.
@@ -113,19 +117,47 @@ type scratchRoot string
 func (r scratchRoot) Root() ([]byte, error) { return []byte(r), nil }
 func (scratchRoot) String() string          { return "memory" }
 
-// TryRestore restores a backup into the scratch folder cfg.Dir, under a root key
-// that exists only in memory, and returns when the backup was made.
-func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (made time.Time, err error) {
+// Tried is what a test restore found.
+type Tried struct {
+	Made      time.Time
+	Lacks     *store.Damage // the rows that the node had lost by then
+	Documents int           // that rows name, and that the backup does not have
+}
+
+// TryRestore restores a backup into the scratch folder cfg.Dir, under a root key that exists only in memory.
+func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (tried Tried, err error) {
 	if err := os.Mkdir(filepath.Join(cfg.Dir, "kek"), 0o700); err != nil {
-		return made, err
+		return tried, err
 	}
 	cfg.Log = nil
 	f := Unopened(cfg)
 	f.Vault, err = vault.Open(filepath.Join(cfg.Dir, "kek"), scratchRoot(rand.Text()))
 	if err != nil {
-		return made, fmt.Errorf("make keys for the test: %w", err)
+		return tried, fmt.Errorf("make keys for the test: %w", err)
 	}
-	documents := store.SnapshotDocuments{Find: documentsBeside(backup).Find, VerifyOnly: true}
-	info, err := store.RestoreWith(ctx, f.storeConfig(nil), backup, recovery, documents)
-	return info.Made, err
+	verified, find := map[string]bool{}, documentsBeside(backup).Find
+	documents := store.SnapshotDocuments{VerifyOnly: true}
+	if find != nil {
+		documents.Find = func(name string, take func(io.Reader) (bool, error)) error {
+			verified[name] = true // or else the restore fails
+			return find(name, take)
+		}
+	}
+	info, err := store.RestoreWith(ctx, f.scratchConfig(cfg.Dir), backup, recovery, documents)
+	if err != nil {
+		return tried, err
+	}
+	db, err := store.Open(f.scratchConfig(cfg.Dir))
+	if err != nil {
+		return tried, err
+	}
+	absent, err := lostdocs.Absent(ctx, db, func(name string) bool { return verified[name] || db.HasBlob(name) })
+	return Tried{Made: info.Made, Lacks: info.Lacks, Documents: len(absent)}, errors.Join(err, db.Close())
+}
+
+// scratchConfig is that of a store that is only read, and then removed.
+func (f *Folder) scratchConfig(dir string) store.Config {
+	c := f.storeConfig(nil)
+	c.Dir, c.Ballast, c.Journal, c.Mmap = dir, -1, 1<<16, -1
+	return c
 }

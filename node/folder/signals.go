@@ -8,10 +8,12 @@ import (
 // PulseRow is written twice a minute, so after a power cut it says until when the node ran.
 const PulseRow = "pulse"
 
-// ringAtWrites makes the signals by which the loops of the node wake.
+func newSignal(cfg Config) *loop.Signal {
+	return &loop.Signal{Fallback: 10 * max(cfg.Tuning.GossipInterval, 0)} // demos and tests move their clocks, which rings nothing
+}
+
+// ringAtWrites wakes the loops of the node at each write.
 func (f *Folder) ringAtWrites() {
-	fallback := 10 * max(f.Config.Tuning.GossipInterval, 0) // demos and tests move their clocks, which rings nothing
-	f.Changes, f.News = &loop.Signal{Fallback: fallback}, &loop.Signal{Fallback: fallback}
 	f.DB.Watch(func(t table.Name, _, id string) {
 		if t != table.Settings || id != PulseRow {
 			f.RingChange()

@@ -122,10 +122,9 @@ func (svc *Service) sealedPart(
 	}
 	ready, ok := rec.Ready[part]
 	isStale := (part == packet.PartCopy || part == packet.PartLate) && ready.Revision != release.Case().Revision
-	if ok && !isStale && ready.Key == ledger.KeyIDOf(key.Seal).String() {
-		if content, err := svc.cfg.Files.Packet(ready.Name); err == nil {
-			return ready, content.Close()
-		}
+	isCurrent := ok && !isStale && ready.Key == ledger.KeyIDOf(key.Seal).String()
+	if isCurrent && svc.packets.IsIntact(ready) {
+		return ready, nil
 	}
 	return svc.sealPart(ctx, rec, part, key, release.Case().Revision)
 }

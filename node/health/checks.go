@@ -16,8 +16,8 @@ const (
 )
 
 // checks are all checks, in the order in which causes are looked for.
-var checks = slices.Concat(strandedChecks, diskChecks, machineChecks, groupChecks, ledgerChecks, reachChecks, timeChecks, workChecks,
-	trustChecks, releaseChecks, copyChecks, keepingChecks, callerChecks, jobChecks)
+var checks = slices.Concat(strandedChecks, diskChecks, damageChecks, machineChecks, groupChecks, ledgerChecks, reachChecks,
+	timeChecks, workChecks, trustChecks, releaseChecks, copyChecks, keepingChecks, callerChecks, jobChecks)
 
 // strandedChecks are for a node that does not run.
 var strandedChecks = []check{
@@ -152,13 +152,6 @@ var diskChecks = []check{
 		step:     "Restart the node; if it stops again, look at the disk.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
-		},
-	},
-	{
-		code: "store.damaged", severity: Grave, known: stored, impact: "Some records of this balai cannot be opened.",
-		step: "Restore the node from its last backup.", command: "restore FILE --recovery FILE", page: "/cadangan",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Store.Damaged > 0, "The database is damaged", fmt.Sprintf("%d places of node.db do not open, or are not as they were written last", f.Store.Damaged))
 		},
 	},
 }

@@ -56,7 +56,7 @@ var copyChecks = []check{
 				title = "The disk for the second copy is not mounted, or is another one"
 				evidence = fmt.Sprintf("the folder %s cannot be reached", c.Folder)
 			case CopySameDisk:
-				evidence = fmt.Sprintf("the folder %s is on the system disk, or on the disk of the data", c.Folder)
+				evidence = fmt.Sprintf("the folder %s is in memory, on the system disk, or on the disk of the data", c.Folder)
 			case CopyForeign:
 				evidence = fmt.Sprintf("the folder %s holds files that this node did not write", c.Folder)
 			default:

@@ -11,7 +11,7 @@ var jobChecks = []check{
 		code:     "backup.expired",
 		severity: Mild,
 		known:    backedUp,
-		causes:   []string{"clock.off"},
+		causes:   []string{"clock.off", "store.damaged"},
 		impact:   "People who were erased since are still in that backup.",
 		step:     "Fix the cause, then make a backup.",
 		page:     "/cadangan",

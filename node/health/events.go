@@ -110,6 +110,7 @@ var causeWords = map[EventCause]string{
 	"disk.full":   "the disk has no space left",
 	"disk.low":    "the disk is nearly full",
 	"disk":        "the disk is slow or failing",
+	"documents":   "the disk is slow or failing",
 	"store":       "a fault of the database",
 	"memory":      "too little memory",
 	"clock":       "a wrong clock",

@@ -61,7 +61,18 @@ type Store struct {
 	Stopped bool // a write failed
 	Damaged int  // places that do not open
 
+	Source           RepairSource // while there is damage
+	DamagedDocuments int          // that wait for a good copy
+	Repaired         time.Time    // when the node last repaired a file by itself
+	RepairedFile     string
+
 	FailedRevocations int // heard, and not carried out
+}
+
+// A RepairSource is the newest good copy of the database on the node's own disk.
+type RepairSource struct {
+	OwnCopy bool      // of what the backup peers hold; else a daily backup
+	Until   time.Time // zero: there is none
 }
 
 // Clock is the node's clock beside those of the voters.
@@ -233,6 +244,9 @@ type Stranded struct {
 	Locked   bool   // another process holds the database
 	Ports    string // addresses that another program holds
 	Key      string // why the root key cannot be read
+
+	Failure  string // why the last start failed, or the node ended by itself
+	FailedAt time.Time
 }
 
 // Unable reports whether the node can store nothing now.

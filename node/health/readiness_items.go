@@ -253,7 +253,7 @@ func judgeDocuments(f Facts, _ *Evidence) ReadinessItem {
 		return todo(fmt.Sprintf("%d files on this disk do not open", b.Damaged), step{text: damagedDocumentsStep, page: "/cadangan"})
 	case b.LostDocuments > 0:
 		next := step{who: ByStaff, text: "Those who uploaded them have a task on their first page: upload each again, or give it up."}
-		return todo(fmt.Sprintf("documents that a restore did not bring back: %d", b.LostDocuments), next)
+		return todo(fmt.Sprintf("documents of which no copy was found: %d", b.LostDocuments), next)
 	}
 	return proven("no backup or restore has found one missing")
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/backup"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/folder"
@@ -19,6 +20,7 @@ import (
 	"serasi/node/internal/schedule"
 	"serasi/node/member"
 	"serasi/node/room"
+	"serasi/node/store"
 )
 
 // A Housekeeper is the parts that it looks after.
@@ -33,9 +35,11 @@ type Housekeeper struct {
 	Accounts *access.Accounts
 	Handoffs Handoffs
 
+	Copies    []DocumentSource // asked in this order
+	CopyBegun func() time.Time // of the full copy at the backup peers
+
 	// What it tells the monitor.
-	Started atomic.Bool  // every readable case can be found, and what waits is known
-	Damage  atomic.Int64 // faults that the last reading of the database found
+	Started atomic.Bool // every readable case can be found, and what waits is known
 
 	LostDocuments atomic.Int64 // that nobody has brought again or given up
 }
@@ -45,7 +49,6 @@ type Housekeeper struct {
 func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struct{}) {
 	var all sync.WaitGroup
 	defer all.Wait()
-	all.Go(func() { h.readAhead(ctx) })
 	all.Go(func() {
 		h.loadIndexes(ctx, load)
 		close(started)
@@ -58,24 +61,18 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 	all.Go(func() { <-started; h.watchDocuments(ctx) })
 	<-started // a request stays while its case goes on, and the index tells
 	all.Go(func() { h.runByAge(ctx, "tls-key", h.Member.RotateIfOld) })
-	h.runByAge(ctx, "retention", func(ctx context.Context) error { return errors.Join(h.sweep(), h.Keepers.Sweep(ctx)) })
+	h.runByAge(ctx, "retention", func(ctx context.Context) error {
+		return errors.Join(h.sweep(), h.Keepers.Sweep(ctx), h.expireDamage(ctx))
+	})
 }
 
 // orphanAge is how old a file without a row must be before the node removes it. At
 // most one transaction lies between a file and its row, so a day is plenty.
 const orphanAge = 24 * time.Hour
 
-// scrubDays is how often the node reads and decrypts all it has. The database has no
-// checksums, and damage should show before somebody needs the row.
+// scrubDays is how often the node reads and decrypts all it has. Damage on the
+// device should show before somebody needs the row.
 const scrubDays = 7
-
-// readAhead speeds up the first pass over all cases, where the database fits into memory.
-func (h *Housekeeper) readAhead(ctx context.Context) {
-	_, total := folder.MemoryUnder("/")
-	if err := h.Folder.DB.ReadAhead(ctx, total/2); err != nil {
-		h.Folder.Log.Debug("the database is not read ahead", "err", err)
-	}
-}
 
 func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
 	began := time.Now()
@@ -105,9 +102,11 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	}
 	crashed := h.Folder.DB.Stats().Unclean
 	if !crashed {
-		h.checkAltered()
+		h.checkAltered(ctx)
 	}
-	check := func(ctx context.Context) error { return errors.Join(h.scrub(ctx), member.CheckLedger(ctx, h.Member)) }
+	check := func(ctx context.Context) error {
+		return errors.Join(h.scrub(ctx), h.Folder.RepairKeys(), member.CheckLedger(ctx, h.Member))
+	}
 	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: check, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})
 }
 
@@ -123,29 +122,40 @@ func (h *Housekeeper) report(ctx context.Context, what string, err error) {
 	}
 }
 
-// scrub reads everything once and remembers what does not open. Damage is an
-// error, so that the next start checks again and does not forget it.
+// scrub reads everything once. The store remembers what is lost, and the repair of documents hears of the rest.
 func (h *Housekeeper) scrub(ctx context.Context) error {
 	r, err := h.Folder.DB.Check(ctx)
 	if err != nil {
 		return fmt.Errorf("the database could not be read through: %w", err)
 	}
-	h.Damage.Store(int64(len(r.Faults)))
 	if !r.Sound() {
-		return fmt.Errorf("the database is damaged: %s", strings.Join(r.Faults, "; "))
+		h.Folder.Log.Error("the database is damaged", "faults", strings.Join(r.Faults, "; "))
 	}
 	return nil
 }
 
-// checkAltered looks whether somebody changed the database while the node was off.
-func (h *Housekeeper) checkAltered() {
-	switch places, err := h.Folder.DB.Altered(); {
-	case err != nil:
-		h.Folder.Log.Error("the database could not be compared with what was written last", "err", err)
-	case places > 0:
-		h.Folder.Log.Error("the database was changed while the node was off: rows are older than they were, or missing", "places", places)
-		h.Damage.Store(int64(places))
+// checkAltered looks whether the database was changed while the node was off. Of a large one, the start checks only the pages.
+func (h *Housekeeper) checkAltered(ctx context.Context) {
+	_, err := h.Folder.DB.Altered()
+	h.report(ctx, "the database could not be compared with what was written last", err)
+}
+
+// expireDamage removes the damaged files that were kept aside, and tells of a good copy that outlives its term.
+func (h *Housekeeper) expireDamage(ctx context.Context) error {
+	now := h.Folder.Clock()
+	if err := store.ExpireAside(h.Folder.Config.Dir, now); err != nil {
+		return err
 	}
+	damage := h.Folder.DB.Damage()
+	if damage == nil {
+		return nil
+	}
+	isOverdue := func(made time.Time) bool { return !made.IsZero() && casework.Since(now, made) >= access.BackupsKept }
+	good, err := backup.Complete(h.Folder.Config.Dir)
+	if !isOverdue(h.CopyBegun()) && (len(good) == 0 || !isOverdue(good[0].Made)) {
+		return err
+	}
+	return h.Folder.DB.Update(ctx, func(tx casework.Tx) error { return access.TellOfOldCopy(tx, h.Accounts, damage.Since) })
 }
 
 func (h *Housekeeper) sweep() error {

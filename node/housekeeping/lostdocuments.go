@@ -21,18 +21,45 @@ type Handoffs interface {
 	RequestAwaitedDocuments(casework.Tx, casework.CaseID) error
 }
 
-// watchDocuments looks at each start and once a day for documents without content.
+// watchDocuments looks for documents without good content at each start, once a day, and when a reader meets one.
+// It repairs them, and marks the rest as lost.
 func (h *Housekeeper) watchDocuments(ctx context.Context) {
+	repair, turn := &documentRepair{Housekeeper: h}, make(chan struct{}, 1)
 	stopFollowing := func() {}
 	search := func(ctx context.Context) error {
+		turn <- struct{}{}
+		defer func() { <-turn }()
 		stopFollowing()
-		lost, err := h.Cases.LostDocuments().MarkLostDocuments(ctx, h.Folder.DB.HasBlob)
+		unrepaired := repair.run(ctx)
+		lost, err := h.Cases.LostDocuments().MarkLostDocuments(ctx, repair.isThereOrAwaited)
 		failed := h.Cases.LostDocuments().AskForAwaitedDocuments(ctx, lost, h.Handoffs.RequestAwaitedDocuments)
 		stopFollowing = h.startFollowing(ctx, lost)
-		return errors.Join(err, failed)
+		return errors.Join(unrepaired, err, failed)
 	}
+	var alarms sync.WaitGroup
+	alarms.Go(func() { h.onDocumentAlarm(ctx, search) })
 	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "lost-documents", Run: search, Days: 1, AtStart: true, Retry: time.Hour})
+	alarms.Wait()
 	stopFollowing()
+}
+
+// onDocumentAlarm repeats search, ever less often, until no document is suspect.
+func (h *Housekeeper) onDocumentAlarm(ctx context.Context, search func(context.Context) error) {
+	documents := h.Folder.DB.Documents()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-documents.Alarm():
+		}
+		h.Folder.News.Ring()
+		for pause := time.Second; len(documents.Suspects()) > 0; pause = min(2*pause, 10*time.Minute) {
+			h.report(ctx, "a damaged document could not be repaired", search(ctx))
+			if !loop.Pause(ctx, pause, nil) {
+				return
+			}
+		}
+	}
 }
 
 func (h *Housekeeper) startFollowing(ctx context.Context, lost []caseload.LostDocument) (stop func()) {

@@ -118,6 +118,12 @@ func (c *cutter) generation() (g generation, l list, ok bool) {
 // cut makes a batch if there is something to say, and a base if one is due. A rank above zero breaks
 // the chain, and the next one has at least that.
 func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64, due bool) error {
+	if c.folder.DB.Damage() != nil { // a base would lack rows, and replace a good one
+		if c.named == nil {
+			return store.ErrDamaged
+		}
+		return c.batch(ctx, time.Since(c.cutAt) >= quiet)
+	}
 	if c.named == nil || rank > 0 || c.chain.Recovery != nameOf([]byte(recovery)) {
 		return c.begin(ctx, recovery, rank)
 	}
@@ -304,6 +310,11 @@ func (c *cutter) sealedParts() map[name]name {
 // tidy leaves the newest generation on the shelf, and for a day the batches before it, which a keeper may still lack.
 func (c *cutter) tidy() error {
 	c.tidiedAt = time.Now()
+	if damaged, err := c.shelf.repairLinks(c.folder.Clock()); err != nil {
+		return err
+	} else if damaged {
+		c.folder.NoteRepair(ownFolder)
+	}
 	g, l, ok := c.generation()
 	if !ok {
 		return nil

@@ -353,7 +353,13 @@ func (f *fetch) inFiles(n name) bool {
 
 // forStore is g as the store replays it.
 func (f *fetch) forStore(ctx context.Context, g generation, l list) (store.Generation, error) {
-	key, err := f.shelf.read(l.parts[0])
+	rows, err := f.shelf.rowsOf(g, l)
+	rows.Document = func(blob string, take func(io.Reader) (bool, error)) error { return f.document(ctx, blob, take) }
+	return rows, err
+}
+
+func (s *shelf) rowsOf(g generation, l list) (store.Generation, error) {
+	key, err := s.read(l.parts[0])
 	pieces := slices.Clone(l.parts[1:])
 	for _, b := range g.batches {
 		pieces = append(pieces, b.Body)
@@ -361,11 +367,10 @@ func (f *fetch) forStore(ctx context.Context, g generation, l list) (store.Gener
 	return store.Generation{
 		Made: g.last().made(), Key: key,
 		Pieces: func(yield func([]byte, error) bool) {
-			for i := 0; i < len(pieces) && yield(f.shelf.read(pieces[i])); {
+			for i := 0; i < len(pieces) && yield(s.read(pieces[i])); {
 				i++
 			}
 		},
-		Document: func(blob string, take func(io.Reader) (bool, error)) error { return f.document(ctx, blob, take) },
 	}, err
 }
 

@@ -28,7 +28,7 @@ func (s *Service) isDue(last time.Time, period time.Duration) bool {
 
 // renewBase has Run make a new base if one is due, and waits for the result.
 func (s *Service) renewBase(ctx context.Context) error {
-	if o := s.offer.Load(); o == nil || !s.isDue(o.Begun, newBaseAfter) {
+	if o := s.offer.Load(); o == nil || !s.isDue(o.Begun, newBaseAfter) || s.folder.DB.Damage() != nil {
 		return nil
 	}
 	result := make(chan error, 1)

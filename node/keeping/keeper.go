@@ -105,6 +105,11 @@ func (s *Service) serve(ctx context.Context, from peer.Caller, w *ward, r reques
 		a, err = w.lacks(r)
 	case askProve:
 		a, err = w.prove(ctx, r)
+		if len(a.Lacks) > 0 {
+			s.folder.NoteRepair(keptFolder) // its balai sends them again
+		}
+	case askDocument:
+		a, out, err = w.handOutDocument(r)
 	case askRelease:
 		err = durable.WriteFile(filepath.Join(w.dir, releasedFile), nil, 0o600)
 	case askLinks, askGet:
@@ -129,6 +134,9 @@ func (s *Service) ward(code casework.BalaiCode, begin bool) (*ward, error) {
 		return nil, nil
 	}
 	sh, err := openShelf(dir)
+	if err == nil {
+		err = sh.dropForged(code)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("open what is kept for %s: %w", code, err)
 	}
@@ -460,6 +468,7 @@ func (s *Service) expireAll() {
 		return
 	}
 	for _, w := range s.allWards() {
+		w.checkLinks(s.folder)
 		empty, err := w.expire(s.folder.Clock(), !left && !w.released() && !s.federation.HasLeft(w.code))
 		if empty && err == nil {
 			s.wardMu.Lock()

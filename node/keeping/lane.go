@@ -88,7 +88,7 @@ func (l *lane) run(ctx context.Context) {
 func (l *lane) report(ctx context.Context, err error) {
 	trouble := ""
 	switch {
-	case ctx.Err() != nil:
+	case ctx.Err() != nil, errors.Is(err, errOwnDamage):
 		return
 	case errors.Is(err, casework.TooMany), err == nil && l.noes.full:
 		trouble = health.KeeperFull
@@ -257,13 +257,44 @@ func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
 	}
 	content, err := o.shelf.read(p.name)
 	if err != nil {
-		l.service.breakChain(o, o.Rank+1)
+		return nil, nil, l.replaceOwnCopy(o)
 	}
-	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), err
+	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), nil
+}
+
+// errOwnDamage is no fault of a keeper.
+var errOwnDamage = errors.New("keeping: a file of this node is damaged, and is being repaired")
+
+func (l *lane) replaceOwnCopy(o *offer) error {
+	if l.service.offer.Load().isOf(o) { // else the piece was only tidied away
+		l.service.folder.NoteRepair(ownFolder)
+	}
+	l.service.breakChain(o, o.Rank+1)
+	return errOwnDamage
+}
+
+// checkOwn reads a piece of this node from the device. The error is fs.ErrNotExist for a document that is gone.
+func (l *lane) checkOwn(o *offer, p wanted) error {
+	if !p.document && !o.shelf.sound(p.name) {
+		return l.replaceOwnCopy(o)
+	}
+	if !p.document {
+		return nil
+	}
+	err := l.service.folder.DB.Documents().Verify(p.name.String())
+	if errors.Is(err, store.ErrDamaged) {
+		return errOwnDamage
+	}
+	return err
 }
 
 // send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
 func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) error {
+	if p.document { // a keeper never replaces a piece, so a damaged one must not go out
+		if err := l.checkOwn(o, p); err != nil {
+			return err
+		}
+	}
 	content, file, err := l.open(o, p)
 	if err != nil {
 		return err

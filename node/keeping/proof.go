@@ -20,7 +20,7 @@ const (
 var errFalseProof = errors.New("keeping: the keeper does not have what it says")
 
 // proveIfDue has the keeper read all that it got, with a new number in front. What it finds damaged is
-// sent again; a sum that differs means that it lies, or that a document here has changed.
+// sent again; a sum that differs means that it lies, because this node checks its own files first.
 func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 	s := l.service
 	due := l.checkDue || s.provenAt(l.keeper).IsZero() // a first copy is checked at once
@@ -58,6 +58,9 @@ func (l *lane) proveSome(ctx context.Context, o *offer, from, end int64) (to int
 	for size := int64(0); r.To < end && r.To-from < provedAtOnce && size < provedBytes; r.To++ {
 		p := o.pieces[r.To]
 		err := addToProof(proof, p, func(name) (*io.SectionReader, io.Closer, error) {
+			if err := l.checkOwn(o, p); err != nil {
+				return nil, nil, err
+			}
 			content, file, err := l.open(o, p)
 			if err == nil {
 				size += content.Size()

@@ -50,9 +50,12 @@ type Restored struct {
 	member.Made
 	Until   time.Time // the node knows nothing after that
 	Sources []Source  // empty if it came from the file
-	Lacking int       // documents that had not reached a keeper
+	Lacking int       // documents that had not reached a keeper, or that the file lacks
 	Newer   time.Time // how far the keepers are, if the node came from a file that is older
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
+
+	// Lacks says which rows the node had lost when the file was made. The restored node lacks them too.
+	Lacks *store.Damage
 
 	// Of a node that came back with the keys of its file: the members refuse them, or none answered. A node
 	// with void keys works alone until it rejoins with an invitation.
@@ -133,13 +136,14 @@ func (out *Restored) examineFile(ctx context.Context, f *folder.Folder, undoNoes
 	if err := errors.Join(err, f.Setting(chainRow, &was), f.Setting(store.RestoredID, &restored)); err != nil {
 		return false, err
 	}
-	out.Until = restored.Backup
+	out.Until, out.Lacking, out.Lacks = restored.Backup, f.MissingDocuments, f.DB.Damage()
 	if undoNoes {
 		return false, f.SaveSetting(ctx, saltRow, rand.Text())
 	}
 	answered, err := out.askWithFile(ctx, f, was)
 	seenNewer := !out.Newer.IsZero() || !notedNewer(filepath.Join(f.Config.Dir, FetchedFolder)).IsZero()
-	return seenNewer || !answered && was.Chain != 0, err // revoked keys get no answer
+	mayBeMore = seenNewer || !answered && was.Chain != 0 // revoked keys get no answer
+	return mayBeMore || out.Lacks != nil, err
 }
 
 // askWithFile asks the members, with the keys of the file, how far they are beyond it and for the noes since.
@@ -155,6 +159,12 @@ func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chai
 		out.KeysRefused = line.Refused()
 		out.KeysUnconfirmed = !out.KeysRefused
 	}
+	return len(holdings) > 0, out.compareWith(ctx, line, holdings, f, was)
+}
+
+func (out *Restored) compareWith(
+	ctx context.Context, line Line, holdings map[casework.BalaiCode]*holding, f *folder.Folder, was chain,
+) (err error) {
 	keys := append(vouched(holdings, ""), f.ID.PublicKey())
 	for _, h := range holdings {
 		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(out.Newer) {
@@ -162,7 +172,7 @@ func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chai
 		}
 	}
 	out.Heard, err = hearKeepers(ctx, line, holdings, keys, f)
-	return len(holdings) > 0, err
+	return err
 }
 
 // hearKeepers stores in a restored folder the noes that it lacks. The node asks a keeper again that fails now.
@@ -263,13 +273,15 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 			return file, err
 		}
 		out.Until, f.files = restored.Backup, cfg.Dir
+		out.Lacking, out.Lacks = file.MissingDocuments, file.DB.Damage()
 	}
 	if err := f.doubt(); err != nil && (file == nil || !f.areWithin(was)) {
 		return file, err
 	}
 	links, givenUp := f.usable()
 	g, l, err := f.best(ctx, links)
-	if file != nil && (errors.Is(err, casework.NotFound) || err == nil && was.includes(g.last().position(), nil)) {
+	fileHasAll := err == nil && out.Lacks == nil && was.includes(g.last().position(), nil)
+	if file != nil && (errors.Is(err, casework.NotFound) || fileHasAll) {
 		if newer := notedNewer(f.shelf.dir); newer.After(out.Until) {
 			return file, casework.Unavailable.Because(
 				"the backup peers had the work until %s, and none that answers has it now: repeat the same command when they are on, or go back to the file on purpose with --file-only",
@@ -300,7 +312,7 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 	if err != nil {
 		return nil, err
 	}
-	out.Until, out.Lacking = kept.Made, lacking
+	out.Until, out.Lacking, out.Lacks = kept.Made, lacking, nil
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
 		out.Sources = append(out.Sources, *f.sources[code])
 	}

@@ -6,6 +6,7 @@
 //	lane.go    one keeper gets them, and proves each week that it has them; urgent.go puts handoffs first
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
+//	repair.go  a damaged document comes back; owncopy.go gives the rows for a damaged database
 //	choice.go  who keeps this balai, and what people see of it; lag.go says how far each is behind
 //	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
 package keeping
@@ -182,7 +183,7 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
 	keepers, err := s.settle(ctx)
-	if len(keepers) == 0 && err == nil { // a shelf that nobody renews would outlive erasures
+	if len(keepers) == 0 && err == nil && s.folder.DB.Damage() == nil { // a shelf that nobody renews would outlive erasures
 		s.offer.Store(nil)
 		s.openLanes(ctx, nil, all)
 		return nil, errors.Join(s.folder.DB.ForgetChanges(ctx), os.RemoveAll(filepath.Join(s.folder.Config.Dir, ownFolder)))

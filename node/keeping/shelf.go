@@ -3,6 +3,7 @@ package keeping
 import (
 	"bytes"
 	"cmp"
+	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"serasi/node/casework"
@@ -27,7 +29,8 @@ type shelf struct {
 	records []record
 	used    int64 // bytes of links and pieces
 	files   int
-	weight  int64 // of the records, in memory
+	weight  int64     // of the records, in memory
+	checked time.Time // the file of links
 }
 
 // A record is a link, and what its keeper knew when it came.
@@ -59,20 +62,83 @@ func openShelf(dir string) (*shelf, error) {
 	if err := os.MkdirAll(filepath.Join(dir, piecesFolder), 0o700); err != nil {
 		return nil, err
 	}
-	text, err := os.ReadFile(filepath.Join(dir, linksFile))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	var err error
+	if s.records, err = s.readRecords(); err != nil {
 		return nil, err
 	}
-	for line := range bytes.Lines(text) { // one that a power cut tore was never acknowledged
+	return s, s.sweep(func(name, time.Time) bool { return true })
+}
+
+// readRecords returns the lines that can be read: one that a power cut tore was never acknowledged, and
+// the balai sends a damaged one again.
+func (s *shelf) readRecords() (records []record, err error) {
+	file, err := durable.OpenUncached(filepath.Join(s.dir, linksFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	text, err := io.ReadAll(file)
+	if err != nil && !errors.Is(err, syscall.EIO) {
+		return nil, err
+	}
+	for line := range bytes.Lines(text) {
 		var r storedRecord
 		if json.Unmarshal(line, &r) != nil {
 			continue
 		}
 		if l, err := decodeLink(r.Signed); err == nil {
-			s.records = append(s.records, record{r.Since, r.Admitted, l})
+			records = append(records, record{r.Since, r.Admitted, l})
 		}
 	}
-	return s, s.sweep(func(name, time.Time) bool { return true })
+	return records, nil
+}
+
+// dropForged forgets the links that damage has changed. A link that the next one names needs no check.
+func (s *shelf) dropForged(balai casework.BalaiCode) error {
+	named := map[name]bool{}
+	for _, r := range s.records {
+		named[r.Prev] = true
+	}
+	genuine := slices.DeleteFunc(slices.Clone(s.records), func(r record) bool {
+		if named[r.name] {
+			return false
+		}
+		_, err := genuineLink(r.signed, balai, []ed25519.PublicKey{r.signer()})
+		return err != nil
+	})
+	if len(genuine) == len(s.records) {
+		return nil
+	}
+	return s.rewriteLinks(genuine)
+}
+
+// repairLinks writes the file of links anew, at most once a day, if it is not what memory holds.
+func (s *shelf) repairLinks(now time.Time) (damaged bool, err error) {
+	if !s.checked.IsZero() && casework.Elapsed(now, s.checked) < 24*time.Hour {
+		return false, nil
+	}
+	s.checked = now
+	stored, err := s.readRecords()
+	same := func(a, b record) bool { return a.name == b.name && a.since.Equal(b.since) && a.admitted == b.admitted }
+	if err != nil || slices.EqualFunc(stored, s.records, same) {
+		return false, err
+	}
+	return true, s.rewriteLinks(s.records)
+}
+
+func (s *shelf) rewriteLinks(records []record) error {
+	path := filepath.Join(s.dir, linksFile)
+	if err := writeSynced(path+partSuffix, os.O_TRUNC, encodeRecords(records...)); err != nil {
+		return err
+	}
+	if err := durable.Rename(path+partSuffix, path); err != nil {
+		return err
+	}
+	s.records = records
+	return nil
 }
 
 func (s *shelf) links() []link {
@@ -146,14 +212,10 @@ func (m marks) generation(g generation, l list) {
 // keepOnly throws all other links away, and then the pieces that only they named.
 func (s *shelf) keepOnly(keep marks, now time.Time) error {
 	records := slices.DeleteFunc(slices.Clone(s.records), func(r record) bool { return !keep.links[r.name] })
-	if path := filepath.Join(s.dir, linksFile); len(records) < len(s.records) {
-		if err := writeSynced(path+partSuffix, os.O_TRUNC, encodeRecords(records...)); err != nil {
+	if len(records) < len(s.records) {
+		if err := s.rewriteLinks(records); err != nil {
 			return err
 		}
-		if err := durable.Rename(path+partSuffix, path); err != nil {
-			return err
-		}
-		s.records = records
 	}
 	return s.sweep(func(n name, written time.Time) bool {
 		return keep.pieces[n] || casework.Since(now, written) < unnamedFor
@@ -272,7 +334,10 @@ func (s *shelf) syncPieces() error { return syncPath(filepath.Join(s.dir, pieces
 
 // open returns the content of a piece, unchecked.
 func (s *shelf) open(n name) (*io.SectionReader, io.Closer, error) {
-	f, err := os.Open(s.path(n))
+	return sectionOf(os.Open(s.path(n)))
+}
+
+func sectionOf(f *os.File, err error) (*io.SectionReader, io.Closer, error) {
 	if err != nil {
 		return nil, nil, err
 	}
@@ -295,9 +360,9 @@ func (s *shelf) read(n name) ([]byte, error) {
 	return b, nil
 }
 
-// sound reports whether a piece is there and as it came.
+// sound reports whether a piece is on the device as it came.
 func (s *shelf) sound(n name) bool {
-	content, file, err := s.open(n)
+	content, file, err := sectionOf(durable.OpenUncached(s.path(n)))
 	if err != nil {
 		return false
 	}

@@ -20,6 +20,8 @@ const (
 	askLinks   = "links"   // hand out the links, from one on
 	askGet     = "get"     // hand out a piece, from a byte on
 
+	askDocument = "document" // give back one document, from a byte on; 0.6 does not know it
+
 	askPutNoes = "put noes" // add lines to the list of noes, which has so many bytes
 	askNoes    = "noes"     // give that list, from a byte on
 )

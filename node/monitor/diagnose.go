@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/internal/repair"
 	"serasi/node/store"
 	"serasi/node/vault"
 )
@@ -20,7 +21,7 @@ import (
 // were. It starts nothing; to time the disk it writes one small file and removes it.
 func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 	f := health.Facts{
-		Now:      time.Now(),
+		Now:      folder.Unopened(cfg).Clock(),
 		Version:  cfg.Version,
 		NoCases:  cfg.NoCases,
 		Stranded: &health.Stranded{},
@@ -35,8 +36,12 @@ func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 		f.Disk.WriteP99, f.Disk.Hanging, s.Folder = timeDisk(cfg.Dir)
 		s.Locked = store.InUse(cfg.Dir)
 	}
-	if s.Folder == "" && !s.Locked && store.Damaged(cfg.Dir) {
-		s.Folder = fmt.Sprintf("%s is damaged; a backup brings back what was in it: serasi restore", filepath.Join(cfg.Dir, "node.db"))
+	if s.Folder == "" && !s.Locked {
+		failure := folder.LastFailure(cfg.Dir)
+		s.Failure, s.FailedAt = failure.Words, failure.At
+	}
+	if s.Folder == "" && folder.NeedsRepair(cfg.Dir) {
+		f.Store = &health.Store{Damaged: 1, Source: repair.NewestSource(cfg.Dir)}
 	}
 	if s.Folder == "" {
 		s.Key = keyFault(cfg)
@@ -59,7 +64,7 @@ func folderFault(dir string) string {
 		return fmt.Sprintf("there is no folder %s", dir)
 	case !info.IsDir():
 		return fmt.Sprintf("%s is no folder", dir)
-	case !store.Exists(dir):
+	case !store.Exists(dir) && !store.Damaged(dir):
 		return fmt.Sprintf("there is no node in %s", dir)
 	case info.Mode().Perm()&0o077 != 0:
 		return fmt.Sprintf("%s can be read by others; only its owner may", dir)

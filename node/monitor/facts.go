@@ -34,7 +34,8 @@ func (m *Monitor) gather() health.Facts {
 	st := m.Folder.DB.Stats()
 	f.Disk = diskFacts(m.Folder.Config, st.MinFree)
 	f.Disk.WriteP99, f.Disk.Hanging = st.CommitP99, st.Hanging
-	f.Store.Stopped, f.Store.Damaged = st.Stopped, int(m.Damage())
+	f.Store.Stopped = st.Stopped
+	m.damage.addFacts(m.Folder, st.Unsalvaged, f.Store)
 	f.Store.FailedRevocations = m.failedRevocations()
 	f.Clock.Moved = folder.ClockOffset(m.Folder.Config)
 	handoffs, err := m.Handoffs.Status()

@@ -48,10 +48,9 @@ type Monitor struct {
 	Meter    *health.Meter
 	Accounts *access.Accounts
 	Names    *directory.Directory
-	Indexed  func() bool  // every readable case can be found
-	Started  func() bool  // and what waits is known
-	Damage   func() int64 // faults that the last reading of the database found
-	Fail     func(error)  // ends the node
+	Indexed  func() bool // every readable case can be found
+	Started  func() bool // and what waits is known
+	Fail     func(error) // ends the node
 
 	started       time.Time
 	census        census
@@ -67,6 +66,8 @@ type Monitor struct {
 	facts   health.Facts
 	last    health.Checkup
 	at      time.Time // of the last examination; zero before the first
+
+	damage damageWatch
 }
 
 // The node examines itself every watchEvery, so that it knows when a fault began. Once its findings have stayed

@@ -24,6 +24,9 @@ func (svc *Service) aboutSheet(r Report, l casework.Language) Worksheet {
 	add(say("Periode", "Period"), string(r.Month))
 	if r.Signed == nil {
 		add(say("Keadaan", "State"), say("belum ditandatangani", "not signed"))
+		if lacks := r.Incompleteness(l.Base()); lacks != "" {
+			add(say("Tidak lengkap", "Incomplete"), lacks)
+		}
 		add(say("Dihitung pada", "Counted at"), r.Computed.In(svc.cfg.Zone).Format(minute))
 		return sheet
 	}
@@ -45,6 +48,9 @@ func captionOf(r Report, cfg Config, l casework.Language) string {
 	caption := balai + " · " + casework.Label{ID: "Laporan ", EN: "Report of "}.In(l.Base()) + string(r.Month)
 	if r.Signed == nil {
 		caption += casework.Label{ID: " (belum ditandatangani)", EN: " (not signed)"}.In(l.Base())
+	}
+	if lacks := r.Incompleteness(l.Base()); lacks != "" && r.Signed == nil {
+		caption += " · " + lacks
 	}
 	return caption
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 
 	"serasi/node/casework"
@@ -14,6 +15,7 @@ type FigureCheck struct {
 }
 
 const (
+	checkDamaged    = "check.damaged"
 	checkBeds       = "check.beds"
 	checkCapacity   = "check.capacity"
 	checkOpening    = "check.opening"
@@ -25,9 +27,12 @@ const (
 )
 
 // Checks are the codes of all checks, the most serious first.
-var Checks = []string{checkBeds, checkCapacity, checkOpening, checkHoused, checkCandidates, checkDied, checkDates, checkGroups}
+var Checks = []string{
+	checkDamaged, checkBeds, checkCapacity, checkOpening, checkHoused, checkCandidates, checkDied, checkDates, checkGroups,
+}
 
 var checkNames = map[string]casework.Label{
+	checkDamaged:  {ID: "Kasus yang rusak, dan mungkin tidak terhitung", EN: "Cases that are damaged, and may not be counted"},
 	checkBeds:     {ID: "Tempat tidur terisi lebih banyak daripada PM", EN: "More occupied beds than beneficiaries"},
 	checkCapacity: {ID: "Tempat tidur terisi melebihi daya tampung", EN: "More occupied beds than places"},
 	checkOpening: {
@@ -43,6 +48,14 @@ var checkNames = map[string]casework.Label{
 
 // CheckName says what a check finds. It is empty for any other code.
 func CheckName(code string, l casework.Language) string { return checkNames[code].In(l) }
+
+// Incompleteness says that today's figures may lack damaged cases. It is empty if they do not.
+func (r Report) Incompleteness(l casework.Language) string {
+	if len(r.Warnings) == 0 || r.Warnings[0].Code != checkDamaged {
+		return ""
+	}
+	return fmt.Sprintf("%s: %d", CheckName(checkDamaged, l), r.Warnings[0].Count)
+}
 
 // markDoubts marks what looks wrong in one case.
 func (k *marker) markDoubts() {

@@ -15,7 +15,7 @@ import (
 // Spread writes worksheets as a file: format is csv or xlsx.
 type Spread func(w io.Writer, format string, sheets []Worksheet) error
 
-// Config is what a Service needs. All but BalaiName and Tell is required.
+// Config is what a Service needs. Base, Spread and Calendar are required.
 type Config struct {
 	room.Base
 	Spread Spread
@@ -24,6 +24,8 @@ type Config struct {
 	Calendar func(casework.Tx) (care.Calendar, error)
 	// BalaiName says what a balai is called. nil: a file has only its code.
 	BalaiName func(casework.BalaiCode) string
+	// Damaged counts the cases that the store cannot read whole. nil: none.
+	Damaged func() int
 	// Tell gives a notice to these accounts. nil: nobody is told.
 	Tell func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
 }
@@ -47,6 +49,9 @@ type Service struct {
 func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
+	}
+	if c.Damaged == nil {
+		c.Damaged = func() int { return 0 }
 	}
 	svc := &Service{cfg: c}
 	svc.memory = svc.newMemory()

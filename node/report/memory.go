@@ -31,6 +31,8 @@ type memory struct {
 	zone  *time.Location
 	balai casework.BalaiCode
 
+	damaged func() int
+
 	mu         sync.Mutex    // guards all below
 	moment     follow.Moment // up to which cases is current; zero before the first reading
 	horizon    monthNumber   // the first month that cases can count
@@ -57,7 +59,17 @@ type keptReport struct {
 // keptMonths bounds the counted months in memory, and the signed ones.
 const keptMonths = MaxMonths + TrendMonths
 
-func (svc *Service) newMemory() *memory { return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai} }
+func (svc *Service) newMemory() *memory {
+	return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai, damaged: svc.cfg.Damaged}
+}
+
+// unlessLost drops the error of a case that the store knows to be damaged. Each report then says that it lacks cases.
+func (m *memory) unlessLost(err error) error {
+	if errors.Is(err, casework.ErrDamaged) && m.damaged() > 0 {
+		return nil
+	}
+	return err
+}
 
 // usualHorizon is the first month that memory covers until somebody asks for an earlier one.
 func (svc *Service) usualHorizon() monthNumber {
@@ -179,7 +191,7 @@ func (m *memory) noteKept(tx casework.Tx, t table.Name, likely string) error {
 		m.keeps[t] = kept
 		clear(m.reports)
 	}
-	return err
+	return m.unlessLost(err)
 }
 
 func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
@@ -193,7 +205,7 @@ func (m *memory) readAll(ctx context.Context, tx casework.Tx) error {
 		if d != nil {
 			m.cases = append(m.cases, room.copy(*d))
 		}
-		return true, err
+		return true, m.unlessLost(err)
 	})
 	slices.SortFunc(m.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
 	return err
@@ -215,7 +227,7 @@ func (m *memory) readChanged(tx casework.Tx, changed map[casework.CaseID]bool) e
 		if err == nil {
 			d, err = m.read(tx, c)
 		}
-		if err != nil && !errors.Is(err, casework.NotFound) {
+		if m.unlessLost(err) != nil && !errors.Is(err, casework.NotFound) {
 			return err
 		}
 		m.replace(id, d)

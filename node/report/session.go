@@ -72,6 +72,9 @@ func (s *session) report(month Month) (Report, error) {
 	r := kept.report.clone()
 	r.Computed = s.svc.now()
 	r.Over = !r.Computed.Before(p.until)
+	if count := s.damaged(); count > 0 {
+		r.Warnings = slices.Insert(r.Warnings, 0, FigureCheck{Code: checkDamaged, Count: count})
+	}
 	return r, nil
 }
 

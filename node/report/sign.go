@@ -42,6 +42,9 @@ func (svc *Service) sign(
 	if err != nil {
 		return Report{}, err
 	}
+	if svc.cfg.Damaged() > 0 {
+		return Report{}, casework.Conflict.Because("the figures may lack damaged cases: sign when the IT admin has repaired the database")
+	}
 	signature.By, signature.Name, signature.At = by.User, by.Name, svc.now()
 	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers, Signature: signature}
 	err = svc.cfg.Write(ctx, by, casework.SignReport, what, func(tx *casework.Reader) error {

@@ -10,8 +10,10 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -30,10 +32,18 @@ const (
 	checkSize   = 16
 	epochSize   = len(epochMagic) + secretSize + checkSize
 	epochPrefix = "epoch-"
+
+	// Each epoch is written twice. Earlier releases take the second file for an unfinished one and destroy it at
+	// their start, so it never outlives an erasure.
+	copyPrefix = ".new-copy-"
 )
 
 func (v *Vault) epochPath(n uint64) string {
 	return filepath.Join(v.dir, epochPrefix+strconv.FormatUint(n, 10))
+}
+
+func (v *Vault) epochPaths(n uint64) [2]string {
+	return [2]string{v.epochPath(n), filepath.Join(v.dir, copyPrefix+strconv.FormatUint(n, 10))}
 }
 
 // derive turns root and epoch secret into the KEK and the check of the file.
@@ -56,8 +66,10 @@ func (v *Vault) makeEpoch(n uint64) error {
 		return err
 	}
 	data := append(append([]byte(epochMagic), secret...), check...)
-	if err := writeDurably(v.epochPath(n), data); err != nil {
-		return fmt.Errorf("epoch %d: %w", n, err)
+	for _, path := range v.epochPaths(n) {
+		if err := writeDurably(path, data); err != nil {
+			return fmt.Errorf("epoch %d: %w", n, err)
+		}
 	}
 	v.mu.Lock()
 	v.keks[n] = kek
@@ -65,30 +77,64 @@ func (v *Vault) makeEpoch(n uint64) error {
 	return nil
 }
 
-// loadEpoch reads epoch n. The error is ErrRoot if root does not fit.
+// loadEpoch reads epoch n from whichever file is good. The error is ErrRoot if root does not fit.
 func (v *Vault) loadEpoch(n uint64) error {
-	data, err := os.ReadFile(v.epochPath(n))
-	if err != nil {
-		return fmt.Errorf("epoch %d: %w", n, err)
-	}
-	body, ok := bytes.CutPrefix(data, []byte(epochMagic))
-	if !ok || len(data) != epochSize {
-		return fmt.Errorf("epoch %d: %s is damaged or from a newer program", n, v.epochPath(n))
-	}
-	for _, root := range v.roots() {
-		kek, check, err := derive(root, body[:secretSize])
-		if err != nil {
-			return err
-		}
-		if bytes.Equal(check, body[secretSize:]) {
+	var failed error
+	for _, path := range v.epochPaths(n) {
+		_, kek, err := v.readEpoch(path)
+		if err == nil {
 			v.keks[n] = kek
 			return nil
 		}
+		if failed == nil || errors.Is(err, ErrRoot) {
+			failed = fmt.Errorf("epoch %d: %w", n, err)
+		}
 	}
-	return fmt.Errorf("epoch %d: %w", n, ErrRoot)
+	return failed
 }
 
-// epochs lists the numbers of the epoch files in the folder, and removes what a
+func (v *Vault) readEpoch(path string) (data []byte, kek cipher.AEAD, err error) {
+	file, err := durable.OpenUncached(path)
+	if err != nil {
+		return nil, nil, err
+	}
+	data, err = io.ReadAll(file)
+	if err = errors.Join(err, file.Close()); err != nil {
+		return nil, nil, err
+	}
+	body, ok := bytes.CutPrefix(data, []byte(epochMagic))
+	if !ok || len(data) != epochSize {
+		return nil, nil, fmt.Errorf("%s is damaged or from a newer program", path)
+	}
+	for _, root := range v.roots() {
+		kek, check, err := derive(root, body[:secretSize])
+		if err != nil || bytes.Equal(check, body[secretSize:]) {
+			return data, kek, err
+		}
+	}
+	return nil, nil, ErrRoot
+}
+
+// Repair reads both files of the epoch in force, and writes a bad one anew from the other. It reports whether
+// one was damaged. A second file that is only missing is no damage: an earlier release leaves none.
+func (v *Vault) Repair() (damaged bool, err error) {
+	v.files.Lock()
+	defer v.files.Unlock()
+	paths := v.epochPaths(v.Epoch())
+	first, _, errFirst := v.readEpoch(paths[0])
+	second, _, errSecond := v.readEpoch(paths[1])
+	switch {
+	case errFirst != nil && errSecond != nil:
+		return false, fmt.Errorf("both files of the key epoch are unreadable: %w", errFirst)
+	case errFirst != nil:
+		return true, writeDurably(paths[0], second)
+	case errSecond != nil:
+		return !errors.Is(errSecond, os.ErrNotExist), writeDurably(paths[1], first)
+	}
+	return false, nil
+}
+
+// epochs lists the numbers of the epochs in the folder, and removes what a
 // crash left half written.
 func (v *Vault) epochs() ([]uint64, error) {
 	entries, err := os.ReadDir(v.dir)
@@ -97,23 +143,31 @@ func (v *Vault) epochs() ([]uint64, error) {
 	}
 	var found []uint64
 	for _, e := range entries {
-		if durable.IsUnfinished(e.Name()) {
+		digits, isEpoch := epochDigits(e.Name())
+		if !isEpoch && durable.IsUnfinished(e.Name()) {
 			if err := destroy(filepath.Join(v.dir, e.Name())); err != nil {
 				return nil, err
 			}
-			continue
 		}
-		digits, ok := strings.CutPrefix(e.Name(), epochPrefix)
-		if !ok {
+		if !isEpoch {
 			continue
 		}
 		n, err := strconv.ParseUint(digits, 10, 64)
 		if err != nil || n == 0 || strconv.FormatUint(n, 10) != digits {
 			return nil, fmt.Errorf("key folder: unexpected file %s", e.Name())
 		}
-		found = append(found, n)
+		if !slices.Contains(found, n) {
+			found = append(found, n)
+		}
 	}
 	return found, nil
+}
+
+func epochDigits(name string) (digits string, isEpoch bool) {
+	if digits, isCopy := strings.CutPrefix(name, copyPrefix); isCopy {
+		return digits, true
+	}
+	return strings.CutPrefix(name, epochPrefix)
 }
 
 // Box makes the cipher of a 32-byte key: AES-256-GCM with a random nonce in

@@ -3,6 +3,7 @@ package vault
 import (
 	"errors"
 	"fmt"
+	"os"
 )
 
 // A turn destroys every data key that is not wrapped anew:
@@ -96,8 +97,12 @@ func (v *Vault) Forget() {
 }
 
 func (v *Vault) destroyEpoch(n uint64) error {
-	if err := destroy(v.epochPath(n)); err != nil {
-		return fmt.Errorf("epoch %d: %w", n, err)
+	v.files.Lock()
+	defer v.files.Unlock()
+	for _, path := range v.epochPaths(n) {
+		if err := destroy(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return fmt.Errorf("epoch %d: %w", n, err)
+		}
 	}
 	return nil
 }

@@ -28,6 +28,8 @@ type Vault struct {
 
 	formerRoots [][]byte // they open existing epochs while the root is being replaced
 
+	files sync.Mutex // keeps Repair from bringing back an epoch that is being destroyed
+
 	mu      sync.RWMutex           // guards what follows
 	keks    map[uint64]cipher.AEAD // by epoch; in memory only
 	current uint64                 // 0 until settled

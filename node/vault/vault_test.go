@@ -89,7 +89,7 @@ func TestOpenRefuses(t *testing.T) {
 	if _, err := v.Settle(2); err == nil {
 		t.Error("an epoch that is not there was settled")
 	}
-	epoch := filepath.Join(dir, "epoch-1")
+	epoch, second := filepath.Join(dir, "epoch-1"), filepath.Join(dir, ".new-copy-1")
 	good, err := os.ReadFile(epoch)
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +98,14 @@ func TestOpenRefuses(t *testing.T) {
 		"cut": good[:len(good)-1], "empty": nil, "longer": append(bytes.Clone(good), 0),
 		"changed": append(bytes.Clone(good[:20]), append([]byte{good[20] ^ 1}, good[21:]...)...),
 	} {
-		if err := os.WriteFile(epoch, data, 0o600); err != nil {
+		if err := errors.Join(os.WriteFile(epoch, data, 0o600), os.WriteFile(second, good, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		damaged, err := open(t, dir, root, 1).Repair()
+		if mended, _ := os.ReadFile(epoch); err != nil || !damaged || !bytes.Equal(mended, good) {
+			t.Errorf("%s: the second file does not repair the first: %v", name, err)
+		}
+		if err := errors.Join(os.WriteFile(epoch, data, 0o600), os.WriteFile(second, data, 0o600)); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := vault.Open(dir, vault.File(root)); err == nil {
@@ -160,7 +167,7 @@ func TestTurn(t *testing.T) {
 				t.Error("keys of the other epoch open")
 			}
 			left, err := filepath.Glob(filepath.Join(crash[step], "*"))
-			if err != nil || len(left) != 1 {
+			if err != nil || len(left) != filesOfAnEpoch {
 				t.Errorf("left: %v, %v", left, err)
 			}
 			if n, err := v.Prepare(); err != nil || n != tt.named+1 {
@@ -189,7 +196,7 @@ func TestTurnStepsOutOfOrder(t *testing.T) {
 	if got, err := v.Unwrap(place, old); err != nil || !bytes.Equal(got, dek) || v.Epoch() != 1 {
 		t.Errorf("after an abandoned turn: %v, epoch %d", err, v.Epoch())
 	}
-	if files, _ := filepath.Glob(filepath.Join(dir, "*")); len(files) != 1 {
+	if files, _ := filepath.Glob(filepath.Join(dir, "*")); len(files) != filesOfAnEpoch {
 		t.Errorf("left: %v", files)
 	}
 	two, err := vault.Open(copyDir(t, dir), vault.File(root))
@@ -207,6 +214,8 @@ func TestTurnStepsOutOfOrder(t *testing.T) {
 	}
 }
 
+const filesOfAnEpoch = 2
+
 func TestHalfWrittenEpochIsRemoved(t *testing.T) {
 	dir, root := t.TempDir(), rootFile(t)
 	open(t, dir, root, 0)
@@ -214,7 +223,7 @@ func TestHalfWrittenEpochIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	open(t, dir, root, 1)
-	if files, _ := os.ReadDir(dir); len(files) != 1 {
+	if files, _ := os.ReadDir(dir); len(files) != filesOfAnEpoch {
 		t.Errorf("left: %v", files)
 	}
 }

@@ -232,6 +232,7 @@ var kinds = map[string]Kind{
 	ToKnow + access.NoticeUnsent:      toOversee,
 	ToKnow + access.NoticeErasure:     toOversee,
 	ToKnow + access.NoticeRequest:     toOversee,
+	ToKnow + access.NoticeOldCopy:     toOversee,
 	ToKnow + access.NoticeIncident:    toOversee,
 	ToKnow + access.NoticeAdminAsked:  toOversee,
 	ToKnow + access.NoticeAdminMade:   toOversee,

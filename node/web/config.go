@@ -36,6 +36,7 @@ type Config struct {
 	Practice bool           // these are the pages of its practice ground
 	Demo     bool           // all data is invented, and each page says so
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
+	Damaged  func() int     // counts the cases that a damaged database may lack; nil: none
 
 	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra
 

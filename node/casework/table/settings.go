@@ -43,6 +43,7 @@ var _ = settings(
 	Setting{ID: "backup lacks", Row: "int"},
 	Setting{ID: "backup key is new", Row: "bool"},
 	Setting{ID: "recovery key typed back", Row: "backup.typedBack"},
+	Setting{ID: "told of old copy", Row: "time.Time"},
 	Setting{ID: "keepers", Row: "keeping.settings"},
 	Setting{ID: "copies handed out", Row: "[]keeping.handed"},
 	Setting{ID: "not kept: chain", Row: "keeping.chain"},

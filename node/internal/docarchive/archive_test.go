@@ -40,7 +40,8 @@ func FuzzPack(f *testing.F) {
 		must(t, os.WriteFile(filepath.Join(dir, ".retired-1.json"), retired, 0o600))
 		addLetter(t, dir)
 		must(t, docarchive.Prune(t.Context(), dir, []string{"backup"}, func(name string) bool { return name == "letter" }))
-		must(t, docarchive.Scrub(t.Context(), dir))
+		_, err := docarchive.Scrub(t.Context(), dir)
+		must(t, err)
 		a, err := docarchive.Open(dir)
 		must(t, err)
 		must(t, a.Find("letter", func(r io.Reader) (bool, error) {

@@ -51,7 +51,8 @@ func Prune(ctx context.Context, dir string, backups []string, inUse func(documen
 	}
 	for pack, hasUnneeded := range packs {
 		if hasUnneeded {
-			errs = append(errs, a.rewrite(ctx, pack, now.isUnneeded))
+			_, err := a.rewrite(ctx, pack, now.isUnneeded)
+			errs = append(errs, err)
 		}
 	}
 	return errors.Join(append(errs, now.save(a.path(retiredFile), stored))...)
@@ -84,32 +85,70 @@ func (r retired) save(path string, stored []byte) error {
 	})
 }
 
-// Scrub reads every pack in dir and removes damaged copies, which the next backup then adds again.
+// Scrub reads every pack in dir from the device, and removes damaged copies, which the next backup then adds again.
 // A sound pack keeps its modification time, so that rsync and the like do not copy it again.
-func Scrub(ctx context.Context, dir string) error {
+func Scrub(ctx context.Context, dir string) (damaged bool, err error) {
 	a, err := Open(dir)
 	if err != nil {
-		return err
+		return false, err
 	}
 	for _, pack := range a.packs {
-		if err := a.rewrite(ctx, pack, func(string) bool { return false }); err != nil {
-			return err
+		changed, err := a.rewrite(ctx, pack, func(string) bool { return false })
+		if err != nil {
+			return false, err
 		}
+		damaged = damaged || changed
 	}
-	return nil
+	return damaged, nil
 }
 
 // rewrite replaces a pack in one step with its sound and needed documents, if it has others.
-func (a *Archive) rewrite(ctx context.Context, pack string, isUnneeded func(name string) bool) error {
-	r, err := zip.OpenReader(a.path(pack))
+func (a *Archive) rewrite(ctx context.Context, pack string, isUnneeded func(name string) bool) (changed bool, err error) {
+	file, err := durable.OpenUncached(a.path(pack))
 	if err != nil {
-		return err
+		return false, err
 	}
-	defer r.Close() //nolint:errcheck // it was only read
-	var keep []*zip.File
+	defer file.Close() //nolint:errcheck // it was only read
+	keep, count, err := soundDocuments(ctx, file, isUnneeded)
+	if err != nil || len(keep) == count && count > 0 {
+		return false, err
+	}
+	fresh, err := durable.Create(a.path(pack))
+	if err != nil {
+		return false, err
+	}
+	defer fresh.Discard()
+	out := zip.NewWriter(fresh)
+	for _, f := range keep {
+		if err := out.Copy(f); err != nil {
+			return false, err
+		}
+	}
+	// A Windows share refuses to rename over an open file, and Linux's client then removes it.
+	if err := errors.Join(out.Close(), file.Close()); err != nil {
+		return false, err
+	}
+	if len(keep) == 0 {
+		return true, os.Remove(a.path(pack))
+	}
+	return true, fresh.Commit()
+}
+
+func soundDocuments(ctx context.Context, pack *os.File, isUnneeded func(name string) bool) (keep []*zip.File, count int, err error) {
+	info, err := pack.Stat()
+	if err != nil {
+		return nil, 0, err
+	}
+	r, err := zip.NewReader(pack, info.Size())
+	if isDamage(err) { // only the page cache still had its table of contents
+		return nil, 0, nil
+	}
+	if err != nil {
+		return nil, 0, err
+	}
 	for _, f := range r.File {
 		if err := ctx.Err(); err != nil {
-			return err
+			return nil, 0, err
 		}
 		if isUnneeded(f.Name) {
 			continue
@@ -118,24 +157,10 @@ func (a *Archive) rewrite(ctx context.Context, pack string, isUnneeded func(name
 		if err == nil {
 			keep = append(keep, f)
 		} else if !isDamage(err) {
-			return err
+			return nil, 0, err
 		}
 	}
-	switch len(keep) {
-	case 0:
-		return os.Remove(a.path(pack))
-	case len(r.File):
-		return nil
-	}
-	return durable.Write(a.path(pack), func(w io.Writer) error {
-		out := zip.NewWriter(w)
-		for _, f := range keep {
-			if err := out.Copy(f); err != nil {
-				return err
-			}
-		}
-		return out.Close()
-	})
+	return keep, len(r.File), nil
 }
 
 func verifyChecksum(f *zip.File) error {

@@ -270,3 +270,23 @@ func StopAwaiting(tx casework.Tx, id casework.CaseID, h casework.HandoffID, now 
 	}
 	return nil
 }
+
+// An AbsentDocument is one whose content is not on the disk.
+type AbsentDocument struct {
+	Case  casework.CaseID
+	Blob  string
+	Known bool // it is marked as lost or awaited
+}
+
+// Absent lists the documents whose content hasBlob does not find.
+func Absent(ctx context.Context, s casework.Store, hasBlob func(name string) bool) (absent []AbsentDocument, err error) {
+	err = s.View(func(tx casework.Tx) error {
+		return stored.All(tx, table.Documents, func(owner, _ string, d casework.Document) error {
+			if !hasBlob(d.Blob) {
+				absent = append(absent, AbsentDocument{Case: casework.CaseID(owner), Blob: d.Blob, Known: LacksContent(d)})
+			}
+			return ctx.Err()
+		})
+	})
+	return absent, err
+}

@@ -39,7 +39,7 @@ var interfacePackages = []string{
 // runtimePackages open the data folder, join the federation and start the other packages.
 var runtimePackages = []string{
 	"node", "node/folder", "node/member/...", "node/port", "node/backup", "node/keeping/...", "node/housekeeping",
-	"node/monitor/...", "node/bench", "node/nodetest/...",
+	"node/monitor/...", "node/bench", "node/nodetest/...", "node/internal/repair",
 }
 
 // protected names the only packages that may import the keys, the database, the ledger and the network.
@@ -48,7 +48,9 @@ var protected = map[string][]string{
 		"node", "node/folder", "node/monitor", "node/officer", "node/bench", "node/nodetest",
 		"cmd/internal/officercmd", cliDir + "files",
 	},
-	"node/store":  {"node", "node/folder", "node/backup", "node/keeping", "node/housekeeping", "node/monitor", "node/nodetest"},
+	"node/store": {
+		"node", "node/folder", "node/backup", "node/keeping", "node/housekeeping", "node/monitor", "node/nodetest", "node/internal/repair",
+	},
 	"node/folder": runtimePackages,
 	"node/member": runtimePackages,
 	"replication": {"node", "node/folder", "node/member", "node/handoff/internal/outbox", "node/monitor", "node/bench", "node/nodetest"},

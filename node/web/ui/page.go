@@ -39,6 +39,7 @@ type PageProps struct {
 	Print   bool   // a paper: shown without the frame when printed
 
 	Replaced bool   // the balai has another server now
+	Damaged  bool   // lists and reports may lack cases
 	Practice bool   // a page of the training mode
 	Demo     bool   // a page of the demo
 	Public   bool   // served at the public port

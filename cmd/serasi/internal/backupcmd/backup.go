@@ -2,6 +2,7 @@ package backupcmd
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 
@@ -127,10 +128,27 @@ func (a Commands) backupTest() *cobra.Command {
 			if err := a.Facts(k, a.T("Cadangan", "Backup"), k.File, a.T("Dibuat", "Made"), format.Time(k.Made), a.T("Byte", "Bytes"), format.Number(k.Bytes)); err != nil {
 				return err
 			}
-			a.Tell("%s", a.Paint(terminal.Green, a.T("Terbuka seluruhnya.", "All of it opens.")))
-			return nil
+			return a.tellTested(k)
 		},
 	}
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	return cmd
+}
+
+// tellTested fails for a backup that lacks records, because an earlier one is then the better source.
+func (a Commands) tellTested(k node.KeptBackup) error {
+	if k.MissingDocuments > 0 {
+		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Cadangan ini terbuka, tetapi %d dokumen tidak ada di dalamnya.",
+			"It opens, but lacks %d documents."), k.MissingDocuments)))
+	}
+	if k.Incomplete {
+		return &exit.Error{Code: exit.Unhealthy, Message: fmt.Sprintf(a.T(
+			"cadangan ini dibuat saat basis data sudah rusak: catatan hilang di %d tempat, pada paling banyak %d kasus",
+			"this backup was made while the database was damaged: it lacks records in %d places, of at most %d cases"),
+			k.DamagedPlaces, k.DamagedCases)}
+	}
+	if k.MissingDocuments == 0 {
+		a.Tell("%s", a.Paint(terminal.Green, a.T("Terbuka seluruhnya.", "All of it opens.")))
+	}
+	return nil
 }

@@ -90,7 +90,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	}
 	found := node.Diagnose(cfg, words)
 	if len(found.Ailments) == 0 {
-		found.Title = "The node does not run, and nothing keeps it from starting."
+		found.Title = "The node does not run, and no cause was found."
 	}
 	found = found.In(a.Language())
 	if err := a.ShowCheckup(found); err != nil {

@@ -15,6 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/federationcmd"
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/systemd"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
 )
@@ -27,8 +28,10 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
 		Short: a.T("Pulihkan server dari cadangan di balai lain atau dari berkas, sebagai generasi baru", "Build a node from its backup peers or from a backup, as a new instance"),
 		Long: a.T(
-			"Dengan --invitation dan tanpa FILE: menunggu persetujuan admin pusat, lalu mengambil semuanya dari server cadangan.\nBila terputus, ulangi perintah yang sama.",
-			"With --invitation and no FILE it waits for the federation officers, and then fetches all from the backup peers.\nIf it is cut short, repeat the same command."),
+			"Di folder yang basis datanya rusak: memperbaikinya di tempat, dari salinan baik terbaru atau dari FILE.\n"+
+				"Dengan --invitation dan tanpa FILE: menunggu persetujuan admin pusat, lalu mengambil semuanya dari server cadangan.\nBila terputus, ulangi perintah yang sama.",
+			"In a folder whose database is damaged, it repairs that in place, from the newest good copy or from FILE.\n"+
+				"With --invitation and no FILE it waits for the federation officers, and then fetches all from the backup peers.\nIf it is cut short, repeat the same command."),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) > 0 {
 				f, err := os.Open(args[0])
@@ -37,6 +40,9 @@ func (a Commands) RestoreCommand() *cobra.Command {
 				}
 				defer func() { _ = f.Close() }()
 				r.File = f
+			}
+			if systemd.IsRepair(a.App, cmd) {
+				return a.repair(cmd, recovery, r.File)
 			}
 			if r.Invitation, err = invited(); err != nil {
 				return err
@@ -133,7 +139,8 @@ func (a Commands) clearCutRestore() error {
 
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
-		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", nodeconfig.FileName, nodeconfig.FileName + ".tmp",
+		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair",
+		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }
 
@@ -161,13 +168,22 @@ func (a Commands) tellRestored(got node.Restored) {
 			a.Tell(a.T("%s punya semuanya.", "%s has it all."), s.Balai)
 		}
 	}
-	if got.Lacking > 0 {
+	if got.Lacks != nil {
+		warn(a.T("Cadangan ini dibuat saat basis data sudah rusak: paling banyak %d kasus tidak lengkap. Perbaiki dengan cadangan sebelumnya: %s",
+			"This backup was made while the database was damaged: at most %d cases are incomplete. Repair it from an earlier backup: %s"),
+			got.Lacks.Cases, a.CommandLine("restore", "FILE"))
+	}
+	if got.Lacking > 0 && len(got.Sources) == 0 {
+		warn(a.T("%d dokumen tidak ada di cadangan ini. Server mencarinya di server cadangan, dan menandai sisanya di kasusnya.",
+			"%d documents are not in this backup. The node asks its backup peers for them, and their cases show the rest."), got.Lacking)
+	}
+	if got.Lacking > 0 && len(got.Sources) > 0 {
 		warn(a.T("%d dokumen belum sampai ke server cadangan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
 			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
 	}
 	a.Tell("%s", a.T("Server menanyakan catatan antarbalai dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 		"The node first asks the ledger what became of its cases before it edits them."))
-	if got.Lacking > 0 {
+	if got.Lacking > 0 && len(got.Sources) > 0 {
 		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
 			"All other work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
 		return

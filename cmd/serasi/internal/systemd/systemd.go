@@ -20,6 +20,7 @@ import (
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/poll"
 	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
 )
 
 const (
@@ -36,6 +37,7 @@ const (
 func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 	do := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		fresh := fresh && !IsRepair(a, cmd)
 		if fresh && a.DryRun {
 			return do(cmd, args) // no real key is needed for it
 		}
@@ -62,6 +64,12 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 		return nil
 	}
 	return cmd
+}
+
+// IsRepair reports whether cmd is a restore that repairs the damaged node in the data folder, instead of making one.
+func IsRepair(a *cli.App, cmd *cobra.Command) bool {
+	inPlace := cmd.Name() == "restore" && !a.DryRun && !cmd.Flags().Changed("invitation")
+	return inPlace && !node.RestoreUnfinished(a.Dir) && node.NeedsRepair(a.Dir)
 }
 
 // WithNodeStopped runs a verb while the package's node does not, and starts the node

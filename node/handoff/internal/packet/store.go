@@ -51,7 +51,8 @@ type Partial interface {
 	Close() error
 }
 
-// IsIntact reports whether a sealed file is still the one that its row describes. A crash can come between the two.
+// IsIntact reports whether a sealed file is still the one that its row describes. A crash can come between the two,
+// and the disk can change the file.
 func (svc *Store) IsIntact(f SealedFile) bool {
 	content, err := svc.cfg.Files.Packet(f.Name)
 	if err != nil {

@@ -1,0 +1,201 @@
+// Package repair restores the damaged database of a stopped node from the newest good source on its own disk.
+//
+// If the database opens, only its gaps are filled, and all later work stays. Otherwise it is replaced. The ledger
+// and the node's keys stay either way, so no federation officer is needed.
+package repair
+
+import (
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"time"
+
+	"serasi/node/backup"
+	"serasi/node/casework"
+	"serasi/node/folder"
+	"serasi/node/health"
+	"serasi/node/keeping"
+	"serasi/node/member"
+	"serasi/node/store"
+)
+
+// NewestSource says what a repair of the node in dir would use. It needs no key.
+func NewestSource(dir string) health.RepairSource {
+	if own, err := keeping.OpenOwnCopy(dir); err == nil {
+		return health.RepairSource{OwnCopy: true, Until: own.Until()}
+	}
+	if files, _ := backup.Complete(dir); len(files) > 0 { // an unreadable folder is no source
+		return health.RepairSource{Until: files[0].Made}
+	}
+	return health.RepairSource{}
+}
+
+// Repaired says how a repair went.
+type Repaired struct {
+	Code    string    `json:"code"`
+	OwnCopy bool      `json:"ownCopy,omitempty"` // was the source
+	Backup  string    `json:"backup,omitempty"`  // the daily backup that was the source
+	Until   time.Time `json:"until,omitzero"`    // how far the source reaches
+
+	Whole        bool `json:"whole"`                  // nothing at all is lost
+	Replaced     bool `json:"replaced,omitempty"`     // all rows are as of Until; else only those that were damaged
+	Rows         int  `json:"rows,omitempty"`         // that filled gaps
+	MissingCases int  `json:"missingCases,omitempty"` // at most so many are in no source
+
+	Newer  time.Time `json:"newer,omitzero"`   // how far a backup peer is beyond the source
+	Review []string  `json:"review,omitempty"` // the links of the access review, if one is needed
+}
+
+// Run repairs the node in cfg.Dir with the recovery key. file is the backup to use, or nil for the newest source.
+// It may be interrupted and repeated.
+func Run(ctx context.Context, cfg folder.Config, recovery string, file io.Reader) (out Repaired, err error) {
+	if err := cfg.Check(); err != nil {
+		return out, err
+	}
+	cfg.Log = nil
+	r := &run{dir: cfg.Dir, recovery: recovery}
+	if r.Repair, err = folder.BeginRepair(cfg); err != nil {
+		return out, err
+	}
+	defer func() { err = errors.Join(err, r.Close()) }()
+	f, err := r.apply(ctx, file)
+	if err != nil {
+		return out, err
+	}
+	r.out.Code = string(f.ID.Code)
+	if !r.out.Whole {
+		if err := r.catchUp(ctx, f); err != nil {
+			return out, err
+		}
+	}
+	return r.out, f.Record(ctx, casework.Line{Via: "machine", Act: "repair the database", Outcome: casework.Done})
+}
+
+type run struct {
+	*folder.Repair
+	dir, recovery string
+	own           *keeping.OwnCopy // nil unless it is the source
+	out           Repaired
+}
+
+func (r *run) apply(ctx context.Context, file io.Reader) (f *folder.Folder, err error) {
+	if file == nil {
+		if r.own, err = keeping.OpenOwnCopy(r.dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, errors.Join(errOwnCopy, err)
+		}
+	}
+	r.out.Replaced = r.Damaged == nil
+	switch {
+	case file != nil:
+		err = r.loadFile(ctx, file)
+	case r.own != nil:
+		err = r.loadOwnCopy(ctx)
+	case r.LostCommits: // it has all that the last backup has
+		f, r.out.Until, err = r.AcceptLostCommits(ctx)
+		return f, err
+	default:
+		err = r.loadDailyBackup(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	f, filled, err := r.Apply(ctx, r.out.Whole)
+	r.out.Rows = filled.Rows
+	if !r.out.Whole { // else they were no cases, but keys that no copy holds
+		r.out.MissingCases = filled.MissingCases
+	}
+	return f, err
+}
+
+var errOwnCopy = casework.Conflict.Because(
+	"the node's own copy is damaged too. The backup peers have all work: restore from them into an empty folder, with --invitation")
+
+func (r *run) loadOwnCopy(ctx context.Context) error {
+	rows, err := r.own.Rows()
+	if err != nil {
+		return errors.Join(errOwnCopy, err)
+	}
+	r.out.OwnCopy, r.out.Until = true, r.own.Until()
+	r.out.Whole = r.Damaged != nil && r.own.IsCurrent(ctx, r.Damaged)
+	return r.LoadCopy(ctx, rows, r.recovery)
+}
+
+func (r *run) loadDailyBackup(ctx context.Context) error {
+	files, err := backup.Complete(r.dir)
+	if err != nil {
+		return err
+	}
+	var failed error
+	for _, file := range files {
+		if err = r.loadPath(ctx, file.File); err == nil {
+			return nil
+		}
+		failed = errors.Join(failed, err) // people read the first
+	}
+	return errors.Join(failed, casework.Conflict.Because("this disk has no good backup: bring one, and run serasi restore FILE"))
+}
+
+func (r *run) loadPath(ctx context.Context, path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	info, err := r.LoadBackup(ctx, file, r.recovery)
+	r.out.Backup, r.out.Until = path, info.Made
+	return err
+}
+
+// loadFile refuses the backup of another balai, which the admin may have picked from a shared disk.
+func (r *run) loadFile(ctx context.Context, file io.Reader) error {
+	info, err := r.LoadBackup(ctx, file, r.recovery)
+	if err != nil {
+		return err
+	}
+	if info.Lacks != nil {
+		return store.ErrIncomplete
+	}
+	r.out.Until = info.Made
+	id, err := r.SourceIdentity()
+	if err != nil {
+		return err
+	}
+	if code := r.ownCode(); code != "" && code != string(id.Code) {
+		return casework.Invalid.Because("this is a backup of another node")
+	}
+	return nil
+}
+
+func (r *run) ownCode() string {
+	if r.Damaged != nil {
+		if id, err := r.Damaged.Identity(); err == nil {
+			return string(id.Code)
+		}
+	}
+	return backup.CodeIn(r.dir)
+}
+
+// catchUp asks for a review of access unless the backup peers confirm that the source has all that they have.
+func (r *run) catchUp(ctx context.Context, f *folder.Folder) error {
+	if r.own != nil {
+		if err := r.own.NoteAsOrigin(ctx, f); err != nil {
+			return err
+		}
+	}
+	answer, err := keeping.AskPeers(ctx, f)
+	if err != nil {
+		return err
+	}
+	if r.out.Replaced { // else the node has its own later work
+		r.out.Newer = answer.Newer
+	}
+	review := r.own == nil || !answer.Confirmed
+	if err := r.CatchUp(ctx, r.out.Until, review); err != nil || !review {
+		return err
+	}
+	links := member.ReviewLinks(f)
+	r.out.Review = links[:]
+	return nil
+}

@@ -1,0 +1,71 @@
+package nodetest
+
+import (
+	"errors"
+	"time"
+
+	"serasi/node"
+	"serasi/node/health"
+	"serasi/node/vault"
+)
+
+// RecoveryKey is what the sheet in the safe says.
+func (s Saved) RecoveryKey() string { return s.identity }
+
+// An Admin is whoever sits at the server of a balai whose disk may be damaged.
+type Admin struct {
+	*Balai
+	Sheet Saved
+}
+
+// Config returns the settings of the node.
+func (a Admin) Config() node.Config { return a.config }
+
+// Supervise does what systemd and serasi run do: it starts a node that does not run or has ended by itself.
+// It returns why that fails.
+func (a Admin) Supervise() error {
+	if a.node == nil {
+		return a.start()
+	}
+	select {
+	case err := <-a.ended:
+		a.ended <- err
+		a.Stop()
+		if errors.Is(err, node.ErrRejoin) {
+			a.RejoinUnattended()
+		}
+		return a.start()
+	default:
+		return nil
+	}
+}
+
+// Doctor returns what serasi doctor finds, whether or not the node runs.
+func (a Admin) Doctor() health.Checkup {
+	if a.node == nil {
+		return node.Diagnose(a.config, "")
+	}
+	return a.Checkup()
+}
+
+// Repair does what serasi restore does in a damaged folder. The next start passes the review, if one is asked for.
+func (a Admin) Repair() node.Repaired {
+	a.c.T.Helper()
+	a.Stop()
+	if !node.NeedsRepair(a.Dir) {
+		a.c.T.Fatal("serasi restore would not take this for a repair")
+	}
+	got, err := node.Repair(a.c.T.Context(), a.config, a.Sheet.identity, nil)
+	a.require("repair", err)
+	a.review = len(got.Review) > 0
+	return got
+}
+
+// Unlock does what serasi recovery unlock does.
+func (a Admin) Unlock() {
+	a.c.T.Helper()
+	root := a.Dir + time.Now().Format(".root-150405.000")
+	a.require("make a root key", vault.NewFile(root))
+	a.config.Key = "file:" + root
+	a.require("unlock", node.ReplaceRootKey(a.c.T.Context(), a.config, a.Sheet.identity))
+}
