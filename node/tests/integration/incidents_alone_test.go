@@ -202,8 +202,17 @@ var strandings = map[string]func(t *testing.T, cfg *node.Config) (wrong string){
 		garble(t, strings.TrimPrefix(cfg.Key, "file:"))
 		return ""
 	},
-	"node.folder, its database is damaged": func(t *testing.T, cfg *node.Config) string {
+	"store.damaged": func(t *testing.T, cfg *node.Config) string {
 		garble(t, filepath.Join(cfg.Dir, "node.db"))
+		return ""
+	},
+	"node.failed": func(t *testing.T, cfg *node.Config) string {
+		packets := filepath.Join(cfg.Dir, "packets")
+		must(t, os.Remove(packets))
+		garble(t, packets)
+		if _, err := node.Open(*cfg); err == nil {
+			t.Fatal("the node starts with a file in the place of a folder")
+		}
 		return ""
 	},
 	"node.key, of another node": func(t *testing.T, cfg *node.Config) string {

@@ -551,6 +551,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 
 	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go
 
+	covered = append(covered, "documents.damaged", "disk.repaired") // in damaged_test.go
+
 	// These are in ledgerrepair_test.go.
 	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")
 	for name := range strandings {
