@@ -139,6 +139,3 @@ func Lacking(room string, parts map[string]bool) error {
 	slices.Sort(names)
 	return errors.New(room + ": missing or wrong in the settings: " + strings.Join(names, ", "))
 }
-
-// ErrDamaged is in the error of every read that meets damaged or lost data, and of a start that fails for that reason.
-var ErrDamaged = Unavailable.Because("stored data is damaged: the IT admin repairs it, as serasi doctor says")

@@ -65,7 +65,7 @@ func (svc *Service) newMemory() *memory {
 
 // unlessLost drops the error of a case that the store knows to be damaged. Each report then says that it lacks cases.
 func (m *memory) unlessLost(err error) error {
-	if errors.Is(err, casework.ErrDamaged) && m.damaged() > 0 {
+	if errors.Is(err, follow.ErrDamaged) && m.damaged() > 0 {
 		return nil
 	}
 	return err

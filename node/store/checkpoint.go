@@ -37,7 +37,7 @@ var journalNames = [2]string{"journal-a", "journal-b"}
 func noJournals(dir string) error {
 	for _, name := range journalNames {
 		if _, err := os.Stat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
-			return errors.Join(casework.Conflict.Because("%s is here without %s: run serasi doctor", name, fileName), ErrDamaged)
+			return errors.Join(casework.Conflict.Because("%s is here without node.db: run serasi doctor", name), ErrDamaged)
 		}
 	}
 	return nil

@@ -14,12 +14,13 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/casework"
+	"serasi/node/casework/follow"
 	"serasi/node/casework/table"
 	"serasi/node/loop"
 )
 
-// ErrDamaged is casework.ErrDamaged.
-var ErrDamaged = casework.ErrDamaged
+// ErrDamaged is in the error of every read that meets damaged or lost data, and of a start that fails for that reason.
+var ErrDamaged = follow.ErrDamaged
 
 // ErrLostCommits is the ErrDamaged of a start whose journals lack commits that were acknowledged.
 var ErrLostCommits = fmt.Errorf("the journal lacks saved work: %w", ErrDamaged)
