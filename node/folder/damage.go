@@ -52,7 +52,8 @@ func NoteFailure(cfg Config, err error) {
 		_ = os.Remove(path) // mostly there is none
 		return
 	}
-	if store.InUse(cfg.Dir) && errors.Is(err, casework.Conflict) || !store.Exists(cfg.Dir) { // it is not this node's failure
+	runsAlready := errors.Is(err, casework.Conflict) && store.InUse(cfg.Dir)
+	if runsAlready || !store.Exists(cfg.Dir) || RestoreUnfinished(cfg.Dir) { // no node of this folder has failed
 		return
 	}
 	words := strings.Join(strings.Fields(err.Error()), " ")
