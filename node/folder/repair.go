@@ -45,7 +45,8 @@ func BeginRepair(cfg Config) (*Repair, error) {
 		return nil, err
 	case f.DB.Damage() == nil:
 		f.markForRepair(false)
-		return nil, errors.Join(casework.Conflict.Because("the database is not damaged, so there is nothing to repair: start the node"), r.Close())
+		err := casework.Conflict.Because("the database is not damaged, so there is nothing to repair: start the node")
+		return nil, errors.Join(err, r.Close())
 	case f.DB.Damage().Unplaced:
 		return r, r.closeStore()
 	}
@@ -105,7 +106,7 @@ func (r *Repair) Apply(ctx context.Context, isCurrent bool) (_ *Folder, filled s
 	} else {
 		filled, err = r.fillGaps(ctx, isCurrent)
 	}
-	if err = errors.Join(err, r.closeStore()); err != nil {
+	if err != nil {
 		return nil, filled, err
 	}
 	f, err := r.reopen()
@@ -122,6 +123,9 @@ func (r *Repair) fillGaps(ctx context.Context, isCurrent bool) (store.Filled, er
 }
 
 func (r *Repair) reopen() (*Folder, error) {
+	if err := r.closeStore(); err != nil {
+		return nil, err
+	}
 	NoteFailure(r.folder.Config, nil)
 	f, err := r.folder.open(nil, r.folder.identify)
 	if err != nil {
@@ -139,7 +143,7 @@ func (r *Repair) AcceptLostCommits(ctx context.Context) (_ *Folder, until time.T
 	}
 	_ = r.folder.Setting(PulseRow, &until) // zero says that it is not known
 	err = r.folder.SaveSetting(ctx, store.RestoredID, store.Restored{Backup: until, At: r.folder.Clock().UTC()})
-	if err = errors.Join(err, r.closeStore()); err != nil {
+	if err != nil {
 		return nil, until, err
 	}
 	f, err := r.reopen()

@@ -62,7 +62,10 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 	<-started // a request stays while its case goes on, and the index tells
 	all.Go(func() { h.runByAge(ctx, "tls-key", h.Member.RotateIfOld) })
 	h.runByAge(ctx, "retention", func(ctx context.Context) error {
-		return errors.Join(h.sweep(), h.Keepers.Sweep(ctx), h.expireDamage(ctx))
+		files := h.sweep() // one that fails must not hold up the others
+		rows := h.Keepers.Sweep(ctx)
+		damage := h.expireDamage(ctx)
+		return errors.Join(files, rows, damage)
 	})
 }
 

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"crypto/cipher"
 	"crypto/rand"
@@ -141,7 +140,10 @@ func (db *DB) OpenBlob(owner, name string) (io.ReadCloser, error) {
 		} else if errors.Is(err, errKeyGone) && key.no != 0 { // its owner has one, so the head is wrong
 			db.Documents().Suspect(name)
 		}
-		return nil, cmp.Or(err, noContent())
+		if err != nil {
+			return nil, err
+		}
+		return nil, noContent()
 	}
 	return watchedBlob{db.cfg.Vault.OpenStream(f, key.box, blobPlace(name)), f, name, db.Documents()}, nil
 }

@@ -138,7 +138,8 @@ func (c *checker) checkJournals() error {
 		}
 		fresh.seal, c.db.journals.pair[i] = old.seal, fresh
 		c.db.cfg.Repaired(journalNames[i])
-		if err := errors.Join(old.f.Close(), syncDir(c.db.cfg.Dir)); err != nil {
+		_ = old.f.Close() // nothing in it counts any more
+		if err := syncDir(c.db.cfg.Dir); err != nil {
 			return err
 		}
 	}

@@ -107,7 +107,10 @@ func (db *DB) replay(stored uint64) error {
 		return nil
 	}
 	db.lock.noteCommit(last)
-	return errors.Join(db.journals.pair[0].wipe(), db.journals.pair[1].wipe())
+	if err := db.journals.pair[0].wipe(); err != nil {
+		return err
+	}
+	return db.journals.pair[1].wipe()
 }
 
 // resume goes on behind the last commit, given the last record of each journal. The earlier records tell the

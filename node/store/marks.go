@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"hash"
 	"hash/crc32"
@@ -185,7 +184,10 @@ func (db *DB) Altered() (places int, err error) {
 func (db *DB) upgrade(tx *bbolt.Tx) error {
 	keys, meta := tx.Bucket(keysBucket), tx.Bucket(metaBucket)
 	marked := meta.Get(formatKey)[0] > 1
-	if err := errors.Join(putFormat(meta), raiseSchemas(&db.cfg, meta)); err != nil || marked {
+	if err := putFormat(meta); err != nil {
+		return err
+	}
+	if err := raiseSchemas(&db.cfg, meta); err != nil || marked {
 		return err
 	}
 	type renewal struct{ key, value []byte }

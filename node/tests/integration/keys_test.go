@@ -154,7 +154,7 @@ func testTwoKeysAreReplacedInARow(t *testing.T) {
 	for _, use := range []string{"tls", "sign", "tls"} {
 		c.Cut("MGL")
 		mgl.Must("admin", http.MethodPost, "/membership/keys", map[string]any{"use": "seal"}, nil)
-		time.Sleep(time.Second)
+		virtual.Sleep(time.Second)
 		time.AfterFunc(7*time.Second, func() { c.Heal("MGL") }) // both commands wait, and name the same head
 		rotateKey(c, mgl, use)
 		c.WaitFor("the sealing key to reach the ledger", func() bool { return len(mgl.Outbox("pending")) == 0 })
