@@ -108,7 +108,10 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 		h.checkAltered(ctx)
 	}
 	check := func(ctx context.Context) error {
-		return errors.Join(h.scrub(ctx), h.Folder.RepairKeys(), member.CheckLedger(ctx, h.Member))
+		database := h.scrub(ctx) // one that fails must not hold up the others
+		keys := h.Folder.RepairKeys()
+		ledger := member.CheckLedger(ctx, h.Member)
+		return errors.Join(database, keys, ledger)
 	}
 	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: check, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})
 }
