@@ -32,6 +32,13 @@ const outbox = new Outbox(() => vault?.pack, peopleChanged);
 const safekeeping = new Safekeeping(peopleChanged);
 outbox.afterSync = () => safekeeping.contact();
 
+function forgetSecrets() {
+  vault = undefined;
+  blankDraft = undefined;
+  renders++; // a screen that is being drawn must not appear
+  view.replaceChildren();
+}
+
 /** @typedef {typeof app} App */
 const app = {
   /** Other tabs lock, so that no draft is edited or finished twice. @param {Vault | undefined} unlocked */
@@ -42,9 +49,7 @@ const app = {
     if (vault) applyUpdates(vault).then(app.sync, showError);
   },
   lock() {
-    vault = undefined;
-    blankDraft = undefined;
-    view.replaceChildren();
+    forgetSecrets();
     render();
   },
   /** @param {string} nodeTime */
@@ -132,7 +137,8 @@ async function start() {
   tabs.onmessage = app.lock;
   for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, noteActivity, true);
   document.addEventListener('visibilitychange', lockIfIdle);
-  addEventListener('pagehide', app.lock);
+  addEventListener('pagehide', forgetSecrets); // it must not read the database: see store.js
+  addEventListener('pageshow', event => event.persisted && render());
   addEventListener('hashchange', () => render());
   addEventListener('online', app.sync);
   document.addEventListener('visibilitychange', () => document.hidden || everyMinute());

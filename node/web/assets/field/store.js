@@ -35,12 +35,12 @@ export function useSlot(slot) {
 /** The name of a further slot begins with a tilde, which sorts after every id. @param {string} slot */
 const keysOf = slot => (slot ? IDBKeyRange.bound(slot, `${slot}~`) : IDBKeyRange.upperBound('~', true));
 
-/** @param {IDBObjectStore} store @param {string} slot @returns {Table} */
-const within = (store, slot) => ({
+/** @param {IDBObjectStore} store @param {string} slot @param {IDBKeyRange} [keys] All if absent. @returns {Table} */
+const within = (store, slot, keys) => ({
   put: row => store.put({...row, id: slot + row.id}),
   get: id => store.get(slot + id),
   delete: id => store.delete(slot + id),
-  clear: () => store.delete(keysOf(slot)),
+  clear: () => (keys ? store.delete(keys) : store.clear()),
 });
 
 /** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
@@ -51,6 +51,17 @@ function resultOf(request) {
   });
 }
 
+/** The transactions under way. A page that is left may be frozen with them, and they would block the next page for ever. */
+const running = new Set();
+
+addEventListener('pagehide', () => {
+  for (const tx of running) {
+    try {
+      tx.abort();
+    } catch {} // it is being committed
+  }
+});
+
 /** Connects for each transaction, because a phone may close the connection of a page in the background. @param {IDBTransactionMode} mode */
 async function begin(mode) {
   const request = indexedDB.open('serasi-field', 1);
@@ -60,6 +71,8 @@ async function begin(mode) {
   const database = await resultOf(request);
   const tx = database.transaction(tables, mode, {durability: 'strict'}); // on the disk before the page says so
   database.close();
+  running.add(tx);
+  for (const end of ['complete', 'abort']) tx.addEventListener(end, () => running.delete(tx));
   return tx;
 }
 
@@ -83,8 +96,19 @@ export const freeSlot = async () => ((await vaults()).some(vault => vault.slot =
 /** Saves all changes or none. @param {(table: (name: keyof Rows) => Table) => void} change */
 export async function write(change, slot = activeSlot) {
   const tx = await begin('readwrite');
+  let readsFirst = false;
+  /** @param {keyof Rows} name @returns {Table} */
+  const tableOf = name => {
+    const table = isShared(name) ? within(tx.objectStore(name), '') : within(tx.objectStore(name), slot, keysOf(slot));
+    const get = (/** @type {string} */ id) => {
+      readsFirst = true;
+      return table.get(id);
+    };
+    return {...table, get};
+  };
   try {
-    change(name => (isShared(name) ? tx.objectStore(name) : within(tx.objectStore(name), slot)));
+    change(tableOf);
+    if (!readsFirst) tx.commit?.(); // it is then saved even if the page is left now
   } catch (error) {
     tx.abort();
     throw error;
