@@ -24,6 +24,7 @@ type Bucket struct {
 
 	root   uint64
 	inline page // a small bucket has its page in its value
+	flags  int  // of each of its rows
 }
 
 // Buckets returns the buckets that can be found, by name.
@@ -38,14 +39,14 @@ func (w *Walk) Buckets() map[string]Bucket {
 			root: binary.NativeEndian.Uint64(value), Sequence: binary.NativeEndian.Uint64(value[8:]), inline: value[bucketHeaderSize:],
 		}
 	}
-	w.Rows(Bucket{root: w.file.Root}, add, func() {})
+	w.Rows(Bucket{root: w.file.Root, flags: bucketElement}, add, func() {})
 	return all
 }
 
 // Rows calls row for each row of b that can be reached, and gap wherever some cannot. It may be called once for
 // each bucket. After a fault, rows may come out of order.
 func (w *Walk) Rows(b Bucket, row func(key, value []byte), gap func()) {
-	r := &rowWalk{Walk: w, row: row, gap: gap}
+	r := &rowWalk{Walk: w, row: row, gap: gap, flags: b.flags}
 	top := b.inline
 	if b.root != 0 {
 		top, _ = w.read(b.root)
@@ -88,6 +89,8 @@ type rowWalk struct {
 	row  func(key, value []byte)
 	gap  func()
 	last []byte
+
+	flags int // bbolt hides a row that is marked as a bucket
 }
 
 func (r *rowWalk) skip() {
@@ -102,7 +105,7 @@ func (r *rowWalk) visit(p page, high []byte, depth int) {
 			r.descend(p, i, high, depth+1)
 			continue
 		}
-		if bytes.Compare(p.key(i), r.last) <= 0 {
+		if bytes.Compare(p.key(i), r.last) <= 0 || p.word(i, 0) != r.flags {
 			r.Faults++
 		}
 		r.last = p.key(i)
