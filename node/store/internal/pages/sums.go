@@ -166,7 +166,11 @@ type Leaf struct {
 
 // Holds reports whether key leads to l.
 func (l *Leaf) Holds(key []byte) bool {
-	return l.Last != nil && bytes.Compare(l.Low, key) <= 0 && (l.High == nil || bytes.Compare(key, l.High) < 0)
+	if l.Last == nil { // none was found yet
+		return false
+	}
+	isBelowHigh := l.High == nil || bytes.Compare(key, l.High) < 0
+	return isBelowHigh && bytes.Compare(l.Low, key) <= 0
 }
 
 func (g *Guard) page(id uint64) page {
