@@ -106,6 +106,10 @@ type Config struct {
 	// now, and for how long. Gossip tells the other members. It may be nil.
 	Missing func() map[string]time.Duration
 
+	// Island names the island of a member, or returns "". A node's two relays are on two islands if that is possible.
+	// It may be nil.
+	Island func(id string) string
+
 	// Statements names the topics under which this node keeps a signed statement of each
 	// member, with those that it kept before a restart. WayTopic is always kept.
 	Statements map[string][]Entry

@@ -127,7 +127,7 @@ func (g *Gossip) KeepsHolders(id string) (keeps, known bool) {
 }
 
 // Carriers returns the members that offer to carry: those that are alive and stay on first, and for each
-// node in an order of its own, so that not all ask the same two.
+// node in an order of its own, so that not all ask the same two. The next relay is on another island than the first.
 func (g *Gossip) Carriers() (codes []string) {
 	rank := func(p Peer) uint64 {
 		if p.State == Away {
@@ -143,7 +143,37 @@ func (g *Gossip) Carriers() (codes []string) {
 	for _, p := range all {
 		codes = append(codes, p.ID)
 	}
+	if len(codes) == 0 {
+		return nil
+	}
+	first := cmp.Or(append(g.conf.Port.Carriers(), codes[0])...)
+	if far := slices.IndexFunc(all, func(p Peer) bool { return isFarRelay(g, p, first) }); far > 0 {
+		return slices.Concat([]string{codes[far]}, codes[:far], codes[far+1:])
+	}
 	return codes
+}
+
+// isFarRelay reports whether p is a relay that stays on, on another island than the member id.
+func isFarRelay(g *Gossip, p Peer, id string) bool {
+	way, _ := g.wayOf(p.ID)
+	isReliable := p.Carries && p.State != Away && !way.PartTime
+	if !isReliable || g.conf.Island == nil {
+		return false
+	}
+	here, there := g.conf.Island(id), g.conf.Island(p.ID)
+	return here != "" && there != "" && here != there
+}
+
+// SpreadRelays gives up one of two relays on the same island if another island has one. Its connections are dialled anew.
+func SpreadRelays(g *Gossip) {
+	held := g.conf.Port.Carriers()
+	if len(held) < 2 || g.conf.Island == nil || g.conf.Island(held[0]) != g.conf.Island(held[1]) {
+		return
+	}
+	declined := g.conf.Port.Declined()
+	if slices.ContainsFunc(g.Peers(), func(p Peer) bool { return isFarRelay(g, p, held[0]) && !slices.Contains(declined, p.ID) }) {
+		link.DropCarrier(g.conf.Port, held[1])
+	}
 }
 
 // Doubted reports whether there was a reason since the last call to doubt that this node can

@@ -230,4 +230,4 @@ func (l abstainer) accusedBy(code string) {
 	l.fail(fmt.Errorf("%w: %w", ErrRestart, errReverted)) // whatever else the node has stored is as old
 }
 
-var errReverted = errors.New("replication: a voter remembers a later state of this node; it returns by: serasi rejoin")
+var errReverted = errors.New("replication: a voter remembers a later state of this node; it returns by: serasi restore")

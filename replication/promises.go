@@ -144,7 +144,7 @@ func (g *guard) checkedCall(id raft.ServerID, term uint64, answer raft.WithRPCHe
 	if !hasForgotten || !remembers {
 		return nil
 	}
-	g.log.Error("a voter has forgotten entries that it acknowledged; it counts again after serasi rejoin", "instance", id)
+	g.log.Error("a voter has forgotten entries that it acknowledged; it counts again after serasi restore", "instance", id)
 	g.book.promises.note(raftIDOf(id), brokenTerm, 0)
 	g.book.flushPromises()
 	return fmt.Errorf("%w: its log ends at %d, and not at %d", errForgotten, appended.LastLog, least)

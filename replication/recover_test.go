@@ -120,7 +120,7 @@ func testMajorityIsLostAndRecovered(t *testing.T) {
 	// A node of the old group stops as soon as it hears, and stays stopped.
 	for _, code := range []ledger.NodeID{second, back} {
 		n := g.open(code)
-		wait.For(t, "a node of the old group to stop", func() bool { return strings.Contains(n.Status().Halted, "serasi rejoin") })
+		wait.For(t, "a node of the old group to stop", func() bool { return strings.Contains(n.Status().Halted, "serasi restore") })
 		if base, yes, err := replication.Superseded(n.conf.Dir); !yes || base != had.Event || err != nil {
 			t.Errorf("%s notes base %d, %v, %v", code, base, yes, err)
 		}
@@ -184,7 +184,7 @@ func testRecoveryThatTheOthersOutran(t *testing.T) {
 	g.mesh.set(string(first), false)
 	for _, code := range five[:4] {
 		n := g.nodes[code]
-		wait.For(t, "a node of the old group to stop", func() bool { return strings.Contains(n.Status().Halted, "serasi rejoin") })
+		wait.For(t, "a node of the old group to stop", func() bool { return strings.Contains(n.Status().Halted, "serasi restore") })
 		if at, yes, err := replication.Superseded(n.conf.Dir); !yes || at != base || err != nil {
 			t.Errorf("%s notes base %d, %v, %v; the first recovery began from %d", code, at, yes, err, base)
 		}

@@ -17,12 +17,12 @@ import (
 
 // ErrReplaced means that the balai has begun anew since this folder was current: it comes
 // from an earlier day.
-var ErrReplaced = errors.New("replication: this balai has begun anew elsewhere; this node returns by: serasi rejoin")
+var ErrReplaced = errors.New("replication: this balai has begun anew elsewhere; this node returns by: serasi restore")
 
 // ErrSuperseded means that the federation was recovered without this node. What
 // it last knew may not be what the federation knows now: a person brings it back
 // as a new incarnation.
-var ErrSuperseded = errors.New("replication: the federation was recovered without this node; it returns by: serasi rejoin")
+var ErrSuperseded = errors.New("replication: the federation was recovered without this node; it returns by: serasi restore")
 
 // group is what two nodes must have in common to speak raft. A node whose
 // ledger is still empty can be of any.

@@ -73,6 +73,15 @@ func (p *Port) Carriers() []string {
 	return slices.Sorted(maps.Keys(p.lines.held))
 }
 
+// DropCarrier ends the line to one carrier. The port then asks for another.
+func DropCarrier(p *Port, code string) {
+	p.lines.mu.Lock()
+	defer p.lines.mu.Unlock()
+	if c := p.lines.held[code]; c != nil {
+		c.cut()
+	}
+}
+
 // Declined are the members that answered and gave this node no line.
 func (p *Port) Declined() (codes []string) {
 	p.lines.mu.Lock()

@@ -54,9 +54,11 @@ type JoinConfig struct {
 	// Invited says whether a newcomer, of this balai or of another, may be carried and dialled
 	// as a trial, and which address its request names if that is filed. Nil means nobody.
 	Invited func(JoinRequest) (addr string, ok bool)
-	Tries   int              // refusals that one source has in an hour; 0 means 5
-	Now     func() time.Time // nil means time.Now
-	Log     *slog.Logger     // nil means none
+	// Hindrance returns what the holder of a request may know of why it cannot be judged now, or "". It may be nil.
+	Hindrance func(JoinRequest) string
+	Tries     int              // refusals that one source has in an hour; 0 means 5
+	Now       func() time.Time // nil means time.Now
+	Log       *slog.Logger     // nil means none
 }
 
 // Check returns all that is wrong with c.
@@ -82,6 +84,8 @@ type JoinServer struct {
 	tries *tries
 	room  chan struct{} // one token a connection
 
+	hindrance func(JoinRequest) string // may be nil
+
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
 	wg   sync.WaitGroup
@@ -100,7 +104,7 @@ func ServeJoin(c JoinConfig) (*JoinServer, error) {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	s := &JoinServer{
-		gate: c.Gate, ln: c.Port.Listener(link.Join), log: c.Log,
+		gate: c.Gate, ln: c.Port.Listener(link.Join), log: c.Log, hindrance: c.Hindrance,
 		tries: newTries(c.Tries, joinWindow, c.Now), room: make(chan struct{}, joinsAtOnce),
 	}
 	s.ctx, s.stop = context.WithCancel(context.Background())
@@ -215,7 +219,7 @@ func (s *JoinServer) answer(ctx context.Context, from string, c *link.Conn, b []
 	case kind == Unavailable || kind == TooMany:
 		s.giveBack(m, from)
 		s.log.Warn("request to join could not be judged", "source", from, "code", m.code, "err", err)
-		return JoinReply{State: joinLater, reason: "this node cannot answer now; try again later"}, nil
+		return JoinReply{State: joinLater, reason: s.whyLater(r)}, nil
 	default:
 		if m.want != wantAsk {
 			s.tries.count(from)
@@ -223,6 +227,15 @@ func (s *JoinServer) answer(ctx context.Context, from string, c *link.Conn, b []
 		s.log.Info("request to join refused", "source", from, "code", m.code, "err", err)
 		return JoinReply{State: joinRefused, reason: notInvited}, nil
 	}
+}
+
+func (s *JoinServer) whyLater(r JoinRequest) string {
+	if s.hindrance != nil {
+		if words := s.hindrance(r); words != "" && len(words) <= maxReasonLength {
+			return words
+		}
+	}
+	return "this node cannot answer now; try again later"
 }
 
 func (s *JoinServer) giveBack(m joinMessage, from string) {
