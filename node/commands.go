@@ -35,7 +35,8 @@ func Join(ctx context.Context, cfg Config, zone, invitation string) (Made, error
 // nobody.
 func ReadInvitation(text string) (Invitation, error) {
 	inv, err := member.ParseInvitation(text)
-	return Invitation{Code: casework.BalaiCode(inv.Code), Text: text, Expires: inv.Expires}, err
+	return Invitation{Code: casework.BalaiCode(inv.Code), Text: text, Expires: inv.Expires,
+		Federation: ledger.Hash(inv.Federation).String()}, err
 }
 
 // MachineAddress returns the address at which other machines most likely reach this one.
@@ -71,7 +72,7 @@ func RestoreNewest(ctx context.Context, cfg Config, r Restoring) (Restored, erro
 const FetchedFolder = keeping.FetchedFolder
 
 // Move builds a node from a backup as Restore does, for another federation that
-// invited the balai, because that of the backup is gone.
+// invited the balai, because that of the backup is gone. Without a backup it moves a node that is restored already.
 func Move(ctx context.Context, cfg Config, backup io.Reader, recovery, invitation string) (Made, error) {
 	return member.Move(ctx, cfg, backup, recovery, invitation)
 }
@@ -198,4 +199,12 @@ type Repaired = repair.Repaired
 // Repair repairs the database of a stopped node in place, from a backup or, with nil, from the newest source on its disk.
 func Repair(ctx context.Context, cfg Config, recovery string, backup io.Reader) (Repaired, error) {
 	return repair.Run(ctx, cfg, recovery, backup)
+}
+
+// Inspected is what a backup holds, and what the members that it knows answer.
+type Inspected = repair.Inspected
+
+// InspectBackup is TestBackup that also asks the members. It changes nothing, here or there.
+func InspectBackup(ctx context.Context, cfg Config, path, recovery string) (Inspected, error) {
+	return repair.Inspect(ctx, cfg, path, recovery)
 }

@@ -135,6 +135,8 @@ func (n *Node) restDoor(ops operations) (*api.API, error) {
 
 		UnitName: f.Config.UnitName,
 		Damaged:  f.DamagedCases,
+		Majority: monitor.Majority(n.monitor),
+		Zone:     f.ID.Zone,
 	})
 }
 
@@ -148,6 +150,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Demo:        f.Config.IsDemo(),
 		Replaced:    n.member.IsReplaced,
 		Damaged:     f.DamagedCases,
+		NoMajority:  monitor.NoMajority(n.monitor),
 		Certificate: n.people.Certificates.State,
 		Cases:       n.cases,
 		Sections:    n.doors.sections,

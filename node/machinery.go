@@ -114,6 +114,7 @@ func (n *Node) openMember() error {
 		Keep:         n.keeping.Answer,
 		Relay:        n.doors.gate.Hear,
 		Plan:         n.monitor.CurrentPlan,
+		Majority:     monitor.Majority(n.monitor),
 		CannotStore:  n.monitor.CannotStore,
 		LedgerFailed: n.monitor.LedgerFailed,
 		Fail:         n.fail,

@@ -94,6 +94,7 @@ type (
 	Checkup     = health.Checkup
 	Ailment     = health.Ailment
 	Silent      = health.Silent
+	Contact     = health.Contact
 	Lamp        = health.Lamp
 	Language    = casework.Language
 	User        = api.User

@@ -25,6 +25,8 @@ type Ward struct {
 
 	Since       time.Time // in the zone of this balai
 	Step, Phone string    // what to do first, in English, and whom to phone; may be empty
+
+	Incident health.HealthIncident // in which its fault is also that of other balai; zero: none
 }
 
 // WardsOf returns the wards for the alarm of one watched thing.
@@ -92,6 +94,7 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 
 func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *record, wards []Ward) {
 	var details []string
+	var fallen []Ward
 	ifTold, ifNot, news := map[string]bool{}, map[string]bool{}, map[casework.Label][]string{}
 	for _, w := range wards {
 		told, wasIll := r.Ill[w.Key]
@@ -109,14 +112,17 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 			ifTold[w.Key], news[diskWords] = true, append(news[diskWords], name)
 			details = append(details, w.details(p.Language))
 		case w.Ill:
-			ifTold[w.Key], news[illWords] = true, append(news[illWords], w.nameWithCause(p.Language))
-			details = append(details, w.details(p.Language))
+			ifTold[w.Key], fallen = true, append(fallen, w)
 		case told:
 			news[wellWords] = append(news[wellWords], name)
 		default:
 			news[wasIllWords] = append(news[wasIllWords], w.nameWithCause(p.Language))
 		}
 		ifNot[w.Key] = told
+	}
+	for _, group := range byIncident(fallen) {
+		name, paragraph := describeIll(group, p.Language)
+		news[illWords], details = append(news[illWords], name), append(details, paragraph)
 	}
 	slices.Sort(details) // the same text at each try
 	now := ifNot

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/exchange"
+	"serasi/node/health"
 	"serasi/node/once"
 )
 
@@ -29,6 +30,9 @@ type Config struct {
 	UnitName string // what Indonesian messages call a centre: balai (or empty), or sentra
 
 	Damaged func() int // counts the cases that a damaged database may lack; nil: none
+
+	Majority func() health.MajorityNotice // nil: there always is one
+	Zone     string                       // of the balai: WIB, WITA or WIT
 }
 
 // Calls are the calls of one room. A function such as OutreachCalls makes them.

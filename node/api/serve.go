@@ -68,7 +68,23 @@ func (a *API) serve(rw http.ResponseWriter, r *http.Request) {
 		a.fail(w, req, p)
 		return
 	}
+	if !req.route.public {
+		a.tellOfNode(h, req)
+	}
 	a.run(w, r, req)
+}
+
+// tellOfNode adds what a command shows beside any answer.
+func (a *API) tellOfNode(h http.Header, req *request) {
+	if a.cfg.Zone != "" {
+		h.Set("Serasi-Zone", a.cfg.Zone)
+	}
+	if a.cfg.Majority == nil {
+		return
+	}
+	if words := a.cfg.Majority().Words; words != "" {
+		h.Set("Serasi-No-Majority", url.PathEscape(req.lang.Words(words)))
+	}
 }
 
 func address(r *http.Request) string {

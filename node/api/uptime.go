@@ -48,6 +48,7 @@ type healthEventsQuery struct {
 	Balai string `query:"balai" pattern:"^[A-Z][A-Z0-9]{2,7}$" doc:"Only its events, and those of the whole federation"`
 	From  string `query:"from" maxLength:"40" doc:"RFC 3339; absent: a week before until"`
 	Until string `query:"until" maxLength:"40" doc:"RFC 3339; absent: now"`
+	Group string `query:"group" enum:"cause" doc:"With cause: one entry for the events that several balai had together"`
 	AcceptLanguage
 	Paging
 }
@@ -61,7 +62,7 @@ func (in healthEventsQuery) query() (health.EventQuery, error) {
 		}
 		return t
 	}
-	q := health.EventQuery{Balai: casework.BalaiCode(in.Balai), Cursor: in.Cursor, Limit: in.Limit}
+	q := health.EventQuery{Grouped: in.Group != "", Balai: casework.BalaiCode(in.Balai), Cursor: in.Cursor, Limit: in.Limit}
 	q.From, q.Until = parse("from", in.From), parse("until", in.Until)
 	return q, casework.Faulty(faults...)
 }

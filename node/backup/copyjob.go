@@ -27,6 +27,7 @@ type copyJob struct {
 	mu      sync.Mutex // guards what follows
 	trouble health.CopyTrouble
 	newest  time.Time // of the backups in the copy; until one is seen, when the node started
+	tested  time.Time // by the marker of the disk that is there
 }
 
 func newCopyJob(source repository) *copyJob {
@@ -66,7 +67,10 @@ func (j *copyJob) update(ctx context.Context, clockConfirmed bool) error {
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	j.trouble = trouble
+	j.trouble, j.tested = trouble, j.copy.marker.Tested
+	if trouble.IsAbsence() {
+		j.tested = time.Time{}
+	}
 	if len(copies) > 0 {
 		j.newest = copies[0].Made
 	}
@@ -101,5 +105,5 @@ func troubleOf(err error) health.CopyTrouble {
 func (j *copyJob) facts(now time.Time) *health.SecondCopy {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	return &health.SecondCopy{Folder: j.copy.dir, Trouble: j.trouble, Age: casework.Since(now, j.newest)}
+	return &health.SecondCopy{Folder: j.copy.dir, Trouble: j.trouble, Age: casework.Since(now, j.newest), Verified: j.tested}
 }

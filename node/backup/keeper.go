@@ -107,6 +107,9 @@ func (k *Keeper) Backups(ctx context.Context, by casework.Actor) (b health.Backu
 		return b, err
 	}
 	b.Keyed, b.Kept = to != "", []health.BackupOnDisk{}
+	if k.second != nil {
+		b.SecondCopy = k.second.facts(k.folder.Clock()).State()
+	}
 	kept, err := List(k.folder.Config.Dir)
 	for _, file := range kept {
 		b.Kept = append(b.Kept, health.BackupOnDisk{
@@ -280,7 +283,7 @@ func lastBackups(f *folder.Folder) (made, proven time.Time) {
 
 func (k *Keeper) backUpIfDue(ctx context.Context) error {
 	kept, err := List(k.folder.Config.Dir)
-	now, rotated := k.folder.LocalTime(), k.folder.ID.TLSSince.Truncate(time.Second)
+	now, rotated := k.folder.LocalTime(), k.folder.ID.KeysSince().Truncate(time.Second)
 	fresh := func(file File) bool {
 		hasFormerKey := file.Made.Before(rotated) && !rotated.After(now) // restoring it would need the officers
 		isOutdated := hasFormerKey || file.Incomplete && k.folder.DB.Damage() == nil

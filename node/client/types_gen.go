@@ -558,11 +558,12 @@ type BackupOnDisk struct {
 
 // Backups is the schema Backups of the OpenAPI document.
 type Backups struct {
-	Made   time.Time      `json:"made"`             // when the newest was made; the year 1 if never
-	Proven time.Time      `json:"proven"`           // when one was last restored for a test; the year 1 if never
-	Keyed  bool           `json:"keyed"`            // the node knows the recovery key that opens them, so it makes one every day
-	Kept   []BackupOnDisk `json:"kept"`             // in the node's own folder, the newest first
-	Return *Return        `json:"return,omitempty"` // how the node came back from a backup, or from a group that the federation was recovered without; the last time
+	Made       time.Time      `json:"made"`                 // when the newest was made; the year 1 if never
+	Proven     time.Time      `json:"proven"`               // when one was last restored for a test; the year 1 if never
+	Keyed      bool           `json:"keyed"`                // the node knows the recovery key that opens them, so it makes one every day
+	Kept       []BackupOnDisk `json:"kept"`                 // in the node's own folder, the newest first
+	Return     *Return        `json:"return,omitempty"`     // how the node came back from a backup, or from a group that the federation was recovered without; the last time
+	SecondCopy *CopyState     `json:"secondCopy,omitempty"` // absent if no second folder is set
 }
 
 // BalaiAuthority is the schema BalaiAuthority of the OpenAPI document.
@@ -1163,6 +1164,8 @@ type Checkup struct {
 	WayIn      *WayIn               `json:"wayIn,omitempty"`      // How this node is reached; absent before admission
 	Carried    []Carried            `json:"carried,omitempty"`    // For whom this node carries, by code
 	Alerts     []AlertWay           `json:"alerts,omitempty"`     // The ways of mail and calls that are set up
+	NoMajority string               `json:"noMajority,omitempty"` // While there is none: which voters are missing, whom to phone and what to do
+	SecondCopy *CopyState           `json:"secondCopy,omitempty"` // Absent if no second folder is set
 	Readiness  []ReadinessItem      `json:"readiness,omitempty"`  // What must be proven before the balai relies on this node
 	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
@@ -1543,6 +1546,12 @@ type CopyList struct {
 	Until string   `json:"until,omitempty"`
 	Kind  string   `json:"kind"`
 	Lines []string `json:"lines"`
+}
+
+// CopyState is the schema CopyState of the OpenAPI document.
+type CopyState struct {
+	Folder   string    `json:"folder"`
+	Verified time.Time `json:"verified,omitzero"` // When all of it was last read back and found intact; absent if that is not known
 }
 
 // CorrectClosureInput is the schema CorrectClosureInBody of the OpenAPI document.
@@ -2792,11 +2801,12 @@ type Following struct {
 	Leader    string `json:"leader,omitempty"`
 	Term      uint64 `json:"term"`
 	Voters    int    `json:"voters"`
-	Reachable int    `json:"reachable"` // Voters reachable from here, this node included if it votes
-	Votes     bool   `json:"votes"`     // This node votes
-	Event     uint64 `json:"event"`     // Last event on disk here
-	Newest    uint64 `json:"newest"`    // Last event that anybody says there is
-	Elections int    `json:"elections"` // Within the last hour
+	Reachable int    `json:"reachable"`          // Voters reachable from here, this node included if it votes
+	Votes     bool   `json:"votes"`              // This node votes
+	Event     uint64 `json:"event"`              // Last event on disk here
+	Newest    uint64 `json:"newest"`             // Last event that anybody says there is
+	Elections int    `json:"elections"`          // Within the last hour
+	StaleKey  bool   `json:"staleKey,omitempty"` // The ledger here lists another signing key of this balai
 }
 
 // Footprint is the schema Footprint of the OpenAPI document.
@@ -3244,8 +3254,21 @@ type HealthEvent struct {
 	Start      time.Time `json:"start"`
 	End        time.Time `json:"end,omitzero"`         // Absent while it lasts; the same as start for a single moment
 	EndUnknown bool      `json:"endUnknown,omitempty"` // It lasted at least until end, when this node lost sight of it
+	Balais     string    `json:"balais,omitempty"`     // With group: the codes of this entry's balai, with commas, if there are several
+	Shared     string    `json:"shared,omitempty"`     // What those have in common: an island, a relay or a time
 	Title      string    `json:"title,omitempty"`      // The kind in words
 	Reason     string    `json:"reason,omitempty"`     // The cause in words
+}
+
+// HealthIncident is the schema HealthIncident of the OpenAPI document.
+type HealthIncident struct {
+	Code     string    `json:"code"` // Of the check
+	Severity string    `json:"severity"`
+	Title    string    `json:"title"`
+	Balais   []string  `json:"balais"`
+	Shared   []string  `json:"shared,omitempty"` // What several balai have in common: an island, a relay or a time
+	Since    time.Time `json:"since"`            // When it began at the first of them
+	Step     string    `json:"step"`             // What to do first
 }
 
 // HeardInquiry is the schema HeardInquiry of the OpenAPI document.
@@ -3753,7 +3776,8 @@ type Keepers struct {
 	Keepers    []Keeper    `json:"keepers,omitempty"`
 	Candidates []string    `json:"candidates,omitempty"` // Members whose program can keep a copy
 	Kept       []KeptCopy  `json:"kept,omitempty"`
-	HandedOut  []HandedOut `json:"handedOut,omitempty"` // In the whole federation, in the last seven days
+	HandedOut  []HandedOut `json:"handedOut,omitempty"`  // In the whole federation, in the last seven days
+	SameIsland bool        `json:"sameIsland,omitempty"` // No backup peer is on another island, although a member there could be one
 }
 
 // KeptCopy is the schema KeptCopy of the OpenAPI document.
@@ -4234,6 +4258,7 @@ type ListHealthEventsQuery struct {
 	Balai  string `url:"balai"`  // Only its events, and those of the whole federation
 	From   string `url:"from"`   // RFC 3339; absent: a week before until
 	Until  string `url:"until"`  // RFC 3339; absent: now
+	Group  string `url:"group"`  // With cause: one entry for the events that several balai had together
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
 }
@@ -7446,21 +7471,22 @@ type StatedKeeper struct {
 
 // Statement is the schema Statement of the OpenAPI document.
 type Statement struct {
-	V            int             `json:"v,omitempty"`        // 1; fields may be added within a format
-	At           time.Time       `json:"at"`                 // When it was made, by the clock of that node
-	Grave        []StatedFinding `json:"grave,omitempty"`    // What that node finds grave
-	Mild         []StatedFinding `json:"mild,omitempty"`     // What else it finds wrong with itself
-	Term         uint64          `json:"term,omitempty"`     // In which that node leads and finds members astray
-	Astray       []string        `json:"astray,omitempty"`   // Members that do not follow the ledger, as the leader finds
-	Vitals       *Vitals         `json:"vitals,omitempty"`   // Its figures
-	Days         string          `json:"days,omitempty"`     // How it found itself on the last 90 days, a letter a day, ending on the day of at
-	Ready        *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if its program has no such list
-	Watches      Watches         `json:"watches,omitzero"`   // The other balai whose critical faults reach a person there
-	Plan         ServerPlan      `json:"plan,omitzero"`      // When its server is planned to be off
-	Shutdown     *Shutdown       `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
-	Events       []HealthEvent   `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
-	Admins       []AdminMail     `json:"admins,omitempty"`
-	ScoresVoters bool            `json:"scoresVoters,omitempty"`
+	V            int                  `json:"v,omitempty"`        // 1; fields may be added within a format
+	At           time.Time            `json:"at"`                 // When it was made, by the clock of that node
+	Grave        []StatedFinding      `json:"grave,omitempty"`    // What that node finds grave
+	Mild         []StatedFinding      `json:"mild,omitempty"`     // What else it finds wrong with itself
+	Term         uint64               `json:"term,omitempty"`     // In which that node leads and finds members astray
+	Astray       []string             `json:"astray,omitempty"`   // Members that do not follow the ledger, as the leader finds
+	Vitals       *Vitals              `json:"vitals,omitempty"`   // Its figures
+	Days         string               `json:"days,omitempty"`     // How it found itself on the last 90 days, a letter a day, ending on the day of at
+	Ready        *bool                `json:"ready,omitempty"`    // Its whole readiness list holds; absent if its program has no such list
+	Watches      Watches              `json:"watches,omitzero"`   // The other balai whose critical faults reach a person there
+	Plan         ServerPlan           `json:"plan,omitzero"`      // When its server is planned to be off
+	Shutdown     *Shutdown            `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
+	Events       []HealthEvent        `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
+	Admins       []AdminMail          `json:"admins,omitempty"`
+	Missed       map[string]time.Time `json:"missed,omitempty"`
+	ScoresVoters bool                 `json:"scoresVoters,omitempty"`
 }
 
 // Status is the schema Status of the OpenAPI document.
@@ -8280,18 +8306,19 @@ type WarningEnd struct {
 
 // Watch is the schema Watch of the OpenAPI document.
 type Watch struct {
-	Balai      string          `json:"balai"` // Whose node says this
-	At         time.Time       `json:"at"`
-	Title      string          `json:"title"`                // The state in one sentence
-	CutOff     bool            `json:"cutOff,omitempty"`     // This node hears nobody, so it cannot tell how the others are
-	Federation []Ailment       `json:"federation,omitempty"` // What is wrong with all together, and with no single balai
-	Balais     []Watched       `json:"balais"`               // All active members and this balai, the worst first
-	Late       []LateHandoffs  `json:"late"`                 // By the ledger, the oldest first
-	Group      *Following      `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
-	Today      string          `json:"today"`                // In western Indonesian time: the last of each balai's days
-	Readiness  []ReadinessItem `json:"readiness,omitempty"`  // Of the balai whose node says this
-	Pauses     []TimeSpan      `json:"pauses,omitempty"`     // When all handoffs will wait in the next week, because most voters plan to be off
-	KeepOn     string          `json:"keepOn,omitempty"`     // If this one voter stayed on, handoffs would wait in no hour of the week
+	Balai      string           `json:"balai"` // Whose node says this
+	At         time.Time        `json:"at"`
+	Title      string           `json:"title"`                // The state in one sentence
+	CutOff     bool             `json:"cutOff,omitempty"`     // This node hears nobody, so it cannot tell how the others are
+	Federation []Ailment        `json:"federation,omitempty"` // What is wrong with all together, and with no single balai
+	Incidents  []HealthIncident `json:"incidents,omitempty"`  // The faults of all balai, one entry for each cause, the worst first
+	Balais     []Watched        `json:"balais"`               // All active members and this balai, the worst first
+	Late       []LateHandoffs   `json:"late"`                 // By the ledger, the oldest first
+	Group      *Following       `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
+	Today      string           `json:"today"`                // In western Indonesian time: the last of each balai's days
+	Readiness  []ReadinessItem  `json:"readiness,omitempty"`  // Of the balai whose node says this
+	Pauses     []TimeSpan       `json:"pauses,omitempty"`     // When all handoffs will wait in the next week, because most voters plan to be off
+	KeepOn     string           `json:"keepOn,omitempty"`     // If this one voter stayed on, handoffs would wait in no hour of the week
 }
 
 // Watched is the schema Watched of the OpenAPI document.
@@ -8299,7 +8326,8 @@ type Watched struct {
 	Balai     string          `json:"balai"`
 	Name      string          `json:"name"` // Short; its code if it has no other
 	Town      string          `json:"town,omitempty"`
-	Phone     string          `json:"phone,omitempty"` // Of its officer on duty, by the directory
+	Phone     string          `json:"phone,omitempty"`  // Of its officer on duty, by the directory
+	Island    string          `json:"island,omitempty"` // Or group of islands, by its region in the directory
 	Condition string          `json:"condition"`
 	Ailments  []Ailment       `json:"ailments"`            // The worst first. Of a balai that is not heard, only that
 	Days      string          `json:"days"`                // The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill

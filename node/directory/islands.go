@@ -6,8 +6,13 @@ import (
 	"serasi/node/casework"
 )
 
-// IslandsOf names the island, or group of islands, of each balai that has said where it is.
-// The name is the first digit of the provinces' codes there.
+// islandNames go by the first digit of the provinces' codes.
+var islandNames = map[byte]string{
+	'1': "Sumatra", '2': "Sumatra", '3': "Java", '5': "Bali or Nusa Tenggara",
+	'6': "Kalimantan", '7': "Sulawesi", '8': "Maluku", '9': "Papua",
+}
+
+// IslandsOf names the island, or group of islands, of each balai that has said where it is. The names are English.
 func IslandsOf(entries []Entry) map[casework.BalaiCode]string {
 	islands := map[casework.BalaiCode]string{}
 	for _, e := range entries {
@@ -16,7 +21,7 @@ func IslandsOf(entries []Entry) map[casework.BalaiCode]string {
 			continue
 		}
 		if region := body.withSentra().Region; region != "" {
-			islands[e.Owner] = region[:1]
+			islands[e.Owner] = islandNames[region[0]]
 		}
 	}
 	return islands

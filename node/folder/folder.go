@@ -160,8 +160,19 @@ func (f *Folder) identify() (err error) {
 	if f.ID, err = f.Identity(); err == nil {
 		f.Zone, err = Zone(f.ID.Zone)
 		f.Jobs = f.newScheduler()
+		f.writeZone()
 	}
 	return err
+}
+
+// zoneFile names the balai's time zone, for commands that print times and do not open the database.
+const zoneFile = "zone"
+
+func (f *Folder) writeZone() {
+	path, want := filepath.Join(f.Config.Dir, zoneFile), f.ID.Zone+"\n"
+	if has, _ := os.ReadFile(path); string(has) != want {
+		_ = os.WriteFile(path, []byte(want), 0o600) // without it, commands print this machine's zone
+	}
 }
 
 func (f *Folder) storeConfig(fatal func(error)) store.Config {

@@ -44,6 +44,8 @@ type Identity struct {
 	Given       string        `json:"given,omitempty"`     // the operator's address, while it fails and a guessed one is in force
 	Closed      bool          `json:"closed,omitempty"`    // nobody could dial it when that was last tried
 
+	SignSince time.Time `json:"signSince,omitzero"` // zero: it was never rotated, or by a release before 0.7
+
 	// Succeeds goes with Renew if the node rejoins by itself: the only incarnations that it may replace.
 	Succeeds []ledger.RaftID `json:"succeeds,omitempty"`
 }
@@ -52,6 +54,14 @@ type Identity struct {
 type NextKeys struct {
 	Sign []byte `json:"sign,omitempty"`
 	TLS  []byte `json:"tls,omitempty"`
+}
+
+// KeysSince is when the signing key or the TLS key was last replaced. The members refuse the keys of an earlier backup.
+func (id Identity) KeysSince() time.Time {
+	if id.SignSince.After(id.TLSSince) {
+		return id.SignSince
+	}
+	return id.TLSSince
 }
 
 // A Peer is a member as the node remembers it outside the ledger.
@@ -142,6 +152,16 @@ func (f *Folder) Identity() (id Identity, err error) {
 // SaveIdentity replaces the stored identity.
 func (f *Folder) SaveIdentity(ctx context.Context, id Identity) error {
 	return f.SaveSetting(ctx, identityID, id)
+}
+
+// SaveIdentityWith is SaveIdentity with another change in the same transaction.
+func (f *Folder) SaveIdentityWith(ctx context.Context, id Identity, change func(casework.Tx) error) error {
+	return f.DB.Update(ctx, func(tx casework.Tx) error {
+		if err := change(tx); err != nil {
+			return err
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, identityID, id)
+	})
 }
 
 // ChangeIdentity changes the stored identity in one transaction.

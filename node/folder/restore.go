@@ -126,6 +126,11 @@ type Tried struct {
 
 // TryRestore restores a backup into the scratch folder cfg.Dir, under a root key that exists only in memory.
 func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (tried Tried, err error) {
+	return TryRestoreWith(ctx, cfg, backup, recovery, nil)
+}
+
+// TryRestoreWith is TryRestore that lets look, unless it is nil, read the restored folder.
+func TryRestoreWith(ctx context.Context, cfg Config, backup io.Reader, recovery string, look func(*Folder) error) (tried Tried, err error) {
 	if err := os.Mkdir(filepath.Join(cfg.Dir, "kek"), 0o700); err != nil {
 		return tried, err
 	}
@@ -152,7 +157,18 @@ func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery stri
 		return tried, err
 	}
 	absent, err := lostdocs.Absent(ctx, db, func(name string) bool { return verified[name] || db.HasBlob(name) })
+	if err == nil && look != nil {
+		err = f.lookInto(db, look)
+	}
 	return Tried{Made: info.Made, Lacks: info.Lacks, Documents: len(absent)}, errors.Join(err, db.Close())
+}
+
+func (f *Folder) lookInto(db *store.DB, look func(*Folder) error) (err error) {
+	f.DB = db
+	if f.ID, err = f.Identity(); err != nil {
+		return err
+	}
+	return look(f)
 }
 
 // scratchConfig is that of a store that is only read, and then removed.

@@ -18,6 +18,7 @@ type Presence struct {
 	PartTime bool // it has weekly hours
 	MayBeOff bool // now, by its hours or its maintenance
 	Alive    bool
+	Island   string // empty if it is not known
 }
 
 func (p Peer) plan() ServerPlan {
@@ -29,9 +30,9 @@ func (p Peer) plan() ServerPlan {
 
 func (p Peer) hasShutDown() bool { return p.Said != nil && p.Said.Shutdown != nil }
 
-// seemsGone is true minutes before Silent is, for a member that does not vote.
+// seemsGone is true some seconds before Silent is, so that a planned absence never shows as a fault.
 func (p Peer) seemsGone(f Facts) bool {
-	return !p.Alive || p.Silent(f) || p.quiet(f) > f.VoterSilence() && (p.hasShutDown() || p.unreached(f) || p.Astray(f))
+	return !p.Alive || p.Silent(f) || p.quiet(f) > f.SilenceLimit() && (p.hasShutDown() || p.unreached(f) || p.Astray(f))
 }
 
 // ownAbsence does not excuse a server that failed during its hours, even once those are over.
@@ -158,8 +159,6 @@ func (p Peer) outageEvent(f Facts) *HealthEvent {
 		e.Cause = CauseShutdown
 	case p.Deserted:
 		e.Cause = CauseNotRunning
-	case !p.off(f): // others still hear it
-		e.Kind, e.Cause = EventPartition, CauseNetwork
 	}
 	return e
 }

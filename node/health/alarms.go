@@ -27,9 +27,9 @@ func (w *Watcher) Alarm(of casework.BalaiCode) Alarm {
 	return a
 }
 
-// waitsForOthers holds a new alarm back for at most a minute while another is about to begin, so that both make one message.
+// waitsForOthers holds a new alarm back for at most two minutes while another is about to begin, so that both make one message.
 func (w *Watcher) waitsForOthers(s *spell) bool {
-	if !s.on || s.good > 0 || s.bad > illAfter+time.Minute {
+	if !s.on || s.good > 0 || s.bad > 2*illAfter {
 		return false
 	}
 	for _, other := range w.ill {

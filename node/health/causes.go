@@ -25,6 +25,7 @@ var criticalWords = map[EventCause]string{
 	"ledger.damaged": "the files of its ledger are damaged",
 	"ledger.failing": "the files of its ledger are damaged",
 	"ledger.copied":  "the voters decide nothing",
+	"node.alone":     "the voters decide nothing",
 	"node.returning": "the voters decide nothing",
 	"peer.odd":       "its ledger is not that of the others",
 	"peer.torn":      "its node does not follow the ledger",

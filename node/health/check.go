@@ -102,6 +102,11 @@ func (h *History) Examine(f Facts) Checkup {
 		Ailments: []Ailment{},
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
+
+		NoMajority: f.noMajority(),
+	}
+	if f.Backup != nil && f.Backup.Copy != nil {
+		c.SecondCopy = f.Backup.Copy.State()
 	}
 	if !f.Replaced {
 		c.Readiness = h.Evidence.readiness(f)
@@ -118,6 +123,7 @@ func (h *History) Examine(f Facts) Checkup {
 			Term:      g.Term,
 			Voters:    g.Voters,
 			Reachable: g.Reachable,
+			StaleKey:  g.Keyless,
 			Votes:     g.Votes,
 			Event:     g.Event,
 			Newest:    max(g.Event, g.Newest),
@@ -250,6 +256,9 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 		Step:     cmp.Or(x.step, k.step),
 		Page:     k.page,
 		Explains: slices.Compact(explains),
+	}
+	if slices.Contains(needMajority, k.code) {
+		a.Step = cmp.Or(f.noMajority(), a.Step)
 	}
 	if k.call {
 		a.Silent = silentOnes(f, x.about)

@@ -50,7 +50,7 @@ var strandedChecks = []check{
 		causes:   []string{"node.folder"},
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Unlock the node with the recovery sheet from the safe, or bring back the file or the credential of the root key.",
-		command:  "recovery unlock",
+		command:  "restore",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
 		},

@@ -18,7 +18,7 @@ var callerChecks = []check{
 		known:    func(f Facts) bool { return f.Replaced || grouped(f) },
 		impact:   "Nothing can be saved here. What staff wrote here since the backup is missing on the new server.",
 		step: "Send staff to the new server, and have the head export what was written here. " +
-			"Run serasi rejoin only if there is no other server.",
+			"Run serasi restore only if there is no other server.",
 		command: "replaced list",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Replaced, "This server was replaced", "the ledger shows that its balai was restored or has rejoined since")
@@ -30,8 +30,8 @@ var callerChecks = []check{
 		causes:   []string{codeReplaced},
 		known:    peered,
 		impact:   "Work since the snapshot is missing, and accounts that were closed since may work again.",
-		step: "If this machine was reverted to a snapshot, run serasi review links --put-back once, and then serasi rejoin. " +
-			"If it was not, tell the federation officers.",
+		step:     "If this machine was reverted to a snapshot, run serasi restore. If it was not, tell the federation officers.",
+		command:  "restore",
 		find: func(f Facts, _ *History) []finding {
 			for _, p := range f.Peers {
 				if p.Forgot {

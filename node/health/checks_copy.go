@@ -10,7 +10,18 @@ type SecondCopy struct {
 	Folder  string        // where the copy belongs
 	Trouble CopyTrouble   // of the last update; empty: none
 	Age     time.Duration // of its newest backup
+
+	Verified time.Time // when all of it was last read and found intact; zero: not known
 }
+
+// A CopyState is what people see of the second copy.
+type CopyState struct {
+	Folder   string    `json:"folder"`
+	Verified time.Time `json:"verified,omitzero" doc:"When all of it was last read back and found intact; absent if that is not known"`
+}
+
+// State returns what people see of c.
+func (c SecondCopy) State() *CopyState { return &CopyState{Folder: c.Folder, Verified: c.Verified} }
 
 // CopyTrouble says why the second copy was not updated.
 type CopyTrouble string

@@ -88,8 +88,8 @@ var groupChecks = []check{
 		},
 	},
 	{
-		code: "member.out", severity: Grave, after: 10 * time.Second, known: peered,
-		impact: onlyLocal, command: "rejoin",
+		code: "member.out", severity: Grave, after: 10 * time.Second, known: grouped,
+		impact: onlyLocal, command: "restore",
 		step: "Ask the federation officers why. If they revoked this balai, or one of its keys was replaced after the backup that this node comes from, return with a new invitation.",
 		find: func(f Facts, _ *History) []finding {
 			refuse := 0
@@ -205,7 +205,7 @@ var groupChecks = []check{
 	{
 		code:     "quorum.lost",
 		severity: Grave,
-		causes:   connectionFaults,
+		causes:   append([]string{"node.alone"}, connectionFaults...),
 		known:    grouped,
 		call:     true,
 		impact:   onlyLocal,
@@ -262,8 +262,8 @@ var groupChecks = []check{
 		severity: Grave,
 		known:    grouped,
 		impact:   onlyLocal,
-		step:     "Stop this node and let it return as a new instance; its cases stay.",
-		command:  "rejoin",
+		step:     "Let this node return as a new instance; its cases stay.",
+		command:  "restore",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Superseded, "The federation was recovered without this node",
 				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))

@@ -19,7 +19,7 @@ const (
 )
 
 // abstentionFaults explain why this node has no leader.
-var abstentionFaults = []string{"ledger.damaged", "ledger.failing", "ledger.reverted", "ledger.copied", "node.returning"}
+var abstentionFaults = []string{"ledger.damaged", "ledger.failing", "ledger.reverted", "ledger.copied", "node.alone", "node.returning"}
 
 // repairIsShown is how long a repair of the ledger stays among the findings.
 const repairIsShown = 3 * 24 * time.Hour
@@ -29,7 +29,7 @@ var ledgerChecks = []check{
 		code: "ledger.damaged", severity: Grave, causes: []string{"ledger.superseded"}, known: grouped, call: true,
 		impact: onlyLocal, page: "/pantau",
 		step: "Keep the data folder as it is. The node returns by itself once most voters answer: phone the silent balai. " +
-			"If they are lost, or no other node votes, the federation officers use serasi recover.",
+			"If they are lost, or no other node votes, run serasi restore.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Abstains == AbstainsDamaged, "The ledger's files are lost or damaged, so this node does not vote",
 				fmt.Sprintf("it keeps its %d events until a majority without it has them", f.Group.Event))
@@ -37,8 +37,8 @@ var ledgerChecks = []check{
 	},
 	{
 		code: "ledger.failing", severity: Grave, causes: []string{"ledger.superseded"}, known: grouped,
-		impact: onlyLocal, command: "rejoin",
-		step: "Have the disk checked or replaced, and tell the federation officers. Then stop the node and run serasi rejoin.",
+		impact: onlyLocal, command: "restore",
+		step: "Have the disk checked or replaced, and tell the federation officers. Then run serasi restore.",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Abstains == AbstainsDamagedAgain, "The ledger's files are damaged again",
 				"the node has already rejoined by itself within the last day")
@@ -62,7 +62,17 @@ var ledgerChecks = []check{
 		},
 	},
 	{
-		code: "node.returning", severity: Grave, after: 2 * time.Minute, causes: connectionFaults, known: grouped, call: true,
+		code: "node.alone", severity: Grave, known: grouped, command: "restore",
+		impact: "Restored cases stay on hold, and no balai can be invited.",
+		step:   "Found the ledger again, or bring an invitation if other balai have joined since the backup.",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Group.Abstains == AbstainsNew && len(f.Peers) == 0, "This node has no ledger, and knows no other member",
+				"it was restored from a backup of a balai that was alone")
+		},
+	},
+	{
+		code: "node.returning", severity: Grave, after: 2 * time.Minute, known: grouped, call: true,
+		causes: append([]string{"node.alone"}, connectionFaults...),
 		impact: onlyLocal, page: "/pantau", step: waitForVoters,
 		find: func(f Facts, _ *History) []finding {
 			isWaiting := f.Group.Abstains == AbstainsNew && f.Group.Leader == "" && f.Group.Halted == ""
@@ -73,4 +83,4 @@ var ledgerChecks = []check{
 }
 
 const waitForVoters = "Phone the silent balai and have their nodes started. " +
-	"Only if they are permanently lost, the federation officers use serasi recover."
+	"If their servers are lost for good, run serasi restore."

@@ -64,7 +64,7 @@ var workChecks = []check{
 		find: func(f Facts, _ *History) (out []finding) {
 			for _, p := range f.Peers {
 				age := f.Work.Messages[p.Code]
-				if age <= f.VoterSilence() {
+				if age <= f.SilenceLimit() {
 					continue
 				}
 				x := finding{about: p.Code, title: fmt.Sprintf("Messages for %s do not arrive", p.Code), evidence: fmt.Sprintf("the oldest message has waited for %s", span(age))}

@@ -104,6 +104,7 @@ type Following struct {
 	Event     uint64             `json:"event" doc:"Last event on disk here"`
 	Newest    uint64             `json:"newest" doc:"Last event that anybody says there is"`
 	Elections int                `json:"elections" doc:"Within the last hour"`
+	StaleKey  bool               `json:"staleKey,omitempty" doc:"The ledger here lists another signing key of this balai"`
 }
 
 // Spare is how many more voters may fall silent before nothing is decided.
@@ -116,6 +117,8 @@ type Backups struct {
 	Keyed  bool           `json:"keyed" doc:"the node knows the recovery key that opens them, so it makes one every day"`
 	Kept   []BackupOnDisk `json:"kept" doc:"in the node's own folder, the newest first"`
 	Return *Return        `json:"return,omitempty" doc:"how the node came back from a backup, or from a group that the federation was recovered without; the last time"`
+
+	SecondCopy *CopyState `json:"secondCopy,omitempty" doc:"absent if no second folder is set"`
 }
 
 // A Return is what a node found when it compared its cases with the ledger.
@@ -162,6 +165,9 @@ type Checkup struct {
 	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
 	Alerts    []AlertWay    `json:"alerts,omitempty" doc:"The ways of mail and calls that are set up"`
 
+	NoMajority string     `json:"noMajority,omitempty" doc:"While there is none: which voters are missing, whom to phone and what to do"`
+	SecondCopy *CopyState `json:"secondCopy,omitempty" doc:"Absent if no second folder is set"`
+
 	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"What must be proven before the balai relies on this node"`
 
 	RoundTrips map[casework.BalaiCode][]float64 `json:"roundTrips,omitempty" doc:"Seconds, one figure an hour for a day, oldest first; 0: not measured"`
@@ -169,7 +175,7 @@ type Checkup struct {
 
 // In returns c with its texts in l.
 func (c Checkup) In(l casework.Language) Checkup {
-	c.Title = l.Words(c.Title)
+	c.Title, c.NoMajority = l.Words(c.Title), l.Words(c.NoMajority)
 	c.Alone.Limit = l.Words(c.Alone.Limit)
 	c.WayIn = c.WayIn.in(l)
 	c.Balais = slices.Clone(c.Balais)

@@ -102,6 +102,7 @@ var faulty = map[string]func(*health.Facts){
 	"ledger.repaired":   func(f *health.Facts) { f.Group.Repaired = f.Now.Add(-time.Hour) },
 	"ledger.copied":     func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsCopied, "" },
 	"node.returning":    func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsNew, "" },
+	"node.alone":        func(f *health.Facts) { f.Group, f.Peers = &health.Group{Abstains: health.AbstainsNew}, nil },
 	"ledger.diverged":   func(f *health.Facts) { f.Group.Diverged = true },
 	"ledger.reverted":   func(f *health.Facts) { f.Peers[2].Forgot = true },
 	"peer.odd":          func(f *health.Facts) { f.Peers[2].Odd = true },
@@ -136,6 +137,10 @@ var faulty = map[string]func(*health.Facts){
 	"backup.old":        func(f *health.Facts) { f.Backup.Age = 30 * time.Hour },
 	"backup.failed":     func(f *health.Facts) { f.Backup.Failed = true },
 	"keeper.none":       func(f *health.Facts) { f.Backup.Keeping = keptBy() },
+	"keeper.island": func(f *health.Facts) {
+		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now})
+		f.Backup.Keeping.SameIsland = true
+	},
 	"keeper.behind": func(f *health.Facts) {
 		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now.Add(-time.Hour), LacksSince: f.Now.Add(-time.Hour)})
 	},
@@ -364,7 +369,7 @@ func TestElections(t *testing.T) {
 func TestPeersAndTheBudget(t *testing.T) {
 	f := well()
 	hush(&f, "GWA")
-	f.Peers[1].Ledger, f.Peers[1].Gossip = 20*time.Second, 30*time.Second
+	f.Peers[1].Unreached = 20 * time.Second
 	c := new(health.History).Examine(f)
 	for code, want := range map[casework.BalaiCode]health.Lamp{"MGL": health.Healthy, "BKS": health.Unsure, "GWA": health.CutOff} {
 		i := slices.IndexFunc(c.Balais, func(b health.Contact) bool { return b.Balai == code })

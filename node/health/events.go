@@ -66,6 +66,9 @@ type HealthEvent struct {
 
 	EndUnknown bool `json:"endUnknown,omitempty" doc:"It lasted at least until end, when this node lost sight of it"`
 
+	Balais string `json:"balais,omitempty" doc:"With group: the codes of this entry's balai, with commas, if there are several"`
+	Shared string `json:"shared,omitempty" doc:"What those have in common: an island, a relay or a time"`
+
 	Title  string `json:"title,omitempty" doc:"The kind in words"`
 	Reason string `json:"reason,omitempty" doc:"The cause in words"`
 }
@@ -155,6 +158,7 @@ func (e HealthEvent) In(l casework.Language) HealthEvent {
 		reason = fmt.Sprintf("these voters did not answer: %s", e.Detail)
 	}
 	e.Title, e.Reason = l.Words(title), l.Words(reason)
+	e.Shared = strings.Join(wordsIn(l, strings.Split(e.Shared, ", ")), ", ")
 	return e
 }
 
@@ -212,6 +216,7 @@ func validEvents(all []HealthEvent) (valid []HealthEvent) {
 		dated := printable(e.Start, e.End) && !e.Start.IsZero() && (e.End.IsZero() || !e.End.Before(e.Start))
 		if named && dated && eventTitles[e.Kind] != "" {
 			e.Detail, e.Title, e.Reason = plain(e.Detail), "", ""
+			e.Balais, e.Shared = "", ""
 			e.Start, e.End = stamp(e.Start), stamp(e.End)
 			valid = append(valid, e)
 		}
@@ -225,4 +230,6 @@ type EventQuery struct {
 	Balai  casework.BalaiCode // if set: only its events, and those of the whole federation
 	Cursor string
 	Limit  int // 0: all
+
+	Grouped bool // one entry for the events that several balai had together
 }

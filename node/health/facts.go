@@ -133,11 +133,11 @@ type Peer struct {
 	Leads     bool
 	Ledger    time.Duration // since it was heard by the replicated log; negative: never
 	Gossip    time.Duration // since it was heard by gossip; negative: never
-	Missed    time.Duration // how long the node that hears all voters has not heard it; 0: nobody misses it
+	Missed    time.Duration // how long the leader, or a voter without one, has not heard it; 0: nobody misses it
 	MissedBy  casework.BalaiCode
 	Alive     bool // gossip, perhaps of others, considers it alive
 	Odd       bool // its history differs from ours
-	IsEmpty   bool // it was restored and has no ledger yet, so it is not the voter that it was
+	Abstains  bool // it answers and gives no vote, for example because it was restored
 	Forgot    bool // it remembers more of us than we do
 	RoundTrip time.Duration
 	Clock     time.Duration // ahead of ours
@@ -182,6 +182,8 @@ type Group struct {
 	Foreign    bool // the ledger is not the one these cases come from
 	Keyless    bool // the ledger names another signing key of this balai, which is not here
 	Unanswered bool // the last command for the leader got no answer
+
+	ReplacesVoter bool // this instance is new, and the one before it still counts as a voter
 
 	Abstains Abstention
 	Repaired time.Time // when the node last rebuilt a damaged file of the ledger

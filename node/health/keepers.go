@@ -23,6 +23,8 @@ type Keepers struct {
 	Candidates []casework.BalaiCode `json:"candidates,omitempty" doc:"Members whose program can keep a copy"`
 	Kept       []KeptCopy           `json:"kept,omitempty"`
 	HandedOut  []HandedOut          `json:"handedOut,omitempty" doc:"In the whole federation, in the last seven days"`
+
+	SameIsland bool `json:"sameIsland,omitempty" doc:"No backup peer is on another island, although a member there could be one"`
 }
 
 // What can be wrong with a keeper.
@@ -63,6 +65,7 @@ type HandedOut struct {
 // KeepingFacts is what the checks know of keeping.
 type KeepingFacts struct {
 	Keyed, Failed  bool
+	SameIsland     bool          // see Keepers
 	Every, Running time.Duration // between batches; since the node started
 	Keepers        []Keeper
 	Keeps          []casework.BalaiCode          // the balai that this node backs up
@@ -97,6 +100,20 @@ var keepingChecks = []check{
 				return nil
 			}
 			return findingIf(k.settled() && len(k.Keepers) == 0, "No other balai keeps a copy of this one", "no other member runs a program that can")
+		},
+	},
+	{
+		code:     "keeper.island",
+		severity: Mild,
+		after:    10 * time.Minute,
+		known:    kept,
+		impact:   "One earthquake or flood could take this server together with its copies.",
+		step:     "Ask the head to choose a backup peer on another island, or to let the node choose.",
+		command:  "keeper list",
+		page:     "/titipan",
+		find: func(f Facts, _ *History) []finding {
+			k := f.Backup.Keeping
+			return findingIf(k.SameIsland && k.settled(), "No backup peer is on another island", "a member on another island could be one")
 		},
 	},
 	{
@@ -158,7 +175,7 @@ var keepingChecks = []check{
 		known:    kept,
 		impact:   "This node was restored to an older state and lacks the later work. That backup peer gets no new work.",
 		step:     newerKeeperStep,
-		command:  "restore --recovery FILE --invitation @FILE",
+		command:  "restore",
 		page:     "/titipan",
 		find: func(f Facts, _ *History) []finding {
 			keepers := f.Backup.Keeping.Keepers

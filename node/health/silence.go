@@ -14,27 +14,22 @@ import (
 // metrics and the count of reachable voters all ask here, so that they say the same
 // at the same time.
 
-// silence is how long a balai may say nothing before that means something. In the
-// wide profile a balai that does not vote speaks every few minutes only.
-func (f Facts) silence() time.Duration {
-	if f.Silence > 0 {
+// SilenceLimit is how long a member may say nothing once the leader misses it or gossip has given it up.
+// It is several heartbeats, so every node reports a server that is off within a minute, but not a short break.
+func (f Facts) SilenceLimit() time.Duration {
+	switch {
+	case f.Silence > 0:
 		return f.Silence
-	}
-	if f.Local {
+	case f.Local:
 		return 10 * time.Second
-	}
-	return 11 * time.Minute
-}
-
-// VoterSilence is the same for a voter, if somebody would hear it all the time or gossip
-// looked for it in vain. Every node reports a voter that is off within a minute, but not a
-// short break of its line: this is several heartbeats, and leaves the news time to spread.
-func (f Facts) VoterSilence() time.Duration {
-	if f.Silence > 0 || f.Local {
-		return f.silence()
 	}
 	return 35 * time.Second
 }
+
+// VoterSilence is SilenceLimit.
+//
+// Deprecated: voters and other members have one limit.
+func (f Facts) VoterSilence() time.Duration { return f.SilenceLimit() }
 
 // heard is how long ago p was last heard at first hand, and how; negative if
 // never.
@@ -60,21 +55,24 @@ func (p Peer) quiet(f Facts) time.Duration {
 	return math.MaxInt64
 }
 
-// off reports whether nobody reaches p: neither this node nor, as far as it knows,
-// another.
+// off reports whether nobody reaches p: neither this node nor, as far as it knows, another. Its own silence is
+// not enough, because in a large federation a member speaks to each other one only every few minutes.
 func (p Peer) off(f Facts) bool {
-	if p.Voter && (f.leads() || p.Missed > 0 || !p.Alive) && p.quiet(f) > f.VoterSilence() { // the leader hears all voters
-		return true
-	}
-	return !p.Alive && p.quiet(f) > f.silence()
+	return p.quiet(f) > f.SilenceLimit() && (p.isMissed(f) || !p.Alive)
 }
 
-// Silent reports whether p said nothing at first hand for longer than it may. In a large
-// federation some balai first contact this node minutes after its start; until then it
-// relies on what the others report.
+// isMissed reports whether the leader, which calls every member every few seconds, gets no answer from p.
+func (p Peer) isMissed(f Facts) bool {
+	if f.leads() && p.Astray(f) {
+		return p.Missed > 0 || p.Unreached > 0
+	}
+	return p.Missed > 0
+}
+
+// Silent reports whether p is off, or this node hears nobody at all. Somebody always speaks within seconds.
 func (p Peer) Silent(f Facts) bool {
-	age, _ := p.heard()
-	return p.off(f) || age > f.silence()
+	isHeard := func(other Peer) bool { return other.quiet(f) <= f.SilenceLimit() }
+	return p.off(f) || !isHeard(p) && !slices.ContainsFunc(f.Peers, isHeard)
 }
 
 func (f Facts) leads() bool { return f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" }
@@ -83,7 +81,7 @@ func (f Facts) leads() bool { return f.Group != nil && f.Group.Leader == f.Balai
 // leader can know, so all others go by its statement.
 func (p Peer) Astray(f Facts) bool {
 	if f.leads() {
-		return p.Straying > f.VoterSilence()
+		return p.Straying > f.SilenceLimit()
 	}
 	return f.foundAstray(p.Code)
 }
@@ -96,13 +94,13 @@ func (f Facts) foundAstray(code casework.BalaiCode) bool {
 }
 
 func astrayEvidence(f Facts) string {
-	return fmt.Sprintf("%s, which leads, has got nothing through to it for more than %s", f.Group.Leader, span(f.VoterSilence()))
+	return fmt.Sprintf("%s, which leads, has got nothing through to it for more than %s", f.Group.Leader, span(f.SilenceLimit()))
 }
 
 // Lately is how long a failed dial counts if no other follows it.
-func (f Facts) Lately() time.Duration { return f.VoterSilence() * 3 / 2 }
+func (f Facts) Lately() time.Duration { return f.SilenceLimit() * 3 / 2 }
 
-func (p Peer) unreached(f Facts) bool { return p.Unreached > f.VoterSilence() }
+func (p Peer) unreached(f Facts) bool { return p.Unreached > f.SilenceLimit() }
 
 // well reports whether p follows the ledger, can be reached and finds nothing grave with
 // itself. To have heard of it is not enough.
@@ -121,7 +119,7 @@ func (p Peer) evidence() string {
 	age, way := p.heard()
 	switch {
 	case p.Missed > 0 && (age < 0 || p.Missed < age):
-		return fmt.Sprintf("%s, which hears all voters, last heard it %s ago", p.MissedBy, span(p.Missed))
+		return fmt.Sprintf("%s, which calls all members, last heard it %s ago", p.MissedBy, span(p.Missed))
 	case age < 0:
 		return "never heard since this node started"
 	}
@@ -166,7 +164,7 @@ func contacts(f Facts) []Contact {
 	return out
 }
 
-// lastHeard is when p was last heard, by this node or by the node that hears all voters; zero
+// lastHeard is when p was last heard, by this node or by the leader; zero
 // if nobody knows.
 func (p Peer) lastHeard(f Facts) (t time.Time) {
 	if !p.Lost.IsZero() { // a node that has restarted since would name its own start

@@ -13,13 +13,20 @@ import (
 // the lamp, the checks and the count of voters alike; whoever only says little is not.
 func TestWhoIsOffIsToldInTime(t *testing.T) {
 	const never = -1
+	missedHere := func(p *health.Peer, s time.Duration) {
+		p.Ledger, p.Gossip = s, s
+		if s > 35*time.Second {
+			p.Missed, p.MissedBy = s, "SRK"
+		}
+	}
 	for name, tt := range map[string]struct {
 		leads  bool // the node that looks
 		change func(p *health.Peer, silent time.Duration)
 		voter  bool
 		within time.Duration // 0: it is never told, within an hour
 	}{
-		"a voter, as who leads hears": {true, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip = s, s }, true, time.Minute},
+		"a voter, as who leads hears":  {true, missedHere, true, time.Minute},
+		"no voter, as who leads hears": {true, missedHere, false, time.Minute},
 		"a voter, by the word of who leads": {false, func(p *health.Peer, s time.Duration) {
 			p.Ledger, p.Gossip = never, s+time.Minute // it had little to say to this node before
 			if s > 35*time.Second {
@@ -29,8 +36,9 @@ func TestWhoIsOffIsToldInTime(t *testing.T) {
 		"a voter, by gossip":       {false, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip, p.Alive = never, s, s < 55*time.Second }, true, time.Minute},
 		"a voter that others hear": {false, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip = never, min(s, 5*time.Minute) }, true, 0},
 		"a voter that is back":     {false, func(p *health.Peer, s time.Duration) { p.Gossip, p.Missed, p.MissedBy = time.Second, s, "MGL" }, true, 0},
-		"one without a vote":       {true, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip, p.Alive = s, s, s < time.Minute }, false, 12 * time.Minute},
-		"one that says little":     {false, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip = never, min(s, 10*time.Minute) }, false, 0},
+		"one without a vote": {true, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip, p.Alive = s, s, s < time.Minute },
+			false, time.Minute},
+		"one that says little": {false, func(p *health.Peer, s time.Duration) { p.Ledger, p.Gossip = never, min(s, 10*time.Minute) }, false, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var h health.History

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,6 +34,9 @@ type Statement struct {
 	Events   []HealthEvent `json:"events,omitempty" doc:"Its last outages and faults that have ended, the newest first"`
 
 	Admins []AdminMail `json:"admins,omitempty" hidden:"true"` // for its backup peers; no page or call shows them
+
+	// Missed are those of Astray that do not answer the leader at all, each with the time when it was last heard.
+	Missed map[casework.BalaiCode]time.Time `json:"missed,omitempty" hidden:"true"`
 
 	ScoresVoters bool `json:"scoresVoters,omitempty" hidden:"true"` // as leader it uses the score, and never reduces the voters
 }
@@ -86,12 +90,24 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 			}
 		}
 	}
+	s.addAstray(f)
+	return s
+}
+
+func (s *Statement) addAstray(f Facts) {
+	if !f.leads() {
+		return
+	}
+	s.Missed = map[casework.BalaiCode]time.Time{}
 	for _, p := range f.Peers {
-		if f.leads() && p.Astray(f) && len(s.Astray) < astrayMost {
-			s.Term, s.Astray = f.Group.Term, append(s.Astray, p.Code)
+		if !p.Astray(f) || len(s.Astray) == astrayMost {
+			continue
+		}
+		s.Term, s.Astray = f.Group.Term, append(s.Astray, p.Code)
+		if p.isMissed(f) {
+			s.Missed[p.Code] = stamp(p.goneSince(f))
 		}
 	}
-	return s
 }
 
 // foundByAll are the checks that every node makes of the same thing. If each stated it, one fault would be 41 statements.
@@ -116,6 +132,9 @@ func ReadStatement(body []byte) (Statement, error) {
 			good = good && checkCode.MatchString(x.Code) && (x.About == "" || casework.IsBalai(x.About)) && printable(x.Since)
 		}
 	}
+	maps.DeleteFunc(s.Missed, func(code casework.BalaiCode, at time.Time) bool {
+		return !slices.Contains(s.Astray, code) || !printable(at)
+	})
 	s.Admins = s.Admins[:min(len(s.Admins), MaxAdminMails)]
 	s.Events = validEvents(s.Events[:min(len(s.Events), maxStatedEvents)])
 	good = good && (s.Shutdown == nil || s.Shutdown.Successor == "" || casework.IsBalai(s.Shutdown.Successor))

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -62,7 +63,9 @@ func (s Statement) worse(last Statement) bool {
 		return slices.ContainsFunc(now, func(x StatedFinding) bool { return !slices.ContainsFunc(before, x.same) })
 	}
 	// Who is astray is about others, which must not stay so for this node's sake.
-	return added(s.Grave, last.Grave) || added(s.Mild, slices.Concat(last.Mild, last.Grave)) || s.Term != last.Term || !slices.Equal(s.Astray, last.Astray)
+	sameMissed := maps.EqualFunc(s.Missed, last.Missed, func(time.Time, time.Time) bool { return true })
+	sameOthers := s.Term == last.Term && slices.Equal(s.Astray, last.Astray) && sameMissed
+	return added(s.Grave, last.Grave) || added(s.Mild, slices.Concat(last.Mild, last.Grave)) || !sameOthers
 }
 
 // like reports whether v differs so little from the figures w before it that it can wait for the next statement.

@@ -34,6 +34,7 @@ type Watch struct {
 	Title      string             `json:"title" doc:"The state in one sentence"`
 	CutOff     bool               `json:"cutOff,omitempty" doc:"This node hears nobody, so it cannot tell how the others are"`
 	Federation []Ailment          `json:"federation,omitempty" doc:"What is wrong with all together, and with no single balai"`
+	Incidents  []HealthIncident   `json:"incidents,omitempty" doc:"The faults of all balai, one entry for each cause, the worst first"`
 	Balais     []Watched          `json:"balais" doc:"All active members and this balai, the worst first"`
 	Late       []LateHandoffs     `json:"late" doc:"By the ledger, the oldest first"`
 	Group      *Following         `json:"group,omitempty" doc:"The ledger as this node sees it; absent before admission"`
@@ -48,6 +49,7 @@ type Watch struct {
 type Watched struct {
 	Balai casework.BalaiCode `json:"balai"`
 	Nameplate
+	Island    string    `json:"island,omitempty" doc:"Or group of islands, by its region in the directory"`
 	Condition Condition `json:"condition" enum:"critical,warning,unknown,unstated,off,well"`
 	Ailments  []Ailment `json:"ailments" doc:"The worst first. Of a balai that is not heard, only that"`
 	Days      string    `json:"days" doc:"The last 90 at their worst, a letter each: - not known, . well, m something to mend, G gravely ill"`
@@ -108,7 +110,7 @@ const (
 // deaf reports whether this node hears nobody, although somebody always speaks within seconds. It is true long before
 // all are silent, and so before any is taken for off because of this node's own line.
 func deaf(f Facts) bool {
-	return len(f.Peers) > 1 && sinceLastContact(f) > f.VoterSilence() && !deserted(f) && f.expectedPeers() > 1
+	return len(f.Peers) > 1 && sinceLastContact(f) > f.SilenceLimit() && !deserted(f) && f.expectedPeers() > 1
 }
 
 // judge finds the condition of every balai. For a while after this node was deaf, silence says nothing of others.
@@ -139,6 +141,9 @@ func judge(f Facts, c Checkup, listened bool) Watch {
 	for _, p := range f.Peers {
 		w.Balais = append(w.Balais, watchPeer(f, c, p, listened))
 	}
+	for i, b := range w.Balais {
+		w.Balais[i].Island = f.islandOf(b.Balai)
+	}
 	return w
 }
 
@@ -158,14 +163,14 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 		b.Silent, b.Condition = true, Off
 		b.absence = p.excusedEvent(f, *b.Planned)
 		return b
-	case p.Silent(f) && listened:
+	case p.Silent(f) && (listened || p.isMissed(f) && !deaf(f)):
 		outage := p.outageEvent(f)
 		b.Silent, b.Cause, b.absence = true, outage.Cause, p.missedHours(f, *outage)
 		b.silentSince = outage.Start
 		b.ails(f, "peer.silent", Grave, "Its node does not answer", b.Heard, p.evidence())
 		b.Condition = Ill
 		return b
-	case p.Silent(f) || deaf(f) || !p.Alive && p.quiet(f) > min(f.VoterSilence(), f.Up)/2:
+	case deaf(f), p.mayBeGone(f) && !p.Astray(f):
 		b.Silent, b.Condition = true, Unheard
 		return b
 	}
@@ -187,6 +192,11 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 	return b.concluded(f)
 }
 
+// mayBeGone is also true in the seconds in which gossip has given p up, and its silence is still short.
+func (p Peer) mayBeGone(f Facts) bool {
+	return p.Silent(f) || !p.Alive && p.quiet(f) > min(f.SilenceLimit(), f.Up)/2
+}
+
 // seenOfOthers are the checks of this node that say something of another balai which that one cannot state itself.
 var seenOfOthers = map[string]Severity{
 	"peer.odd": Grave, "peer.unwell": Grave, "peer.unreached": Mild, "peer.older": Mild, "group.unanswered": Mild,
@@ -196,7 +206,10 @@ var seenOfOthers = map[string]Severity{
 // takeStated adds what b finds wrong with itself. What this node finds of the federation too is not the fault of b.
 func (b *Watched) takeStated(f Facts, c Checkup, severity Severity, found []StatedFinding) {
 	for _, x := range found {
-		if x.About == "" && !f.isPlanned(subject{code: x.Code}) && !(slices.Contains(ofTheFederation, x.Code) && c.Has(x.Code)) {
+		isFoundHere := slices.Contains(ofTheFederation, x.Code) && c.Has(x.Code)
+		isElection := x.Code == "group.leaderless" && !b.Astray // it is over, or it is the same here
+		isOwn := x.About == "" && !isFoundHere && !isElection
+		if isOwn && !f.isPlanned(subject{code: x.Code}) {
 			b.ails(f, x.Code, severity, x.Title, x.Since, fmt.Sprintf("its own check %s, signed by its node", x.Code))
 			b.Ailments[len(b.Ailments)-1].By = b.Balai
 		}
@@ -289,15 +302,41 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 		}
 	}
 	slices.SortFunc(w.Balais, func(a, b Watched) int {
-		return cmp.Or(slices.Index(conditions, a.Condition)-slices.Index(conditions, b.Condition), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
+		return cmp.Or(a.rank()-b.rank(), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
 	})
+	w.Incidents = incidentsOf(w.Balais)
 	w.Title = w.sentence()
 	w.Pauses = plannedPauses(w.Balais, stamp(w.At))
 	w.KeepOn = keepOn(w.Balais)
 	return w
 }
 
+// IsDown reports whether the server does not answer, and no plan explains that.
+func (b Watched) IsDown() bool { return b.Silent && b.Condition == Ill }
+
+func (b Watched) rank() int {
+	if b.IsDown() {
+		return -1
+	}
+	return slices.Index(conditions, b.Condition)
+}
+
+// sentence never counts fewer servers than are down.
 func (w Watch) sentence() string {
+	down := slices.DeleteFunc(w.Those(Ill), func(b Watched) bool { return !b.IsDown() })
+	others := len(w.Those(Ill)) - len(down)
+	switch {
+	case w.CutOff || len(down) <= 2:
+		return w.worstFault()
+	case len(w.Federation) > 0 && w.Federation[0].Severity == Grave:
+		return fmt.Sprintf("%s, and %d servers do not answer", w.Federation[0].Title, len(down))
+	case others > 0:
+		return fmt.Sprintf("%s; and %d more", outageTitle(down), others)
+	}
+	return outageTitle(down)
+}
+
+func (w Watch) worstFault() string {
 	ill, ailing := w.Those(Ill), w.Those(Ailing)
 	unready := slices.DeleteFunc(w.Those(Well), func(b Watched) bool { return !b.IsUnready() })
 	switch {
@@ -341,9 +380,12 @@ func (w Watch) In(l casework.Language) Watch {
 		return all
 	}
 	w.Title, w.Federation, w.Balais = l.Words(w.Title), said(w.Federation), slices.Clone(w.Balais)
-	w.Readiness = readinessIn(l, w.Readiness)
+	w.Readiness, w.Incidents = readinessIn(l, w.Readiness), slices.Clone(w.Incidents)
 	for i, b := range w.Balais {
-		w.Balais[i].Ailments = said(b.Ailments)
+		w.Balais[i].Ailments, w.Balais[i].Island = said(b.Ailments), l.Words(b.Island)
+	}
+	for i, x := range w.Incidents {
+		w.Incidents[i].Title, w.Incidents[i].Step, w.Incidents[i].Shared = l.Words(x.Title), l.Words(x.Step), wordsIn(l, x.Shared)
 	}
 	return w
 }
@@ -354,12 +396,13 @@ func (w Watch) Report(zone *time.Location) string {
 	for _, a := range w.Federation {
 		lines = append(lines, "", a.Title, "→ "+a.Step)
 	}
-	for _, b := range w.Those(Ill, Ailing) {
-		lines = append(lines, "", strings.TrimSpace(fmt.Sprintf("%s (%s) %s", b.Name, b.Balai, b.Phone)))
-		for _, a := range b.Ailments {
-			lines = append(lines, "- "+a.Title)
+	for _, x := range w.Incidents {
+		lines = append(lines, "", x.Heading())
+		for _, code := range x.Balais {
+			b, _ := w.Of(code)
+			lines = append(lines, strings.TrimSpace(fmt.Sprintf("- %s (%s) %s", b.Name, b.Balai, b.Phone)))
 		}
-		lines = append(lines, "→ "+b.Ailments[0].Step)
+		lines = append(lines, "→ "+x.Step)
 	}
 	return strings.Join(lines, "\n")
 }

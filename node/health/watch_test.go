@@ -65,11 +65,13 @@ func TestTheConditionOfABalai(t *testing.T) {
 		is    health.Condition
 		title string
 	}{
-		"well":            {nil, health.Well, "All 6 balai are well"},
-		"says it is ill":  {diskOfLMP, health.Ill, "LMP needs help now"},
-		"silent":          {func(f *health.Facts) { hush(f, "LMP") }, health.Ill, "LMP needs help now"},
-		"two are silent":  {func(f *health.Facts) { hush(f, "LMP", "BKS") }, health.Ill, "BKS and LMP need help now"},
-		"just gone":       {func(f *health.Facts) { f.Peers[4].Alive, f.Peers[4].Ledger, f.Peers[4].Gossip = false, -1, time.Minute }, health.Unheard, "No fault is known, but not every balai says how it is"},
+		"well":           {nil, health.Well, "All 6 balai are well"},
+		"says it is ill": {diskOfLMP, health.Ill, "LMP needs help now"},
+		"silent":         {func(f *health.Facts) { hush(f, "LMP") }, health.Ill, "LMP needs help now"},
+		"two are silent": {func(f *health.Facts) { hush(f, "LMP", "BKS") }, health.Ill, "BKS and LMP need help now"},
+		"just gone": {func(f *health.Facts) {
+			f.Peers[4].Alive, f.Peers[4].Ledger, f.Peers[4].Gossip = false, -1, time.Minute
+		}, health.Ill, "LMP needs help now"},
 		"an older one":    {func(f *health.Facts) { f.Peers[4].Said = nil }, health.Unstated, "No fault is known, but not every balai says how it is"},
 		"never backed up": {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }, health.Ailing, "LMP has something to fix"},
 		"keeps no cases":  {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup = nil }, health.Well, "All 6 balai are well"},

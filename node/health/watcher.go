@@ -78,14 +78,17 @@ func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
 	}
 }
 
+// limitsToFindAll is how long gossip may take to find every member again, in units of Facts.SilenceLimit.
+const limitsToFindAll = 12
+
 // Look takes in one checkup. trusted says that the ledger bears the clock of this node out.
 func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 	step := min(casework.Since(f.Now, cmp.Or(w.last.At, f.Now)), longestStep)
 	if w.listened += step; deaf(f) {
 		w.listened, w.wasDeaf = 0, true
 	}
-	// After a cut the others come back one by one, each within the time for which it may be silent.
-	w.last = judge(f, c, !w.wasDeaf || w.listened > f.silence())
+	// After this node's own cut, gossip finds the others again one by one. Meanwhile only the leader's word counts.
+	w.last = judge(f, c, !w.wasDeaf || w.listened > limitsToFindAll*f.SilenceLimit())
 	var skew time.Duration
 	if k := f.Clock; k != nil && k.Known && k.Ahead.Abs() > clockTolerance {
 		skew, trusted = k.Ahead, false

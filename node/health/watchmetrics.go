@@ -2,6 +2,7 @@ package health
 
 import (
 	"math"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -34,7 +35,27 @@ var (
 
 var votersOff = prometheus.NewDesc("serasi_raft_voters_off", "Voters that are off as their balai have declared.", nil, nil)
 
+var incidentMember = prometheus.NewDesc("serasi_incident_member",
+	"1 for each balai (member) of each cause. The label balai is its code, or several; 0, without labels, if there is no fault.",
+	[]string{"balai", "member", "code", "severity", "shared"}, nil)
+
+func collectIncidents(all []HealthIncident, gauge func(*prometheus.Desc, float64, ...string)) {
+	if len(all) == 0 {
+		gauge(incidentMember, 0, "", "", "", "", "")
+	}
+	for _, x := range all {
+		who := "several"
+		if len(x.Balais) == 1 {
+			who = string(x.Balais[0])
+		}
+		for _, member := range x.Balais {
+			gauge(incidentMember, 1, who, string(member), x.Code, string(x.Severity), strings.Join(x.Shared, ", "))
+		}
+	}
+}
+
 func collectWatch(w Watch, gauge func(*prometheus.Desc, float64, ...string)) {
+	collectIncidents(w.Incidents, gauge)
 	gauge(votersOff, float64(len(Watch{Balais: w.Those(Off)}.Voters())))
 	for _, b := range w.Balais {
 		code, fetched := string(b.Balai), ""

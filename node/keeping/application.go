@@ -186,6 +186,7 @@ func (a *application) admit(ctx context.Context, line *member.Caller, r Restorin
 			r.Waiting(made.Fingerprint)
 		}
 	}
+	line.Hindered = r.Hindered
 	if err := a.AwaitApproval(ctx, line); err != nil {
 		return err
 	}

@@ -48,6 +48,7 @@ type statement struct {
 	Keeps  []casework.BalaiCode `json:"keeps,omitempty"`
 	Full   bool                 `json:"full,omitempty"`
 	Handed []handed             `json:"handed,omitempty"`
+	Mails  bool                 `json:"mails,omitempty"` // it can write to the admin of a server that is down
 
 	Gigabytes   map[casework.BalaiCode]uint32 `json:"gigabytes,omitempty"` // that each balai has here
 	QuotaLeftMB map[casework.BalaiCode]uint32 `json:"quotaLeftMB,omitempty"`
@@ -85,7 +86,7 @@ func (s *Service) state() {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
 	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately(), Gigabytes: s.gigabytesKept()}
-	said.QuotaLeftMB = s.quotasLeft()
+	said.QuotaLeftMB, said.Mails = s.quotasLeft(), s.folder.Config.Alerts.Relay != ""
 	for _, w := range s.allWards() {
 		if !w.released() {
 			said.Keeps = append(said.Keeps, w.code)
@@ -157,7 +158,7 @@ func flag(set bool) byte {
 	return 0
 }
 
-// settle returns the keepers: those that the head chose, those in force, and others until there are two.
+// settle returns the keepers: those that the head chose, one on another island, those in force, and others until there are two.
 func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
@@ -165,18 +166,19 @@ func (s *Service) settle(ctx context.Context) ([]casework.BalaiCode, error) {
 	if err := s.folder.Setting(settingsRow, &c); err != nil {
 		return nil, err
 	}
-	members := s.federation.Incarnations()
 	var well, ill []casework.BalaiCode
-	for _, code := range slices.Concat(c.InForce, s.candidates()) {
+	place := placeOf(s)
+	for _, code := range place.inGoodStanding(slices.Concat(c.InForce, s.candidates())) {
 		if s.hasLongTrouble(code) {
 			ill = append(ill, code)
 		} else {
 			well = append(well, code)
 		}
 	}
+	chosen := place.inGoodStanding(c.Chosen)
 	var keepers []casework.BalaiCode
-	for _, code := range slices.Concat(c.Chosen, s.preferAlwaysOn(well, c.InForce), ill) {
-		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) && (members == nil || members[code] != "") && !s.federation.IsSuspended(code) {
+	for _, code := range slices.Concat(chosen, place.farPeer(chosen, well, c.InForce), s.preferAlwaysOn(well, c.InForce), ill) {
+		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) {
 			keepers = append(keepers, code)
 		}
 	}
@@ -296,6 +298,7 @@ func (s *Service) view() health.Keepers {
 	v := health.Keepers{
 		KeeperChoice: health.KeeperChoice{Chosen: c.Chosen, LimitGB: int(c.limit() / 1e9), BudgetMB: int(c.budget() / 1e6)},
 		Keyed:        recovery != "", Keepers: s.keepers(c), Candidates: slices.Sorted(slices.Values(s.candidates())), HandedOut: s.handedOut(),
+		SameIsland: placeOf(s).lacksFarPeer(c.InForce),
 	}
 	for _, w := range s.allWards() {
 		var h holding
@@ -343,7 +346,8 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 		return
 	}
 	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
-	b.Keeping.Keepers = s.keepers(s.settings())
+	choice := s.settings()
+	b.Keeping.Keepers, b.Keeping.SameIsland = s.keepers(choice), placeOf(s).lacksFarPeer(choice.InForce)
 	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.Keepers)
 	for _, w := range s.allWards() {
 		if !w.released() {

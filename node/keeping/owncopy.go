@@ -100,3 +100,16 @@ func AskPeers(ctx context.Context, f *folder.Folder) (answer PeerAnswer, err err
 	}
 	return answer, f.SaveSetting(ctx, takeoverRow, taken) // it is the same incarnation
 }
+
+// BeyondFile asks how far the backup peers are beyond a restored file, and stores nothing. If one of those that
+// the file names is silent, it may have more.
+func BeyondFile(ctx context.Context, line *member.Caller, f *folder.Folder) (newer time.Time, anySilent bool, err error) {
+	var was chain
+	var peers settings
+	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(settingsRow, &peers)); err != nil {
+		return newer, false, err
+	}
+	holdings := survey(ctx, line, line.Members)
+	anySilent = slices.ContainsFunc(peers.InForce, func(code casework.BalaiCode) bool { return holdings[code] == nil })
+	return newerThan(was, holdings, f), anySilent, nil
+}

@@ -35,9 +35,11 @@ type Restoring struct {
 	FileOnly   bool      // take the file although an invitation would get more
 	UndoNoes   bool      // FileOnly, and no erasure, withdrawal or end of access since is ever repeated: a thief had the node
 	From       string    // the keeper whose copy is to count, if one is silent or the two differ
+	AskKeepers bool      // with an invitation: wait for the officers and look, even if the file knows no keeper
 
 	Waiting  func(fingerprint string) // told once the request is filed; may be nil
 	Fetching func()                   // told once the officers have approved; may be nil
+	Hindered func(error)              // told when the officers cannot approve for lack of a majority; may be nil
 	// StandingIn is told who has dialled this machine, while it waits for members that it cannot dial; may be nil.
 	StandingIn func(member.StandInState)
 
@@ -52,6 +54,7 @@ type Restored struct {
 	Sources []Source  // empty if it came from the file
 	Lacking int       // documents that had not reached a keeper, or that the file lacks
 	Newer   time.Time // how far the keepers are, if the node came from a file that is older
+	Members int       // the other members that it knows
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
 
 	// Lacks says which rows the node had lost when the file was made. The restored node lacks them too.
@@ -117,12 +120,12 @@ func fromFile(ctx context.Context, cfg folder.Config, r Restoring, a *applicatio
 	case err != nil:
 	case a == nil:
 		out.Made, err = member.ComeBack(ctx, f)
-	case a.ID.Admitted || a.StandsIn() || !r.FileOnly && (mayBeMore || a.Filed):
+	case a.ID.Admitted || a.StandsIn() || !r.FileOnly && (mayBeMore || a.Filed || r.AskKeepers):
 		if err = noteNewer(filepath.Join(cfg.Dir, FetchedFolder), out.Newer); err == nil {
 			return fromKeepers(ctx, cfg, r, a, f)
 		}
 	default:
-		out.KeysRefused, out.KeysUnconfirmed = false, false
+		out.KeysRefused, out.KeysUnconfirmed, out.Members = false, false, max(1, out.Members) // it knows the inviter
 		out.Made, err = a.comeBackPending(ctx, f, r)
 	}
 	return out, errors.Join(err, f.Close())
@@ -137,6 +140,7 @@ func (out *Restored) examineFile(ctx context.Context, f *folder.Folder, undoNoes
 		return false, err
 	}
 	out.Until, out.Lacking, out.Lacks = restored.Backup, f.MissingDocuments, f.DB.Damage()
+	out.Members = len(slices.DeleteFunc(slices.Clone(f.ID.Introduced), func(p folder.Peer) bool { return p.Code == string(f.ID.Code) }))
 	if undoNoes {
 		return false, f.SaveSetting(ctx, saltRow, rand.Text())
 	}
@@ -165,14 +169,20 @@ func (out *Restored) askWithFile(ctx context.Context, f *folder.Folder, was chai
 func (out *Restored) compareWith(
 	ctx context.Context, line Line, holdings map[casework.BalaiCode]*holding, f *folder.Folder, was chain,
 ) (err error) {
+	out.Newer = newerThan(was, holdings, f)
+	out.Heard, err = hearKeepers(ctx, line, holdings, append(vouched(holdings, ""), f.ID.PublicKey()), f)
+	return err
+}
+
+// newerThan returns how far the keepers are beyond the chain of a restored folder, or zero.
+func newerThan(was chain, holdings map[casework.BalaiCode]*holding, f *folder.Folder) (newer time.Time) {
 	keys := append(vouched(holdings, ""), f.ID.PublicKey())
 	for _, h := range holdings {
-		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(out.Newer) {
-			out.Newer = l.made()
+		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(newer) {
+			newer = l.made()
 		}
 	}
-	out.Heard, err = hearKeepers(ctx, line, holdings, keys, f)
-	return err
+	return newer
 }
 
 // hearKeepers stores in a restored folder the noes that it lacks. The node asks a keeper again that fails now.
@@ -260,6 +270,7 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, a *applica
 	if out.Settings, err = node.SavedSettings(); err != nil {
 		return out, err
 	}
+	out.Members = len(line.Members)
 	out.Made, err = a.ComeBack(ctx, node)
 	return out, err
 }

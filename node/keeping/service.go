@@ -7,7 +7,8 @@
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
 //	repair.go  a damaged document comes back; owncopy.go gives the rows for a damaged database
-//	choice.go  who keeps this balai, and what people see of it; lag.go says how far each is behind
+//	choice.go  who keeps this balai, and what people see of it; place.go puts one on another island;
+//	           lag.go says how far each is behind
 //	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
 package keeping
 

@@ -48,6 +48,7 @@ type world struct {
 	said     map[casework.BalaiCode][]byte
 	standing map[casework.BalaiCode]ledger.Standing
 	partTime casework.BalaiCode
+	islands  map[casework.BalaiCode]string
 	silent   map[casework.BalaiCode]bool
 	repeated []revocation.Effect
 	admitted uint64                     // of MGL
@@ -179,7 +180,9 @@ func (b *balai) IsExcluded() bool                         { return b.stands(b.co
 func (*world) LedgerBearsClockOut() bool                  { return true }
 
 func (w *world) Presence(code casework.BalaiCode) (p health.Presence) {
-	w.change(func() { p = health.Presence{PartTime: w.partTime == code, Alive: !w.silent[code]} })
+	w.change(func() {
+		p = health.Presence{PartTime: w.partTime == code, Alive: !w.silent[code], Island: w.islands[code]}
+	})
 	return p
 }
 

@@ -41,9 +41,9 @@ func (m *Member) Invite(
 	if standIn == nil && c.address.stranded() {
 		return membership.Invitation{}, casework.Unavailable.Because("nobody can dial this node and no balai relays for it, so a newcomer would not reach it: invite at another balai")
 	}
-	noMajority := c.checkMajorityWithout(code)
-	if noMajority != nil && (standIn != nil || c.ledger.Status().Leader == "") {
-		return membership.Invitation{}, noMajority
+	isNeeded := c.checkMajorityWithout(code)
+	if isNeeded != nil && (standIn != nil || c.ledger.Status().Leader == "") {
+		return membership.Invitation{}, isNeeded
 	}
 	dialledAt := c.port.Advertised()
 	if c.closed() {
@@ -84,7 +84,7 @@ func (m *Member) Invite(
 		err = c.announce(ctx, ledger.NodeID(code), ledger.Invite, body)
 	}
 	if err != nil {
-		return membership.Invitation{}, errors.Join(noMajority, err)
+		return membership.Invitation{}, errors.Join(isNeeded, err)
 	}
 	return membership.Invitation{Code: code, Text: text, Expires: expires, Needs: needs}, nil
 }
@@ -154,6 +154,7 @@ type joinService struct {
 	clock   func() time.Time
 
 	proposeDeferred func(context.Context, rpc.JoinRequest) error
+	missing         func() noMajority // may be nil
 }
 
 // Join files a request in the ledger, which judges it. The newcomer gets the same
@@ -207,7 +208,13 @@ func (s joinService) Progress(_ context.Context, r rpc.JoinRequest) (rpc.JoinRep
 		return rpc.JoinReply{}, err
 	}
 	reply, _, err := s.standing(ledger.NodeID(r.Code), found)
-	return reply, err
+	if err != nil || reply.State != rpc.JoinWaiting || s.missing == nil {
+		return reply, err
+	}
+	if s.missing() != "" { // then it is not the officers for whom the newcomer waits
+		return rpc.JoinReply{}, rpc.Unavailable.Because("not ready")
+	}
+	return reply, nil
 }
 
 // invited says whether a newcomer holds an invitation that is still good, or has used one; and
@@ -273,15 +280,17 @@ func (m *Member) AwaitAdmission(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	reply := m.awaitOfficers(ctx, rpc.Newcomer{Self: self, Invitation: inv, Proxy: m.cfg.Proxy(), Network: m.cfg.Network()})
+	reply := m.awaitOfficers(ctx, rpc.Newcomer{Self: self, Invitation: inv, Proxy: m.cfg.Proxy(), Network: m.cfg.Network()}, nil)
 	if reply.State != rpc.JoinAdmitted {
 		return nil
 	}
 	return m.admitted(ctx, reply)
 }
 
-// awaitOfficers returns the reply that admits this node, or an empty one when ctx ends.
-func (l *local) awaitOfficers(ctx context.Context, newcomer rpc.Newcomer) rpc.JoinReply {
+// awaitOfficers returns the reply that admits this node, or an empty one when ctx ends. hindered, unless it is nil,
+// is told when the officers cannot approve for lack of a majority.
+func (l *local) awaitOfficers(ctx context.Context, newcomer rpc.Newcomer, hindered func(error)) rpc.JoinReply {
+	var told noMajority
 	for {
 		reply, err := newcomer.Progress(ctx)
 		switch {
@@ -290,6 +299,12 @@ func (l *local) awaitOfficers(ctx context.Context, newcomer rpc.Newcomer) rpc.Jo
 		case err == nil && reply.State == rpc.JoinAdmitted:
 			return reply
 		}
+		missing := missingAtInviter(err)
+		isNews := missing != "" && missing != told
+		if isNews && hindered != nil {
+			hindered(missing.refusal())
+		}
+		told = missing
 		if !loop.Pause(ctx, l.retryInterval(), nil) {
 			return rpc.JoinReply{}
 		}

@@ -132,7 +132,7 @@ func (a *Applicant) AwaitApproval(ctx context.Context, c *Caller) error {
 		reply, _ = newcomer.Progress(ctx)
 	} else {
 		l := local{cfg: c.cfg, log: folder.Unopened(c.cfg).Log}
-		reply = l.awaitOfficers(ctx, newcomer)
+		reply = l.awaitOfficers(ctx, newcomer, c.Hindered)
 	}
 	if reply.State != rpc.JoinAdmitted {
 		return ctx.Err()

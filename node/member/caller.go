@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
+	"time"
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
@@ -15,6 +17,8 @@ import (
 // A Caller connects a machine that is being restored to the members.
 type Caller struct {
 	Members []casework.BalaiCode
+	// Hindered, if set, is told when the officers cannot approve for lack of a majority.
+	Hindered func(error)
 
 	cfg    folder.Config
 	port   *link.Port
@@ -104,6 +108,22 @@ func (anyCarrier) Missed(string)           {}
 func (c *Caller) AskKeeper(ctx context.Context, keeper casework.BalaiCode, request []byte) ([]byte, error) {
 	answer, err := c.client.AskKeeper(ctx, string(keeper), request)
 	return answer, fromPeer(err)
+}
+
+// Ping asks all members at once how far their ledger goes.
+func (c *Caller) Ping(ctx context.Context) []Survivor {
+	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
+	defer cancel()
+	all := make([]Survivor, len(c.Members))
+	var asking sync.WaitGroup
+	for i, code := range c.Members {
+		asking.Go(func() {
+			at, err := c.client.Ping(ctx, string(code))
+			all[i] = Survivor{Code: string(code), Answers: err == nil, Event: at.Event}
+		})
+	}
+	asking.Wait()
+	return all
 }
 
 // Refused reports whether a member ended the last connection because it does not accept the caller's key.

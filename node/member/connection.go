@@ -42,6 +42,7 @@ type Connection struct {
 	address   addressState
 	way       wayState
 	voting    votingView
+	rollCall  rollCall
 	health    atomic.Pointer[map[string]heardHealth] // by code
 	versions  sync.Map                               // code -> version of its program, as it last said
 	asked     sync.Map                               // code -> when refreshVersions last asked it
@@ -207,13 +208,14 @@ func (c *Connection) serve() (err error) {
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
-	gate := joinService{c.ledger, c.propose, c.clock, c.proposeDeferred}
+	gate := joinService{c.ledger, c.propose, c.clock, c.proposeDeferred, func() noMajority { return missingVoters(c) }}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
-		Port:    c.port,
-		Gate:    gate,
-		Invited: gate.invited,
-		Now:     c.clock,
-		Log:     c.log,
+		Port:      c.port,
+		Gate:      gate,
+		Invited:   gate.invited,
+		Hindrance: func(r rpc.JoinRequest) string { return hindranceFor(c, gate, r) },
+		Now:       c.clock,
+		Log:       c.log,
 	})
 	if err != nil {
 		return fmt.Errorf("serve newcomers: %w", err)

@@ -2,6 +2,7 @@ package member
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -42,14 +43,20 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	if st.Commit > st.Applied {
 		g.Lag = st.Commit - st.Applied
 	}
-	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, time.Since(c.since), c.address.facts(c.port.Advertised())
+	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, max(time.Since(c.since), 1), c.address.facts(c.port.Advertised())
 	c.addCarrying(f.Address)
 	said := c.healthOfOthers()
+	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
+	if self, _ := c.port.Registry().Find(string(c.id.Code)); isNew {
+		g.ReplacesVoter = self.Voter
+	}
+	reporter, report := leadersReport(said, st, f.Now)
 	raft := map[ledger.NodeID]replication.Peer{}
 	for _, p := range st.Peers {
 		raft[p.Code] = p
 	}
 	for _, p := range c.peers() {
+		isEmpty := p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0
 		x := health.Peer{
 			Code:      casework.BalaiCode(p.ID),
 			Ledger:    -1,
@@ -60,7 +67,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Clock:     p.Clock,
 			Event:     p.Position.Event,
 			Degraded:  p.Position.Flags&federation.Degraded != 0,
-			IsEmpty:   p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0,
+			Abstains:  isEmpty || c.rollCall.abstains(p.ID),
 			Address:   p.Addr,
 			Odd:       slices.Contains(st.Odd, p.ID),
 			Forgot:    slices.Contains(st.Regress, p.ID),
@@ -82,8 +89,18 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		x.Incarnation = p.Incarnation
 		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)
+		if heard, isMissed := report.Missed[x.Code]; isMissed && x.Missed == 0 {
+			x.MissedBy, x.Missed = reporter, casework.Since(report.At, heard)+max(time.Second, casework.Since(f.Now, report.At))
+		}
 		if r, in := raft[ledger.NodeID(p.ID)]; in {
 			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
+		}
+		if isNew {
+			introduced, _ := c.port.Registry().Find(p.ID)
+			x.Voter = introduced.Voter
+		}
+		if x.Missed == 0 && c.rollCall.misses(p.ID) {
+			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, f.Up)
 		}
 		if x.Leads && st.LastContact >= 0 {
 			x.Ledger = st.LastContact
@@ -125,10 +142,12 @@ func (c *Connection) hasStaleKey() (stale bool) {
 func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 	if st.RaftVoter {
 		f.Group.Voters, f.Group.Reachable = 1, 1
+	} else if f.Group.ReplacesVoter {
+		f.Group.Voters = 1
 	}
 	for i := range f.Peers {
 		p := &f.Peers[i]
-		cannotElect := p.IsEmpty && st.Leader == ""
+		cannotElect := p.Abstains && st.Leader == ""
 		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
 		if p.MayBeCalled(*f) {
 			p.Phone = c.rooms.Directory.Phone(p.Code)
@@ -154,4 +173,22 @@ func missedBy(p federation.Peer, st replication.Status) (by casework.BalaiCode, 
 		}
 	}
 	return by, silent
+}
+
+// leadersReport returns the statement that names the members whom the leader misses. That of a former leader counts
+// for two minutes more, until its successor or the gossip has noticed the same.
+func leadersReport(said map[string]heardHealth, st replication.Status, now time.Time) (by casework.BalaiCode, report health.Statement) {
+	for code, s := range said {
+		if s.Statement == nil || s.Term <= report.Term || s.Term > st.Term {
+			continue
+		}
+		leads := code == string(st.Leader) && s.Term == st.Term
+		if leads || casework.Elapsed(now, s.At) < 2*time.Minute {
+			by, report = casework.BalaiCode(code), *s.Statement
+		}
+	}
+	if by == casework.BalaiCode(st.Leader) && st.Role == replication.Leader { // it knows better than what it said
+		return "", health.Statement{}
+	}
+	return by, report
 }

@@ -28,6 +28,7 @@ func (c *Connection) startGossip() error {
 		Now:         c.clock,
 		Clock:       c.askClock,
 		Missing:     c.missingVoters,
+		Island:      func(id string) string { return c.voting.islands()[casework.BalaiCode(id)] },
 		Statements:  keptStatements(c.folder),
 		Timing:      c.cfg.Tuning.Gossip,
 		Log:         c.log,
@@ -47,6 +48,7 @@ func (c *Connection) startGossip() error {
 			Sig:     e.Sig,
 		})
 	}
+	c.rollCall.bell = make(chan struct{}, 1)
 	gossip, err := federation.Open(conf)
 	if err != nil {
 		return fmt.Errorf("start the gossip: %w", err)
@@ -56,7 +58,16 @@ func (c *Connection) startGossip() error {
 	c.workers.Go(func() { c.keepStatements(gossip, conf.Statements) })
 	c.workers.Go(func() { c.followGossip(gossip) })
 	c.workers.Go(c.askVersionsDaily)
+	c.workers.Go(func() { c.rollCall.run(c) })
+	c.workers.Go(func() { spreadRelays(c, gossip) })
 	return nil
+}
+
+// spreadRelays looks soon after a start, when a node has taken the first relays that answered, and then hourly.
+func spreadRelays(c *Connection, gossip *federation.Gossip) {
+	for wait := 5 * time.Minute; loop.Pause(c.done, wait, nil); wait = time.Hour {
+		federation.SpreadRelays(gossip)
+	}
 }
 
 // quickGossip shortens all intervals of the local profile, for tests and rehearsals.
@@ -153,8 +164,11 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 // hear every few seconds. The leader hears all voters, and so does a voter that looks
 // for a leader.
 func (c *Connection) missingVoters() map[string]time.Duration {
-	patience := health.Facts{Silence: c.cfg.Tuning.Silence, Local: c.cfg.Profile == replication.LAN}.VoterSilence()
+	patience := health.Facts{Silence: c.cfg.Tuning.Silence, Local: c.cfg.Profile == replication.LAN}.SilenceLimit()
 	st := c.ledger.Status()
+	if st.Leader == "" {
+		loop.Ring(c.rollCall.bell)
+	}
 	gossip := c.gossip.Load()
 	if gossip == nil || st.Role != replication.Leader && !(st.Voter && st.Leader == "") || time.Since(c.since) < patience {
 		return nil

@@ -29,11 +29,12 @@ func (c *Connection) hoursOf(code ledger.NodeID) (partTime, mayBeOff bool) {
 
 func (c *Connection) weekOf(code ledger.NodeID) replication.Week { return c.planOf(code).WeeklyOff() }
 
-// Presence says how far another member can be counted on.
+// Presence says how far a member can be counted on.
 func (m *Member) Presence(code casework.BalaiCode) (p health.Presence) {
 	if c := m.Connection(); c != nil {
 		p.PartTime, p.MayBeOff = c.hoursOf(ledger.NodeID(code))
 		p.Alive = c.gossip.Load().IsAlive(string(code))
+		p.Island = c.voting.islands()[code]
 	}
 	return p
 }

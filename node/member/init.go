@@ -41,6 +41,9 @@ type Founding struct {
 	// Zone come from the backup.
 	Backup   io.Reader
 	Recovery string
+
+	// InPlace is Backup for a node that was restored into the folder already, and has found no member with a ledger.
+	InPlace bool
 }
 
 func (f *Founding) check() error {
@@ -120,6 +123,9 @@ func newTLSKey(code ledger.NodeID) ([]byte, error) {
 
 // Init makes the first node of a new federation.
 func Init(ctx context.Context, cfg folder.Config, founding Founding) (Made, error) {
+	if founding.InPlace {
+		return folder.Use(cfg, func(f *folder.Folder) (Made, error) { return foundRestored(ctx, f, founding) })
+	}
 	if err := errors.Join(cfg.Check(), founding.check()); err != nil {
 		return Made{}, err
 	}
@@ -228,7 +234,7 @@ func askToJoin(
 ) (Made, error) {
 	if inv.StandIn != nil {
 		return Made{}, casework.Conflict.Because(
-			"this invitation is for restoring %s, the only balai that the others can dial: use it with serasi restore --invitation", inv.Code)
+			"this invitation is for restoring %s, the only balai that the others can dial: use it with serasi restore", inv.Code)
 	}
 	id.Federation, id.Invitation = inv.Federation, invitation
 	entry, err := newEntry(ctx, f, *id)
@@ -267,7 +273,8 @@ func fileRequest(ctx context.Context, f *folder.Folder, id *folder.Identity, inv
 func askPatiently(ctx context.Context, newcomer rpc.Newcomer, entry []byte) error {
 	for left := 3; ; left-- {
 		_, err := newcomer.Ask(ctx, entry)
-		if left == 0 || !errors.Is(err, rpc.Unavailable) || errors.Is(err, rpc.ErrSilent) || !loop.Pause(ctx, time.Second, nil) {
+		isUndecided := errors.Is(err, rpc.Unavailable) && !errors.Is(err, rpc.ErrSilent) && missingAtInviter(err) == ""
+		if left == 0 || !isUndecided || !loop.Pause(ctx, time.Second, nil) {
 			return err
 		}
 	}

@@ -54,9 +54,10 @@ type Rooms struct {
 	Keep         func(context.Context, peer.Caller, []byte) ([]byte, error)           // answers a balai that this one keeps
 	Relay        func(context.Context, casework.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
 	Plan         func() health.ServerPlan                                             // when this server is planned to be off
-	CannotStore  func() bool                                                          // the disk is full or hangs
-	LedgerFailed func(error)                                                          // the replicated log stopped for good
-	Fail         func(error)                                                          // the node cannot go on
+	Majority     func() health.MajorityNotice
+	CannotStore  func() bool // the disk is full or hangs
+	LedgerFailed func(error) // the replicated log stopped for good
+	Fail         func(error) // the node cannot go on
 }
 
 // ErrAgain asks whoever runs the node to close it and open it again.

@@ -56,6 +56,9 @@ var peerKinds = map[rpc.Kind]casework.Kind{
 // fromPeer turns the error of another node into one of ours. An error without a kind
 // stays as it is: the outcome is unknown, and the caller tries again.
 func fromPeer(err error) error {
+	if missing := missingAtInviter(err); missing != "" {
+		return errors.Join(missing.refusal(), err)
+	}
 	for theirs, ours := range peerKinds {
 		if errors.Is(err, theirs) && theirs == rpc.Unavailable { // also the kind of a line that is down
 			return errors.Join(ours.Because("the other balai's node cannot be reached, or cannot answer now"), err)

@@ -72,6 +72,9 @@ const proposeTimeout = 20 * time.Second
 
 // sendUntilAnswered sends the same bytes until the ledger has answered for good.
 func (c *Connection) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
+	if missing := missingVoters(c); missing != "" {
+		return ledger.Result{}, missing.refusal()
+	}
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {

@@ -164,7 +164,7 @@ func checkRecovery(r Recovery, votes, abstains bool) error {
 	for _, m := range r.Members {
 		count(m.Voter, m.Answers && !m.Abstains)
 		if m.Answers && m.aheadOf(r) {
-			return casework.Conflict.Because("%s has event %d, entry %d of term %d, and this node %d, %d of %d: recover there",
+			return casework.Conflict.Because("%s has event %d, entry %d of term %d, and this node %d, %d of %d: recover there, with serasi restore",
 				m.Code, m.Event, m.Entry, m.Term, r.Event, r.Last, r.Term)
 		}
 	}

@@ -61,7 +61,7 @@ func (c *Connection) renewOnce(body *ledger.RenewBody) (done bool, err error) {
 	}
 	if !c.ledger.MayFollow(listed) {
 		c.ledger.Learn()
-		return false, errors.New("it lists another machine of this balai; only serasi rejoin takes its place")
+		return false, errors.New("it lists another machine of this balai; only serasi restore takes its place")
 	}
 	signed, err := c.id.SignCommand(cmd)
 	if err != nil {

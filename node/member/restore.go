@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
@@ -9,6 +10,7 @@ import (
 	"io"
 	"strings"
 
+	"serasi/federation/rpc"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/folder"
@@ -45,48 +47,111 @@ func Restore(ctx context.Context, cfg folder.Config, backup io.Reader, recovery,
 	return reincarnate(ctx, f, f.ID, nil, invitation)
 }
 
-// Move restores a node for another federation, which has invited the balai.
+// Move restores a node for another federation, which has invited the balai. Without a backup it moves the node that
+// was restored into the folder, and has found no member with a ledger.
 func Move(ctx context.Context, cfg folder.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
 	inv, err := ParseInvitation(invitation)
 	if err = errors.Join(err, cfg.Check()); err != nil {
 		return Made{}, err
+	}
+	if backup == nil {
+		return folder.Use(cfg, func(f *folder.Folder) (Made, error) {
+			if err := leaveFederation(ctx, f); err != nil {
+				return Made{}, err
+			}
+			return moveTo(ctx, f, inv, invitation)
+		})
 	}
 	f, err := folder.Restore(ctx, cfg, backup, recovery)
 	if err != nil {
 		return Made{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+	return moveTo(ctx, f, inv, invitation)
+}
+
+func moveTo(ctx context.Context, f *folder.Folder, inv rpc.Invitation, invitation string) (Made, error) {
 	id := f.ID
 	id.Federation = inv.Federation
-	if err := f.SaveIdentity(ctx, id); err != nil {
-		return Made{}, err
-	}
-	if err := f.DB.Update(ctx, handoff.BeginNewFederation); err != nil {
-		return Made{}, err
-	}
 	return reincarnate(ctx, f, id, nil, invitation)
 }
 
-// initFromBackup founds a new federation with what a backup holds. The balai keeps
-// its signing key, because people check its letters with it.
+// initFromBackup founds a new federation with what a backup holds.
 func initFromBackup(ctx context.Context, cfg folder.Config, founding Founding) (_ Made, err error) {
 	f, err := folder.Restore(ctx, cfg, founding.Backup, founding.Recovery)
 	if err != nil {
 		return Made{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+	return foundAgain(ctx, f, founding)
+}
+
+// foundRestored founds a new federation with a folder that was restored already, and has found no member with a ledger.
+// It can be interrupted and repeated.
+func foundRestored(ctx context.Context, f *folder.Folder, founding Founding) (Made, error) {
+	founding.Code, founding.Zone = string(f.ID.Code), f.ID.Zone
+	if err := founding.check(); err != nil {
+		return Made{}, err
+	}
+	if err := leaveFederation(ctx, f); err != nil {
+		return Made{}, err
+	}
+	made, err := foundAgain(ctx, f, founding)
+	if err != nil {
+		return made, err
+	}
+	return made, recordOffline(ctx, f, "found the ledger again")
+}
+
+// leaveFederation clears a folder for another ledger, unless its federation still has one, here or at a member that answers.
+// A ledger of any other federation is what an interrupted founding has left.
+func leaveFederation(ctx context.Context, f *folder.Folder) error {
+	var hasOwnLedger bool
+	_ = replication.Peek(f.Config.Dir, func(v ledger.View) error { // one that cannot be read is none
+		realm, isFounded := v.Realm()
+		hasOwnLedger = isFounded && realm.ID == f.ID.Federation && !isShutOutAlone(f, v)
+		return nil
+	})
+	if hasOwnLedger {
+		return casework.Conflict.Because("the federation is not lost: %s still has its ledger", f.ID.Code)
+	}
+	caller, err := Call(f.Config, f.ID)
+	if err != nil {
+		return err
+	}
+	members := caller.Ping(ctx)
+	if err := caller.Close(); err != nil {
+		return err
+	}
+	if living, found := casework.First(members, func(m Survivor) bool { return m.Event > 0 }); found {
+		return casework.Conflict.Because("the federation is not lost: %s still has its ledger", living.Code)
+	}
+	if err := replication.Forget(f.Config.Dir); err != nil {
+		return err
+	}
+	return replication.Wipe(f.Config.Dir)
+}
+
+// foundAgain keeps the balai's signing key, because people check its letters with it.
+func foundAgain(ctx context.Context, f *folder.Folder, founding Founding) (Made, error) {
 	id := f.ID
 	_, _ = rand.Read(id.Raft[:])
 	id.Incarnation++
-	id.Advertise, id.Invitation, id.Introduced, id.Renew, id.Seal, id.Next = advertised(cfg), "", nil, false, nil, nil
+	id.Advertise, id.Invitation, id.Introduced, id.Renew, id.Seal, id.Next = advertised(f.Config), "", nil, false, nil, nil
+	id.Succeeds = nil
 	if err := foundLedger(ctx, f, &id, founding); err != nil {
 		return Made{}, err
 	}
-	if err := f.SaveIdentity(ctx, id); err != nil {
-		return Made{}, err
-	}
 	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: ReviewLinks(f)}
-	return made, f.DB.Update(ctx, handoff.BeginNewFederation)
+	return made, saveIdentity(ctx, f, id)
+}
+
+// saveIdentity ends the handoffs of the former federation in the same transaction, if id is that of another.
+func saveIdentity(ctx context.Context, f *folder.Folder, id folder.Identity) error {
+	if id.Federation == f.ID.Federation {
+		return f.SaveIdentity(ctx, id)
+	}
+	return f.SaveIdentityWith(ctx, id, handoff.BeginNewFederation)
 }
 
 // reincarnate draws a new raft id and sealing key, or all keys if there is an
@@ -113,7 +178,7 @@ func reincarnate(
 	if len(known) > 0 {
 		id.Introduced = known
 	}
-	if err := f.SaveIdentity(ctx, id); err != nil {
+	if err := saveIdentity(ctx, f, id); err != nil {
 		return made, err
 	}
 	if err := recordOffline(ctx, f, "return as a new incarnation"); err != nil {
@@ -162,4 +227,12 @@ func ReviewLinks(f *folder.Folder) (links [2]string) {
 // recordOffline writes the audit line of a command on a stopped node, which has no user.
 func recordOffline(ctx context.Context, f *folder.Folder, act string) error {
 	return f.Record(ctx, casework.Line{Via: "machine", Act: act, Outcome: casework.Done})
+}
+
+// isShutOutAlone reports whether the only member has lost the key that its ledger lists, so that nobody can ever write there.
+func isShutOutAlone(f *folder.Folder, v ledger.View) bool {
+	id := f.ID
+	self, _ := v.Member(id.Code)
+	promoteKeys(&id, self, f.Clock())
+	return len(v.Members()) == 1 && !bytes.Equal(self.SignKey(), id.PublicKey())
 }

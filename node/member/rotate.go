@@ -159,7 +159,7 @@ func promoteKeys(id *folder.Identity, self ledger.Member, now time.Time) (change
 		return false
 	}
 	if len(id.Next.Sign) > 0 && bytes.Equal(self.SignKey(), ed25519.NewKeyFromSeed(id.Next.Sign).Public().(ed25519.PublicKey)) {
-		id.Sign, id.Next.Sign, changed = id.Next.Sign, nil, true
+		id.Sign, id.SignSince, id.Next.Sign, changed = id.Next.Sign, now.UTC(), nil, true
 	}
 	if cert := certificateOf(id.Code, id.Next.TLS); cert != nil && len(self.TLS) > 0 && bytes.Equal(self.TLS[0], cert) {
 		id.TLS, id.TLSSince, id.Next.TLS, changed = id.Next.TLS, now.UTC(), nil, true

@@ -56,8 +56,10 @@ func (c *Connection) checkMajorityWithout(code casework.BalaiCode) error {
 		if !slices.Contains(voters, code) || 2*(len(voters)-1) > len(voters) {
 			return nil
 		}
-		return casework.Unavailable.Because(
-			"the federation has no majority without %s. If its machine is lost, run serasi recover here, and then invite it again", code)
+		if missing := missingVoters(c); missing != "" {
+			return missing.refusal()
+		}
+		return noMajority(code).refusal()
 	})
 }
 
@@ -73,21 +75,26 @@ func (c *Connection) deferInvitation(ctx context.Context, inv rpc.Invitation) er
 	return c.folder.SaveSetting(ctx, deferredRow+inv.Code, append(all, deferredInvitation{inv.Key(), inv.Expires}))
 }
 
+func findDeferred(f *folder.Folder, r rpc.JoinRequest) (saved deferredInvitation, found bool, err error) {
+	var all []deferredInvitation
+	if err := f.Setting(deferredRow+r.Code, &all); err != nil {
+		return saved, false, err
+	}
+	saved, found = casework.First(all, func(d deferredInvitation) bool { return d.Key == r.Invitation })
+	return saved, found, nil
+}
+
 // proposeDeferred brings the invitation of a request into the ledger, if this node has deferred it.
 func (c *Connection) proposeDeferred(ctx context.Context, r rpc.JoinRequest) error {
-	var all []deferredInvitation
-	if err := c.folder.Setting(deferredRow+r.Code, &all); err != nil {
-		return err
-	}
-	saved, found := casework.First(all, func(d deferredInvitation) bool { return d.Key == r.Invitation })
+	saved, found, err := findDeferred(c.folder, r)
 	if !found {
-		return nil
+		return err
 	}
 	if !saved.Expires.After(c.clock()) {
 		return rpc.Forbidden.Because("the invitation has expired")
 	}
 	expires := min(ledger.At(saved.Expires), ledger.At(c.clock().Add(24*time.Hour))) // the ledger takes no longer term
-	err := c.announce(ctx, ledger.NodeID(r.Code), ledger.Invite, &ledger.InviteBody{Key: saved.Key, Expires: expires})
+	err = c.announce(ctx, ledger.NodeID(r.Code), ledger.Invite, &ledger.InviteBody{Key: saved.Key, Expires: expires})
 	if errors.Is(err, casework.Invalid) { // the ledger has it from an earlier try, and judges the request by that
 		return nil
 	}

@@ -40,6 +40,8 @@ type Invitation struct {
 	Text    string             `json:"text" doc:"What the other balai gives to serasi join; shown once"`
 	Expires time.Time          `json:"expires"`
 	Needs   string             `json:"needs,omitempty" doc:"The earliest release that can join; absent if all can"`
+
+	Federation string `json:"-"` // its id; only of an invitation that was read
 }
 
 // A Membership is this balai in the federation.

@@ -10,6 +10,7 @@ import (
 )
 
 // ownAdminFirst is how long the admin of a silent server has before the watchers at its backup peers are told too.
+// If other servers fell silent with it, they are told at once.
 const ownAdminFirst = 30 * time.Minute
 
 // adminsOf returns the admins that this node mails if the server of a member falls silent.
@@ -45,15 +46,19 @@ func (m *Monitor) alarmOf(code casework.BalaiCode) health.Alarm {
 }
 
 // wardsOf returns the wards of a watcher here for a balai, the connection or the ledger.
-func (m *Monitor) wardsOf(f health.Facts, code casework.BalaiCode, name casework.Label) []alert.Ward {
+func (m *Monitor) wardsOf(f health.Facts, all health.Watch, code casework.BalaiCode, name casework.Label) []alert.Ward {
 	alarm := m.alarmOf(code)
 	wards := alert.WardsOf(string(code), name, alarm)
+	if b, _ := all.Of(code); alarm.Ill && len(b.Ailments) > 0 {
+		wards[0].Incident, _ = all.SharedIncident(code, b.Ailments[0].Code)
+	}
 	p, isPeer := casework.First(f.Peers, func(p health.Peer) bool { return p.Code == code })
 	if !isPeer {
 		return wards
 	}
 	wards[0].Phone = m.Folder.Names.Of(code).Phone
-	if alarm.Ill && alarm.First.IsSilence() && alarm.Lasted < ownAdminFirst && len(m.adminsOf(f, p)) > 0 {
+	isDownAlone := alarm.Ill && alarm.First.IsSilence() && wards[0].Incident.Code == ""
+	if isDownAlone && alarm.Lasted < ownAdminFirst && len(m.adminsOf(f, p)) > 0 {
 		wards[0].Known = false
 	}
 	return wards

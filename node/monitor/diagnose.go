@@ -14,6 +14,8 @@ import (
 	"serasi/node/internal/repair"
 	"serasi/node/store"
 	"serasi/node/vault"
+	"serasi/replication"
+	"serasi/replication/ledger"
 )
 
 // Diagnose examines the folder and the machine of a node that does not answer, by the
@@ -53,7 +55,26 @@ func Diagnose(cfg folder.Config, wrong string) health.Checkup {
 	if f.Disk != nil && f.Disk.Hanging == 0 {
 		history.Evidence, _ = readEvidence(cfg.Dir) // without it, each item says that it has no result
 	}
-	return history.Examine(f)
+	checkup := history.Examine(f)
+	if s.Folder == "" && !s.Locked && f.Disk.Hanging == 0 {
+		checkup.Group = storedGroup(cfg.Dir)
+	}
+	return checkup
+}
+
+// storedGroup is what the ledger on the disk says of the voters, or nil.
+func storedGroup(dir string) (g *health.Following) {
+	_ = replication.Peek(dir, func(v ledger.View) error { // one that cannot be read says nothing
+		g = &health.Following{}
+		g.Event, _, _ = v.Head()
+		for _, m := range v.Members() {
+			if m.Voter {
+				g.Voters++
+			}
+		}
+		return nil
+	})
+	return g
 }
 
 // folderFault says what is wrong with the data folder, or nothing.

@@ -71,8 +71,11 @@ func (m *Monitor) HealthEvents(ctx context.Context, by casework.Actor, q health.
 		return none, casework.Faulty(casework.Fault{Field: "from", Words: "must be after the year 1999, and before the end"})
 	}
 	m.mu.Lock()
-	events := m.watcher.Events.Select(q)
+	events, members := m.watcher.Events.Select(q), m.watcher.Watch()
 	m.mu.Unlock()
+	if q.Grouped {
+		events = members.GroupEvents(events)
+	}
 	return listing.Cut(events, func(e health.HealthEvent) listing.Key {
 		return listing.By.Newest(e.Start).Text(string(e.Balai)).Text(string(e.Kind)).Text(string(e.Cause))
 	}, q.Cursor, q.Limit)

@@ -24,7 +24,7 @@ func (m *Monitor) CurrentPlan() health.ServerPlan {
 	return m.readPlan()
 }
 
-// readPlan adds the time zone and the holidays to the stored plan.
+// readPlan adds the time zone and the holidays to the stored plan. An estimated holiday may be a working day, and excuses nothing.
 func (m *Monitor) readPlan() (plan health.ServerPlan) {
 	now := m.Folder.LocalTime()
 	_ = m.Folder.Guard().Plain(func(tx casework.Tx) error { // an unreadable store has a check of its own
@@ -33,7 +33,7 @@ func (m *Monitor) readPlan() (plan health.ServerPlan) {
 		}
 		calendar, err := caseload.CalendarOf(tx)
 		for i := -health.HolidaysAround; i <= health.HolidaysAround; i++ {
-			if holiday, is := calendar.Holiday(casework.DayOf(now.AddDate(0, 0, i))); is {
+			if holiday, is := calendar.CertainHoliday(casework.DayOf(now.AddDate(0, 0, i))); is {
 				plan.Holidays = append(plan.Holidays, holiday.Day)
 			}
 		}

@@ -57,6 +57,7 @@ type Monitor struct {
 	ledgerDown    atomic.Bool // the ledger stopped because the disk hangs or is full
 	tokens        atomic.Pointer[tokenScan]
 	plan          atomic.Pointer[health.ServerPlan]
+	majority      atomic.Pointer[health.MajorityNotice]
 	looked        loop.Signal
 	unsavedEvents map[string][]byte // used by KeepDays, and then by ShutDown
 
@@ -99,6 +100,7 @@ func (m *Monitor) examine() (health.Facts, health.Checkup) {
 	m.history.Patience = m.Folder.Config.Tuning.Patience
 	m.facts, m.last, m.at = facts, m.history.Examine(facts), time.Now()
 	m.last.Data = data
+	m.majority.Store(new(facts.MajorityNotice()))
 	m.watcher.Patience = m.history.Patience
 	m.watcher.Look(facts, m.last, trusted)
 	m.looked.Ring()

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/health"
 )
 
 // Outage says why nothing reaches a balai, and whom to phone there. It uses the last examination, because a new
@@ -18,4 +19,22 @@ func (m *Monitor) Outage(code casework.BalaiCode) referral.Outage {
 		outage.Phone = m.Folder.Names.Of(code).Phone
 	}
 	return outage
+}
+
+// Majority returns a function that tells what the last examination found of the majority. It never waits.
+func Majority(m *Monitor) func() health.MajorityNotice {
+	return func() health.MajorityNotice {
+		if notice := m.majority.Load(); notice != nil {
+			return *notice
+		}
+		return health.MajorityNotice{}
+	}
+}
+
+// NoMajority is Majority for the pages, which do not know package health.
+func NoMajority(m *Monitor) func() (words string, isOffline bool) {
+	return func() (string, bool) {
+		notice := Majority(m)()
+		return notice.Words, notice.IsOffline
+	}
 }

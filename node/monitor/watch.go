@@ -136,8 +136,12 @@ func (m *Monitor) Wards(by casework.Actor) (wards []alert.Ward, err error) {
 		}
 	}
 	facts, checkup := m.lastLook()
+	m.mu.Lock()
+	all := m.watcher.Watch()
+	m.mu.Unlock()
+	all = all.WithIncidents()
 	for code, name := range names {
-		wards = append(wards, m.wardsOf(facts, code, name)...)
+		wards = append(wards, m.wardsOf(facts, all, code, name)...)
 	}
 	if watching.Has(facts.Balai) {
 		wards = append(wards, diskForecast(checkup, names[facts.Balai])...)

@@ -2,10 +2,13 @@ package nodetest
 
 import (
 	"errors"
+	"net/url"
 	"time"
 
 	"serasi/node"
+	"serasi/node/client"
 	"serasi/node/health"
+	"serasi/node/nodetest/virtual"
 	"serasi/node/vault"
 )
 
@@ -68,4 +71,31 @@ func (a Admin) Unlock() {
 	a.require("make a root key", vault.NewFile(root))
 	a.config.Key = "file:" + root
 	a.require("unlock", node.ReplaceRootKey(a.c.T.Context(), a.config, a.Sheet.identity))
+}
+
+// LoseDisk ends the node of a balai, and gives it an empty folder and no root key.
+func (a Admin) LoseDisk() {
+	a.c.T.Helper()
+	a.c.Kill(a.Code)
+	a.newHome()
+	a.config.Key = "file:" + a.Dir + ".root"
+}
+
+// Officer is the key of the federation's only officer.
+func (a Admin) Officer() node.OfficerKey { return a.c.officer }
+
+// FollowReviewLink has an account confirm all access, at the node that the link names, whoever runs that.
+func (a Admin) FollowReviewLink(link, login string) error {
+	address, err := url.Parse(link)
+	if err != nil {
+		return err
+	}
+	rest := &client.Client{URL: address.Scheme + "://" + address.Host, HTTP: virtual.Client(a.c.T)}
+	issued, err := rest.SignIn(background, client.SignInInput{Login: login, Password: password, StepUp: true})
+	if err != nil {
+		return err
+	}
+	rest.Token = issued.Token
+	_, err = rest.ConfirmReview(background, client.ReviewAnswer{Code: address.Fragment})
+	return err
 }

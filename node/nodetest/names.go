@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 
 	"serasi/node/casework"
@@ -27,6 +28,9 @@ var listedNames = map[string]string{
 	"BKS": "Sentra Terpadu Pangudi Luhur",
 }
 
+// provinceInCode lets a test say where a balai is: P73A lies in province 73.
+var provinceInCode = regexp.MustCompile(`^P(\d\d)[A-Z]$`)
+
 // Name is the name with which the balai starts. It is invented for a code that stands for no listed unit.
 func (b *Balai) Name() string {
 	if b.Code == Unnamed {
@@ -44,6 +48,9 @@ func (b *Balai) giveName() {
 	id := directory.BalaiIdentity{Name: b.Name()}
 	if listedNames[b.Code] == "" {
 		id.Region = "34.71"
+	}
+	if province := provinceInCode.FindStringSubmatch(b.Code); province != nil {
+		id.Region = province[1] + ".01"
 	}
 	_, err := folder.Use(b.config, func(f *folder.Folder) (any, error) {
 		return nil, f.CreateProfile(background, f.ID, &id)

@@ -114,8 +114,8 @@ func (d *describer) motion(m membership.Motion) error {
 		d.Word = string(body.Survivor)
 		d.say("Pulihkan federasi dari %s saja, mulai dari peristiwa %d.",
 			"Recover the federation from %s alone, beginning at event %d.", body.Survivor, body.Base)
-		d.say("Semua balai lain terputus sampai menjalankan serasi rejoin. Setujui hanya bila mayoritas server inti hilang.",
-			"All other balai are cut off until they run serasi rejoin. Agree only if a majority of the voters is lost.")
+		d.say("Semua balai lain terputus sampai menjalankan serasi restore. Setujui hanya bila mayoritas server inti hilang.",
+			"All other balai are cut off until they run serasi restore. Agree only if a majority of the voters is lost.")
 	default:
 		return d.motionWithoutTerms(signed.Act, balai)
 	}

@@ -24,11 +24,11 @@ Sidik / fingerprint: %s
 %s
 Lembar ini membuka semua kasus balai ini. Simpan di brankas, jauh dari
 server. Jangan difoto atau dikirim. Bila server hilang atau rusak, pasang
-SERASI di komputer baru, ketik "serasi setup", lalu pilih pemulihan.
+SERASI di komputer baru, lalu ketik "serasi restore".
 
 This sheet opens every case of this balai. Keep it in the safe, away from
 the server. Do not photograph or send it. If the server is lost or broken,
-install SERASI on a new machine, type "serasi setup", and choose restore.
+install SERASI on a new machine, and type "serasi restore".
 `
 
 // Text returns the page as plain text, which any printer takes.

@@ -38,6 +38,9 @@ type Config struct {
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
 	Damaged  func() int     // counts the cases that a damaged database may lack; nil: none
 
+	// NoMajority returns the sentence about missing voters, or "", and whether this node hears nobody. It may be nil.
+	NoMajority func() (words string, isOffline bool)
+
 	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra
 
 	Certificate func() trust.StaffCertificate // nil: plain HTTP

@@ -255,6 +255,9 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 			p.Account = string(v.By.User)
 		}
 		p.Flash = v.takeFlash()
+		if p.State == "" { // else the page is about the federation, and has more to say
+			p.NoMajority = majorityNotice(v)
+		}
 	}
 	if err := ui.Body(body).Render(ctx, &inner); err != nil {
 		return err

@@ -141,14 +141,14 @@ func (c Calendar) Sorted() Calendar {
 
 // Holiday returns the holiday on d, if it is one.
 func (c Calendar) Holiday(d casework.Day) (Holiday, bool) {
-	if h, there := c.certainHoliday(d); there {
+	if h, there := c.CertainHoliday(d); there {
 		return h, true
 	}
 	return casework.First(c.expected(d.In(time.UTC).Year()), func(h Holiday) bool { return h.Day == d })
 }
 
-// certainHoliday is Holiday without those that are only expected.
-func (c Calendar) certainHoliday(d casework.Day) (Holiday, bool) {
+// CertainHoliday is Holiday without those that are only expected.
+func (c Calendar) CertainHoliday(d casework.Day) (Holiday, bool) {
 	if h, there := casework.First(c.Holidays, func(h Holiday) bool { return h.Day == d }); there {
 		return h, true
 	}
@@ -165,8 +165,8 @@ func (c Calendar) ClosedSince(was Calendar, today casework.Day) (days []casework
 		day := today.Plus(i)
 		_, isClosed := c.Holiday(day)
 		_, wasClosed := was.Holiday(day)
-		_, isCertain := c.certainHoliday(day)
-		_, wasCertain := was.certainHoliday(day)
+		_, isCertain := c.CertainHoliday(day)
+		_, wasCertain := was.CertainHoliday(day)
 		if isClosed && !wasClosed || isCertain && !wasCertain {
 			days = append(days, day)
 		}

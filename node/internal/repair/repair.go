@@ -1,4 +1,5 @@
 // Package repair restores the damaged database of a stopped node from the newest good source on its own disk.
+// It also inspects a backup before a restore.
 //
 // If the database opens, only its gaps are filled, and all later work stays. Otherwise it is replaced. The ledger
 // and the node's keys stay either way, so no federation officer is needed.
@@ -110,7 +111,7 @@ func (r *run) apply(ctx context.Context, file io.Reader) (f *folder.Folder, err 
 }
 
 var errOwnCopy = casework.Conflict.Because(
-	"the node's own copy is damaged too. The backup peers have all work: restore from them into an empty folder, with --invitation")
+	"the node's own copy is damaged too. The backup peers have all work: serasi restore fetches it with an invitation")
 
 func (r *run) loadOwnCopy(ctx context.Context) error {
 	rows, err := r.own.Rows()

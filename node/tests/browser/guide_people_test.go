@@ -102,6 +102,12 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 	}
 	for _, known := range [][2]string{
 		{"Choose 1, 2 or 3", "1"},
+		{"Newest backup file", ""},
+		{"File of the invitation (Enter: I have none)", b.code + ".undangan"},
+		{"File of a new invitation", ""},
+		{"Go on?", "yes"},
+		{"Has that happened to this machine?", "no"},
+		{"Do both have their link?", "no"},
 		{"Public key files", ""},
 		{"Outside name or address", b.office.Outside},
 		{"Fixed address that staff open", ""},

@@ -201,7 +201,7 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 	setup := b.start(lines[1])
 	setup.Until("Waiting for the review")
 	b.review(setup.Screen())
-	setup.Wait()
+	setup.Ends(0)
 	if said := invite.Ends(0); strings.Contains(said, "Warning") {
 		b.t.Errorf("the inviter was warned of an invitation that works:\n%s", said)
 	}
@@ -238,10 +238,10 @@ func (b *pilotBalai) loseMachineButNotDisk() {
 	b.server.Destroy()
 	b.newServer()
 	b.must(exec.Command("cp", "-a", filepath.Join(disk, "serasi"), b.server.Path("/var/lib")).Run())
-	setup := b.start(b.block("The machine is broken, its disk is intact", 1)[0])
+	setup := b.start(b.block("Start here", 1)[0])
 	setup.Until("Waiting for the review")
 	b.review(setup.Screen())
-	setup.Wait()
+	setup.Ends(0)
 }
 
 // loseAdmin: the only IT admin has lost phone and recovery codes.

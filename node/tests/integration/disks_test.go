@@ -303,16 +303,16 @@ func (d *dyingDisk) takeAdvice() string {
 	if len(found.Ailments) == 0 {
 		d.t.Fatalf("doctor finds no cause for: %v", d.srk.Supervise())
 	}
-	switch first := found.Ailments[0]; first.Command {
-	case "serasi restore":
+	switch first := found.Ailments[0]; {
+	case first.Command == "serasi restore" && first.Code == "node.key":
+		d.srk.Unlock()
+		return "unlock"
+	case first.Command == "serasi restore":
 		got := d.srk.Repair()
 		if !d.isAlone() && (got.MissingCases > 0 || len(got.Review) > 0) {
 			d.t.Fatalf("the repair: %+v", got)
 		}
 		return fmt.Sprintf("restore (nothing lost: %t, replaced: %t, review: %t)", got.Whole, got.Replaced, len(got.Review) > 0)
-	case "serasi recovery unlock":
-		d.srk.Unlock()
-		return "unlock"
 	default:
 		d.t.Fatalf("doctor advises %+v for: %v", first, d.srk.Supervise())
 		return ""

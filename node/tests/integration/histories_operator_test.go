@@ -43,6 +43,9 @@ func (h *history) operate() {
 	}
 }
 
+// endByRejoin are the findings for which serasi restore rejoins the node.
+var endByRejoin = []string{"member.out", "ledger.superseded", "ledger.reverted", "ledger.failing"}
+
 // follow reports whether a finding advises something that the operator or the head does.
 func (h *history) follow(b *nodetest.Balai, finding health.Ailment) bool {
 	advice := finding.Step + " " + finding.Command
@@ -50,7 +53,7 @@ func (h *history) follow(b *nodetest.Balai, finding health.Ailment) bool {
 	case strings.Contains(advice, "return with a new invitation"):
 		b.Stop()
 		b.Readmit(h.neighbour(b))
-	case strings.Contains(advice, "serasi rejoin"):
+	case finding.Command == "serasi restore" && slices.Contains(endByRejoin, finding.Code):
 		b.Stop()
 		b.Rejoin()
 		b.Start()

@@ -11,6 +11,7 @@ import (
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
@@ -240,6 +241,31 @@ func testMissedPeerJobs(t *testing.T) {
 	for _, job := range []string{"backup-peer-check", "backup-peer-copy"} {
 		if age, ran := ages[job]; !ran || age != 0 {
 			t.Errorf("%s is overdue: %v", job, ages)
+		}
+	}
+}
+
+// No list of holidays exists for 2040, so Christmas is certain, and the days of Lebaran are an estimate.
+func TestAnEstimatedHolidayExcusesNoServer(t *testing.T) { virtual.Test(t, testEstimatedHoliday) }
+
+func testEstimatedHoliday(t *testing.T) {
+	c := nodetest.Start(t, nil, "PLU")
+	plu := c.Of("PLU")
+	hours := earlyHours
+	hours.OffOnHolidays = true
+	plu.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
+	for _, day := range []casework.Day{"2040-10-08", "2040-12-25"} {
+		if _, isHoliday := (care.Calendar{}).Holiday(day); !isHoliday {
+			t.Fatalf("%s is no holiday", day)
+		}
+		plu.Stop()
+		plu.SetClock(time.Until(day.In(time.UTC)))
+		plu.Start()
+		plu.RenewTokens()
+		var plan health.ServerPlan
+		plu.Must("admin", http.MethodGet, "/node/plan", nil, &plan)
+		if slices.Contains(plan.Holidays, day) != (day == "2040-12-25") {
+			t.Errorf("around %s the server may be off on %v", day, plan.Holidays)
 		}
 	}
 }

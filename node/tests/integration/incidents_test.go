@@ -315,7 +315,7 @@ var federated = []incident{
 		mended: func(s *scene) { s.Of("MGL").Start(); s.Of("GWA").Start(); s.Leader() },
 	},
 	{
-		name: "a node comes back from a backup and reaches nobody", told: []string{"wan.cut"}, hides: []string{"node.restoring", "peer.silent"},
+		name: "a node comes back from a backup and reaches nobody", told: []string{"wan.cut"}, hides: []string{"node.restoring", "voter.silent"},
 		happens: func(s *scene) {
 			s.at = s.Of("BKS")
 			s.Cut("BKS")
@@ -552,6 +552,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go
 
 	covered = append(covered, "documents.damaged", "disk.repaired") // in damaged_test.go
+
+	covered = append(covered, "keeper.island", "node.alone") // in islands_test.go and lone_test.go
 
 	// These are in ledgerrepair_test.go.
 	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")

@@ -130,15 +130,19 @@ func testAWithdrawnFormStaysOnlyWithItsCases(t *testing.T) {
 	}
 }
 
-func TestANewTLSKeyIsBackedUpAtOnce(t *testing.T) { virtual.Test(t, testANewTLSKeyIsBackedUpAtOnce) }
+func TestANewKeyIsBackedUpAtOnce(t *testing.T) {
+	for _, use := range []string{"tls", "sign"} {
+		t.Run(use, func(t *testing.T) { virtual.Test(t, func(t *testing.T) { testANewKeyIsBackedUpAtOnce(t, use) }) })
+	}
+}
 
-func testANewTLSKeyIsBackedUpAtOnce(t *testing.T) {
+func testANewKeyIsBackedUpAtOnce(t *testing.T, use string) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.Backup()
 	virtual.Sleep(time.Minute)
 	before := time.Now().Add(-time.Second)
-	rotateKey(c, srk, "tls")
+	rotateKey(c, srk, use)
 	c.WaitFor("a backup with the new key", func() bool {
 		files, _ := backup.List(srk.Dir)
 		return slices.ContainsFunc(files, func(f backup.File) bool { return f.Made.After(before) })

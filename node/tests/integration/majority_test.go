@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node"
+	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/nodetest"
@@ -40,12 +42,14 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	if text := firstPage(t, srk); strings.Contains(text, "Mayoritas server inti hilang") {
 		t.Error("nothing is lost, and the first page says so")
 	}
+	var invitation struct{ Text string }
+	srk.Must("admin", http.MethodPost, "/invitations", map[string]string{"code": "KDR"}, &invitation)
 	mgl.Stop()
 	c.Of("BKS").Stop()
 	c.WaitFor("the majority to be lost", func() bool { return srk.Checkup().Has("quorum.lost") })
 	text := firstPage(t, srk)
 	for _, want := range []string{"Mayoritas server inti hilang", "Pekerjaan kasus di sini jalan terus", phone,
-		"Pangudi Luhur", "serasi recover"} {
+		"Pangudi Luhur", "serasi restore"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the first page does not say %q", want)
 		}
@@ -53,8 +57,33 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	if strings.Contains(text, "Tidak ada yang menunggu") {
 		t.Error("the first page says that nothing waits")
 	}
+	checkOneSentence(t, srk, "BKS, MGL ("+phone+")")
+	newcomer := nodetest.Admin{Balai: mgl}.Config()
+	newcomer.Dir = t.TempDir()
+	if _, err := node.Join(t.Context(), newcomer, "WIB", invitation.Text); err == nil || !strings.Contains(err.Error(), "missing: BKS, MGL") {
+		t.Errorf("a newcomer is told: %v", err)
+	}
 	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != health.CutOff {
 		t.Errorf("the status says %+v, %v", s, err)
+	}
+}
+
+// checkOneSentence wants the same words in the checkup, in a refusal and on any page.
+func checkOneSentence(t *testing.T, b *nodetest.Balai, missing string) {
+	t.Helper()
+	sentence := health.NoMajority(missing)
+	if said := b.Checkup().NoMajority; !strings.HasSuffix(said, sentence) {
+		t.Errorf("the checkup says %q", said)
+	}
+	err := b.Do("admin", http.MethodPost, "/invitations", map[string]string{"code": "GWA"}, nil)
+	if err == nil || !strings.Contains(err.Error(), sentence) {
+		t.Errorf("an invitation: %v", err)
+	}
+	before, after, _ := strings.Cut(casework.Indonesian.Words(sentence), missing) // a page has names for the codes
+	for _, path := range []string{"/", "/pantau", "/cadangan", "/akun"} {
+		if page := adminPage(t, b, path); !strings.Contains(page, before) || !strings.Contains(page, after) {
+			t.Errorf("%s does not say it", path)
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package integration_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,6 +32,10 @@ func testSecondCopy(t *testing.T) {
 		_, err := os.Stat(copied)
 		return err == nil && !plu.Checkup().Has("backup.copy-missing")
 	})
+	c.WaitFor("the copy to be verified", func() bool { return !plu.Checkup().SecondCopy.Verified.IsZero() })
+	if page := adminPage(t, plu, "/cadangan"); !strings.Contains(page, mountPoint) {
+		t.Errorf("the page does not show the second copy: %s", page)
+	}
 
 	// A marker that cannot be read makes every update fail, as a bad sector would.
 	marker := filepath.Join(dir, ".second-copy-1.json")

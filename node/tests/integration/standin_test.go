@@ -6,6 +6,7 @@ import (
 
 	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
@@ -112,7 +113,7 @@ func testTheOnlyReachableBalaiWasTheOnlyVoter(t *testing.T) {
 func recoverAsAdvised(t *testing.T, survivor *nodetest.Balai, lost string) {
 	t.Helper()
 	_, err := survivor.As("admin").Invite(t.Context(), client.InviteInput{Code: lost})
-	if err == nil || !strings.Contains(err.Error(), "run serasi recover here") {
+	if err == nil || !strings.Contains(err.Error(), health.NoMajority(lost)) {
 		t.Fatalf("an invitation without a majority: %v", err)
 	}
 	survivor.Stop()

@@ -15,7 +15,7 @@ import (
 	"serasi/node/nodetest/virtual"
 )
 
-// shortSilence stands for the 11 minutes after which a member without a vote is reported as silent.
+// shortSilence stands for the time after which a member is reported as silent.
 const shortSilence = 35 * time.Second
 
 // impatient makes a node report faults at once.

@@ -56,6 +56,7 @@ func (v *visit) historyPage() error {
 		return err
 	}
 	q.Cursor, q.Limit = v.Paging()
+	q.Grouped = true
 	page, err := v.console.HealthEvents(v.Ctx, v.By, q)
 	if err != nil {
 		return err

@@ -84,7 +84,7 @@ func historyBody(v *visit, w health.Watch, ranges []ui.NavItem, timeline templ.C
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Cell(columns[1], cmp.Or(namesIn(w, e.Balai), v.T("uptime.federation"))).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Cell(columns[1], cmp.Or(v.WithBalaiNames(e.Balais), namesIn(w, e.Balai), v.T("uptime.federation"))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -96,7 +96,7 @@ func historyBody(v *visit, w health.Watch, ranges []ui.NavItem, timeline templ.C
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Cell(columns[4], format.Capitalize(v.WithBalaiNames(said.Reason))).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Cell(columns[4], format.Capitalize(v.WithBalaiNames(words.Dotted(said.Reason, said.Shared)))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -27,10 +27,9 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 	w := webtest.New(t, forAdmin(c))
 	w.SignIn()
 	page := w.Get("/pantau").HTML
-	saysInOrder(t, page, "<h1>Server Antasena dan Pangudi Luhur mengalami gangguan", "Dari 41 balai: 2 gangguan, 3 perlu perhatian, 1 belum melaporkan statusnya, 35 normal",
-		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`,
-		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab (kemungkinan listrik",
-		"Telepon balai itu", ">Belum ada<",
+	saysInOrder(t, page, "<h1>Server Pangudi Luhur dan Antasena mengalami gangguan", "Dari 41 balai: 2 gangguan, 3 perlu perhatian, 1 belum melaporkan statusnya, 35 normal",
+		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab (kemungkinan listrik", "Telepon balai itu",
+		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`, ">Belum ada<",
 		"Balai ini belum melaporkan statusnya", "35 normal", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
 		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai",
 		"Semua angka", "3 dari 5 server inti harus aktif", "Salin laporan")

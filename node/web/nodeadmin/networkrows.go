@@ -29,12 +29,18 @@ func (v *visit) watchColumns() []string {
 // watchRows returns a row for each balai that needs a look. Many that need none get one row together, and a tile each.
 func (v *visit) watchRows(w health.Watch) (rows, tiles []ui.WatchRow) {
 	var alike []health.Watched
+	needsLook := func(b health.Watched) bool {
+		return b.Condition == health.Ill || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
+			_, isShared := w.SharedIncident(b.Balai, a.Code)
+			return !isShared
+		})
+	}
 	for _, b := range w.Balais {
 		if len(alike) == 0 || alike[0].Condition != b.Condition {
-			alike = w.Those(b.Condition)
+			alike = slices.DeleteFunc(w.Those(b.Condition), needsLook)
 		}
 		row := v.watchRow(w, b)
-		if len(b.Ailments) > 0 || len(alike) <= fewBalai {
+		if needsLook(b) || len(alike) <= fewBalai {
 			rows = append(rows, row)
 			continue
 		}
@@ -96,6 +102,9 @@ func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 		}
 		if b.Cause != "" {
 			first.Title += " (" + v.Lang.Words(b.Cause.Words()) + ")"
+		}
+		if _, isShared := w.SharedIncident(b.Balai, first.Code); isShared { // the step stands once, above the table
+			first.Step = ""
 		}
 		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1))
 		row.Phone, row.Dial = b.Phone, "tel:"+format.DialNumber(b.Phone)

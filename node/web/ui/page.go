@@ -38,6 +38,8 @@ type PageProps struct {
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
 
+	NoMajority string // which voters are missing, while some are
+
 	Replaced bool   // the balai has another server now
 	Damaged  bool   // lists and reports may lack cases
 	Practice bool   // a page of the training mode

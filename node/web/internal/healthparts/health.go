@@ -60,8 +60,8 @@ type Console interface {
 	BackUp(ctx context.Context, by casework.Actor) error
 }
 
-// severityKind is the kind of notice of a severity.
-func severityKind(s health.Severity) string {
+// SeverityKind is the kind of notice of a severity.
+func SeverityKind(s health.Severity) string {
 	if s == health.Grave {
 		return ui.Bad
 	}

@@ -202,7 +202,7 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.ShortNotice(severityKind(a.Severity), a.Title, a.Impact).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.ShortNotice(SeverityKind(a.Severity), a.Title, a.Impact).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

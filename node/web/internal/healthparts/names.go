@@ -21,6 +21,12 @@ func WatchFor(v *web.Visit, w health.Watch) health.Watch {
 	w.Title = v.WithBalaiNames(w.Title)
 	nameInAilments(v, w.Federation)
 	nameInReadiness(v, w.Readiness)
+	for i, x := range w.Incidents {
+		w.Incidents[i].Title, w.Incidents[i].Step = v.WithBalaiNames(x.Title), v.WithBalaiNames(x.Step)
+		for j, words := range x.Shared {
+			x.Shared[j] = v.WithBalaiNames(words)
+		}
+	}
 	for _, b := range w.Balais {
 		nameInAilments(v, b.Ailments)
 	}

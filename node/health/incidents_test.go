@@ -1,0 +1,98 @@
+package health_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/health"
+)
+
+// Each sign of death is added to the others in a drawn order, for a voter and for a member without a vote.
+func TestMoreEvidenceOfDeathNeverLowersAnAlarm(t *testing.T) {
+	signs := []func(*health.Facts, *health.Peer){
+		func(_ *health.Facts, p *health.Peer) { p.Alive = false },
+		func(_ *health.Facts, p *health.Peer) { p.Gossip = max(p.Gossip, time.Minute) },
+		func(_ *health.Facts, p *health.Peer) { p.Gossip = time.Hour },
+		func(_ *health.Facts, p *health.Peer) { p.Ledger = time.Hour },
+		func(_ *health.Facts, p *health.Peer) { p.Missed = time.Minute },
+		func(_ *health.Facts, p *health.Peer) { p.Unreached = time.Minute },
+		func(f *health.Facts, p *health.Peer) {
+			f.Peers[0].Said.Term, f.Peers[0].Said.Astray = f.Group.Term, []casework.BalaiCode{p.Code}
+		},
+	}
+	isIllWith := func(signs []func(*health.Facts, *health.Peer), votes bool) bool {
+		b, _ := newLookout().pass(time.Minute, func(f *health.Facts) {
+			f.Peers[4].Voter = votes
+			for _, sign := range signs {
+				sign(f, &f.Peers[4])
+			}
+		}).Of("LMP")
+		return b.Condition == health.Ill
+	}
+	dice := rand.New(rand.NewPCG(3, 4))
+	for range 30 {
+		dice.Shuffle(len(signs), func(i, j int) { signs[i], signs[j] = signs[j], signs[i] })
+		wasIll := false
+		for n := range len(signs) + 1 {
+			isIll := isIllWith(signs[:n], false)
+			if wasIll && !isIll || isIll != isIllWith(signs[:n], true) {
+				t.Fatalf("with %d signs it is ill: %v; with one less: %v; or a voter follows another rule", n, isIll, wasIll)
+			}
+			wasIll = isIll
+		}
+		if !wasIll {
+			t.Fatal("all signs together raise no alarm")
+		}
+	}
+}
+
+func TestServersThatDieTogetherAreOneIncident(t *testing.T) {
+	l := newLookout()
+	l.pass(15*time.Minute, nil)
+	w := l.pass(time.Minute, func(f *health.Facts) {
+		f.Voting = &health.Voting{Islands: map[casework.BalaiCode]string{"GWA": "Sulawesi", "KDR": "Sulawesi", "LMP": "Sulawesi"}}
+		f.Peers[1].Said.Grave = says("disk.full", "", "The disk is full").Grave
+		hush(f, "GWA", "KDR", "LMP")
+	})
+	if len(w.Incidents) != 2 || casework.Joined(w.Incidents[0].Balais) != "GWA, KDR, LMP" {
+		t.Fatalf("%+v", w.Incidents)
+	}
+	if heading := w.Incidents[0].Heading(); heading != "3 servers do not answer (all on Sulawesi, all within one minute)" {
+		t.Error(heading)
+	}
+	if !strings.Contains(w.Title, "3 servers on Sulawesi") ||
+		slices.ContainsFunc(w.Balais[:3], func(b health.Watched) bool { return !b.IsDown() }) {
+		t.Errorf("the dead servers are not at the top: %q, %+v", w.Title, w.Balais)
+	}
+}
+
+func TestTheHistoryJoinsOnlyWhatHasOneCause(t *testing.T) {
+	w := health.Watch{Balais: []health.Watched{
+		{Balai: "GWA", Island: "Sulawesi"}, {Balai: "KDR", Island: "Sulawesi"}, {Balai: "BKS", Island: "Java"},
+		{Balai: "MGL", Island: "Java"}, {Balai: "KPG", Carriers: []casework.BalaiCode{"MGL"}},
+	}}
+	outage := func(code casework.BalaiCode, after time.Duration) health.HealthEvent {
+		return health.HealthEvent{Balai: code, Kind: health.EventOutage, Cause: health.CausePower, Start: noon.Add(after)}
+	}
+	entries := w.GroupEvents([]health.HealthEvent{
+		outage("GWA", 0), outage("KDR", 30*time.Minute), // one has a battery
+		outage("BKS", 15*time.Minute),
+		outage("MGL", 5*time.Hour), outage("KPG", 5*time.Hour+20*time.Minute),
+		outage("GWA", 9*time.Hour),
+	})
+	var got []string
+	for _, e := range entries {
+		got = append(got, string(e.Balai)+"|"+e.Balais+"|"+e.Shared)
+	}
+	want := []string{
+		"GWA|GWA, KDR|all on Sulawesi, all within 30 minutes", "BKS||",
+		"MGL|KPG, MGL|all depend on the relay MGL, all within 20 minutes", "GWA||",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+}
