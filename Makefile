@@ -17,7 +17,7 @@ export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(B
 export CGO_ENABLED := 0
 INSTALL     := GOGC=400 GOBIN=$(CURDIR)/bin $(GO) install -ldflags=-s
 
-.PHONY: dist install release nfpm linter demo test check proof gate prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
+.PHONY: dist install release nfpm linter demo test check proof gate prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-losses prove-doors prove-guide prove-days prove-packages screenshots parts axe bench lint fuzz histories build golden generate fresh vuln clean
 
 ## demo: five balai on this machine, one with 600 invented people and a year of history; stays up until Ctrl-C
 demo: build
@@ -80,7 +80,7 @@ bin/$(SUM)-$(SUM_VER):
 
 ## proof: every check, before a release; deploy/guide/development/testing.md describes the parts.
 ## PROOF=1 makes a test try all its cases instead of a sample.
-proof: prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-doors prove-days prove-packages
+proof: prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-losses prove-doors prove-days prove-packages
 	$(SUMMED) serasi/node/internal/medicines -- $(TESTFLAGS) -run RandomTransfers -args -transfers 200
 	PROOF=1 $(MAKE) prove-guide
 	$(MAKE) fuzz FUZZTIME=500x
@@ -103,7 +103,7 @@ gate-wall-clock: prove-guide
 	@PROOF=1 $(SUMMED) serasi/node/api -- $(TESTFLAGS) -run '^TestRedocly'; code=$$?; $(UNTRIED); exit $$code
 
 SWEEPS := ^(TestWeeksOfOffices|TestTheDamageMatrix|TestWhatAnOrdinaryDayCostsAKeeper|TestCrashAtEachPoint|TestBadInputChangesNothing|TestNothingLeaks|TestIllnessSpreadsAtTheCountrysPace|TestDiskBackupAndClockAreKnownAtEveryOtherNode)$$
-prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
+prove-year prove-races prove-deaths prove-histories prove-repairs prove-disks prove-losses prove-doors prove-days: bin/$(SUM)-$(SUM_VER)
 ## TestPromisedNamesStay only reads source, which takes minutes with the race detector.
 prove-races: export PROOF = 1
 prove-races:
@@ -135,6 +135,12 @@ CELLS ?= 1000
 prove-disks:
 	$(IN_MEMORY) $(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -run '^TestTheDamageMatrix$$' -args -disk-cells $(CELLS)
 	$(IN_MEMORY) $(SUMMED) serasi/node/store -- $(TESTFLAGS) -run '^TestNoDamageToTheFileIsSilent$$' -args -damages $(CELLS)
+
+## prove-losses: drawn losses, restored by the printed words alone; and a power cut on each island of 41 balai
+LOSSES ?= 200
+prove-losses:
+	$(IN_MEMORY) $(SUMMED) serasi/cmd/serasi -- $(TESTFLAGS) -run '^TestDrawnLosses$$' -args -losses $(LOSSES)
+	$(IN_MEMORY) $(SUMMED) serasi/node/tests/integration -- $(TESTFLAGS) -timeout 2h -run '^TestEachIslandLosesItsPower$$' -args -whole-country
 
 ## prove-year: compare every report of a simulated year with what happened, for each of YEAR_SEEDS at
 ## the small size and for each of FULL_SEEDS at the size of the largest balai

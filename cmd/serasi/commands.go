@@ -21,6 +21,7 @@ import (
 	"serasi/cmd/serasi/internal/partnercmd"
 	"serasi/cmd/serasi/internal/privacycmd"
 	"serasi/cmd/serasi/internal/reportcmd"
+	"serasi/cmd/serasi/internal/restorecmd"
 	"serasi/cmd/serasi/internal/setupcmd"
 	"serasi/cmd/serasi/internal/systemd"
 )
@@ -70,7 +71,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 	)
 	under("node", a.T("Menjalankan server:", "Running a node:"),
 		setupcmd.New(a).SetupCommand(),
-		systemd.Offline(a, nodecmd.New(a).InitCommand(), true),
+		restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).InitCommand(), true)),
 		nodecmd.New(a).RunCommand(),
 		nodecmd.New(a).ConfigCommand(),
 		healthcmd.New(a).StatusCommand(),
@@ -90,7 +91,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 	)
 	under("federation", a.T("Federasi:", "The federation:"),
 		federationcmd.New(a).InviteCommand(),
-		systemd.Offline(a, nodecmd.New(a).JoinCommand(), true),
+		restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).JoinCommand(), true)),
 		federationcmd.New(a).ApproveCommand(),
 		federationcmd.New(a).MemberCommand(),
 		federationcmd.New(a).LeaveCommand(),
@@ -111,10 +112,10 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		healthcmd.New(a).EventsCommand(),
 		healthcmd.New(a).HoursCommand(),
 		healthcmd.New(a).SupportCommand(),
-		systemd.Offline(a, nodecmd.New(a).RestoreCommand(), true),
+		restorecmd.Guided(a, systemd.Offline(a, nodecmd.New(a).RestoreCommand(), true)),
 		accountcmd.New(a).ReviewCommand(),
-		systemd.Offline(a, federationcmd.New(a).RecoverCommand(), false),
-		systemd.Offline(a, federationcmd.New(a).RejoinCommand(), false),
+		restorecmd.Advised(a, systemd.Offline(a, federationcmd.New(a).RecoverCommand(), false)),
+		restorecmd.Advised(a, systemd.Offline(a, federationcmd.New(a).RejoinCommand(), false)),
 		accountcmd.New(a).NewAdminCommand(),
 		federationcmd.New(a).ReassignCommand(),
 		federationcmd.New(a).TimeCommand(),

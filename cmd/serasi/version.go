@@ -57,7 +57,8 @@ func versionCommand(a *cli.App) *cobra.Command {
 				Ledger  int       `json:"ledger"`
 				Store   int       `json:"store"`
 			}{buildinfo.Version, buildinfo.BuiltFrom(), buildinfo.MadeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
-			return a.Facts(v, "SERASI", v.Version, "Commit", v.Commit, a.T("Dibuat", "Made"), format.Time(v.Made), "Go", v.Go, a.T("Sistem", "System"), v.System,
+			return a.Facts(v, "SERASI", v.Version, "Commit", v.Commit, a.T("Dibuat", "Made"), a.Time(v.Made), "Go", v.Go,
+				a.T("Sistem", "System"), v.System,
 				a.T("Catatan antarbalai sampai versi", "Ledger up to version"), format.Number(v.Ledger),
 				a.T("Format data", "Format of the data"), format.Number(v.Store))
 		},

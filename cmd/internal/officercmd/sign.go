@@ -1,6 +1,7 @@
 package officercmd
 
 import (
+	"context"
 	"errors"
 	"io"
 	"os"
@@ -23,10 +24,10 @@ type signFlags struct {
 func (t Terminal) signCommand() *cobra.Command {
 	var flags signFlags
 	cmd := &cobra.Command{
-		Use:   "sign FILE",
-		Short: t.pick("Baca permintaan dari sebuah balai, lalu tulis jawabannya", "Read a request from a balai, and write the answer"),
-		Args:  cobra.ExactArgs(1),
-		RunE:  func(_ *cobra.Command, args []string) error { return t.sign(args[0], flags) },
+		Use:   "sign FILE...",
+		Short: t.pick("Baca permintaan dari balai, lalu tulis jawabannya satu per satu", "Read requests from balai, and write an answer to each"),
+		Args:  cobra.MinimumNArgs(1),
+		RunE:  func(_ *cobra.Command, args []string) error { return t.signAll(args, flags) },
 	}
 	f := cmd.Flags()
 	f.StringVar(&flags.key, "officer", "", t.pick("berkas kunci admin pusat; tanpa ini ", "file of the officer key; without it ")+usualKey)
@@ -61,28 +62,88 @@ func (t Terminal) Show(request officer.Request) (officer.Description, error) {
 	return description, nil
 }
 
+// A signer opens an officer's key once, when the first request was confirmed.
+type signer struct {
+	Terminal
+	keyFile, passphraseFile string
+
+	key       *officer.Key
+	isBlocked bool // the key did not open, or nobody answers, so no further request can be signed
+}
+
 // Approve shows a request, asks the officer, and signs it with the key in a file.
-func (t Terminal) Approve(request officer.Request, keyFile, passphraseFile string) (answer officer.Answer, err error) {
-	description, err := t.Show(request)
+func (t Terminal) Approve(request officer.Request, keyFile, passphraseFile string) (officer.Answer, error) {
+	s := &signer{Terminal: t, keyFile: keyFile, passphraseFile: passphraseFile}
+	return s.approve(request)
+}
+
+func (s *signer) approve(request officer.Request) (answer officer.Answer, err error) {
+	description, err := s.Show(request)
 	if err != nil {
 		return answer, err
 	}
-	if err := t.Confirm(description.Word, description.Check); err != nil {
+	if err := s.Confirm(description.Word, description.Check); err != nil {
+		s.isBlocked = errors.Is(err, context.Canceled)
 		return answer, err
 	}
-	if err := t.Need(&keyFile, "officer", t.pick("Berkas kunci admin pusat", "File of the officer key")); err != nil {
+	if err := s.openKey(); err != nil {
+		s.isBlocked = true
 		return answer, err
 	}
-	key, err := t.OpenKey(keyFile, "--officer", passphraseFile)
-	if err != nil {
-		return answer, err
-	}
-	answer, err = key.Answer(request)
-	answer.Name = nameOf(keyFile, key).Signed
+	answer, err = s.key.Answer(request)
+	answer.Name = nameOf(s.keyFile, *s.key).Signed
 	return answer, err
 }
 
-func (t Terminal) sign(path string, flags signFlags) error {
+func (s *signer) openKey() error {
+	if s.key != nil {
+		return nil
+	}
+	if err := s.Need(&s.keyFile, "officer", s.pick("Berkas kunci admin pusat", "File of the officer key")); err != nil {
+		return err
+	}
+	key, err := s.OpenKey(s.keyFile, "--officer", s.passphraseFile)
+	if err != nil {
+		return err
+	}
+	s.key = &key
+	return nil
+}
+
+// signAll shows and confirms each request by itself, because each has its own phone call. One that is refused
+// does not hold the others up.
+func (t Terminal) signAll(paths []string, flags signFlags) error {
+	if _, err := os.Stat(usualKey); err == nil && flags.key == "" {
+		flags.key = usualKey
+	}
+	s := &signer{Terminal: t, keyFile: flags.key, passphraseFile: flags.passphraseFile}
+	if len(paths) == 1 {
+		return s.sign(paths[0], flags)
+	}
+	if flags.out != "" || slices.Contains(paths, "-") {
+		return t.BadInput("--out", errors.New(t.pick("beberapa permintaan harus berupa berkas, dan tiap jawaban ditulis di sampingnya",
+			"several requests must be files, and each answer is written beside its request")))
+	}
+	var unsigned []string
+	for i, path := range paths {
+		t.Tell("\n[%d/%d] %s", i+1, len(paths), path)
+		err := s.sign(path, flags)
+		if s.isBlocked {
+			return err
+		}
+		if err != nil {
+			t.Tell("%s", err)
+			unsigned = append(unsigned, path)
+		}
+	}
+	if len(unsigned) > 0 {
+		return errors.New(t.pick("tidak ditandatangani: ", "not signed: ") + strings.Join(unsigned, ", "))
+	}
+	return nil
+}
+
+func (s *signer) sign(path string, flags signFlags) error {
+	t := s.Terminal
 	file, err := t.ReadFile(path)
 	if err != nil {
 		return t.BadInput("FILE", err)
@@ -94,10 +155,7 @@ func (t Terminal) sign(path string, flags signFlags) error {
 	if err := t.compareBuild(request, flags.build); err != nil {
 		return err
 	}
-	if _, err := os.Stat(usualKey); err == nil && flags.key == "" {
-		flags.key = usualKey
-	}
-	answer, err := t.Approve(request, flags.key, flags.passphraseFile)
+	answer, err := s.approve(request)
 	if err != nil {
 		return err
 	}

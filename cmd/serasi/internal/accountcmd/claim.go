@@ -11,7 +11,6 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
 	"serasi/node/client"
@@ -190,6 +189,6 @@ func (a Commands) saveNewSignIn(t client.Issued, login string) error {
 		a.SuggestNext("sign-in", "--login", login)
 		return nil
 	}
-	a.Tell(a.T("%s sudah masuk, sampai %s.", "%s is signed in, until %s."), login, format.Time(t.Expires))
+	a.Tell(a.T("%s sudah masuk, sampai %s.", "%s is signed in, until %s."), login, a.Time(t.Expires))
 	return nil
 }

@@ -8,7 +8,6 @@ import (
 
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
@@ -46,7 +45,7 @@ func (a Commands) showAdminRequest(request client.AdminRequest) error {
 		return a.ShowLink(request.Link)
 	case !request.Alone.IsZero():
 		a.Tell(a.T("Tidak ada kepala balai yang dapat mengonfirmasi. Semua pegawai sudah diberi tahu. Ulangi dalam empat hari sesudah %s.",
-			"No head could confirm this. All staff have been told. Repeat it within four days after %s."), format.Time(request.Alone))
+			"No head could confirm this. All staff have been told. Repeat it within four days after %s."), a.Time(request.Alone))
 		return nil
 	}
 	a.Tell("%s", a.T("Semua pegawai sudah diberi tahu. Kepala balai mengonfirmasi di perambannya sendiri, di halaman Konfirmasi.",

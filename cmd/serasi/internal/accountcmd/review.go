@@ -36,10 +36,11 @@ func (a Commands) reviewShow() *cobra.Command {
 func (a Commands) showReview(r client.RestoreReview) error {
 	facts := []string{a.T("Akses", "Access"), format.Either(r.Waits, a.T("ditangguhkan", "suspended"), a.T("seperti biasa", "as usual"))}
 	if r.Waits {
-		facts = append(facts, a.T("Tidak diketahui", "Nothing is known"), format.Time(r.Known)+" .. "+format.Time(r.Since), a.T("Sudah memeriksa", "Reviewed by"), r.First)
+		facts = append(facts, a.T("Tidak diketahui", "Nothing is known"), a.Time(r.Known)+" .. "+a.Time(r.Since),
+			a.T("Sudah memeriksa", "Reviewed by"), r.First)
 	}
 	if !r.Alone.IsZero() {
-		facts = append(facts, a.T("Boleh sendirian mulai", "May finish alone from"), format.Time(r.Alone))
+		facts = append(facts, a.T("Boleh sendirian mulai", "May finish alone from"), a.Time(r.Alone))
 	}
 	for _, c := range r.Cases {
 		facts = append(facts, c.Number, strings.TrimSpace(c.ID+" "+c.Alert))
@@ -62,7 +63,7 @@ func (a Commands) reviewList() *cobra.Command {
 			}
 			var rows [][]string
 			for _, e := range all.Entrances {
-				rows = append(rows, []string{e.ID, e.Who, strings.Join(e.Roles, ", "), e.What, format.Time(e.Since)})
+				rows = append(rows, []string{e.ID, e.Who, strings.Join(e.Roles, ", "), e.What, a.Time(e.Since)})
 			}
 			err = a.Show(all, a.Columns("ID|SIAPA|PERAN|APA|SEJAK", "ID|WHO|ROLES|WHAT|SINCE"), rows)
 			a.SuggestNext("review", "confirm", "LINK", "--end", "ID")

@@ -41,7 +41,7 @@ func (a Commands) secondList() *cobra.Command {
 				if s.Link.Address != "" {
 					a.Tell(a.T("Tautan untuk %s: %s", "Link for %s: %s"), format.Plain(s.Name), s.Link.Address)
 				}
-				rows = append(rows, []string{s.ID, s.Act, cmp.Or(s.Name, s.About), s.Asker, format.Time(s.Asked), a.secondState(s)})
+				rows = append(rows, []string{s.ID, s.Act, cmp.Or(s.Name, s.About), s.Asker, a.Time(s.Asked), a.secondState(s)})
 			}
 			columns := a.Columns("ID|APA|UNTUK|DIMINTA OLEH|DIMINTA|STATUS", "ID|WHAT|FOR|ASKED BY|ASKED|STATE")
 			return a.Show(all, columns, rows)
@@ -132,7 +132,7 @@ func (a Commands) chooseSecond(ctx context.Context, c *client.Client, id string)
 	}
 	if len(found) > 1 && a.Interactive() {
 		for i, s := range found {
-			a.Tell("%d  %s: %s (%s)", i+1, s.Act, format.Plain(cmp.Or(s.Name, s.About)), format.Time(s.Asked))
+			a.Tell("%d  %s: %s (%s)", i+1, s.Act, format.Plain(cmp.Or(s.Name, s.About)), a.Time(s.Asked))
 		}
 		line, err := a.Ask("id", a.T("Nomor berapa", "Which number"))
 		if err != nil {

@@ -45,7 +45,7 @@ func (a Commands) saveToken(t client.Issued, path string) (err error) {
 	if err != nil {
 		return exit.Usagef("--out", "%s", exit.Reason(err))
 	}
-	a.Tell(a.T("Token disimpan di %s, berlaku sampai %s.", "The token is in %s, good until %s."), path, format.Time(t.Expires))
+	a.Tell(a.T("Token disimpan di %s, berlaku sampai %s.", "The token is in %s, good until %s."), path, a.Time(t.Expires))
 	t.Token = ""
 	if a.Output == "json" {
 		return terminal.WriteJSON(a.Stdout, t)
@@ -101,7 +101,7 @@ func (a Commands) tokenList() *cobra.Command {
 			var rows [][]string
 			for _, t := range l.Items {
 				rows = append(rows, []string{
-					t.ID, t.Label, strings.Join(t.Scopes, ","), format.Time(t.Expires), format.Time(t.Used), format.Either(t.Revoked, a.T("dicabut", "revoked"), ""),
+					t.ID, t.Label, strings.Join(t.Scopes, ","), a.Time(t.Expires), a.Time(t.Used), format.Either(t.Revoked, a.T("dicabut", "revoked"), ""),
 				})
 			}
 			return a.Show(l, a.Columns("ID|LABEL|BOLEH|SAMPAI|DIPAKAI|", "ID|LABEL|SCOPES|UNTIL|USED|"), rows)
@@ -154,7 +154,8 @@ func (a Commands) FirstAdminCommand() *cobra.Command {
 			if link {
 				return a.ShowLink(l)
 			}
-			a.Tell(a.T("Di peramban (berlaku satu kali, sampai %s): %s", "In a browser (good once, until %s): %s"), format.Clock(l.Expires), a.Paint(terminal.Bold, l.Address))
+			a.Tell(a.T("Di peramban (berlaku satu kali, sampai %s): %s", "In a browser (good once, until %s): %s"), a.Clock(l.Expires),
+				a.Paint(terminal.Bold, l.Address))
 			a.Tell("%s", a.T("Atau di sini:", "Or here:"))
 			return a.ClaimAccount(cmd.Context(), c, l.Code, in)
 		},
@@ -200,7 +201,7 @@ func (a Commands) ShowLink(l client.AccountLink) error {
 		a.Tell(a.T("Pemilik akun juga memerlukan kode dari %s, yang mengonfirmasinya.",
 			"They need the code of %s, too, who confirmed it."), l.Second)
 	}
-	a.Tell(a.T("Berlaku satu kali, sampai %s:", "Good once, until %s:"), format.Time(l.Expires))
+	a.Tell(a.T("Berlaku satu kali, sampai %s:", "Good once, until %s:"), a.Time(l.Expires))
 	_, err := a.Stdout.Write([]byte(l.Address + "\n"))
 	return err
 }

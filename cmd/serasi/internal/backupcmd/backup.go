@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -82,22 +83,22 @@ func (a Commands) backupList() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Args: cobra.NoArgs,
 		Short: a.T("Cadangan harian yang disimpan server di foldernya", "The daily backups that the node keeps in its folder"),
-		RunE: func(*cobra.Command, []string) error {
+		RunE: func(cmd *cobra.Command, _ []string) error {
 			kept, err := node.Backups(a.Dir)
 			if err != nil {
 				return err
 			}
 			rows := [][]string{}
 			for _, k := range kept {
-				rows = append(rows, []string{k.File, format.Time(k.Made), format.Number(k.Bytes)})
+				rows = append(rows, []string{k.File, a.Time(k.Made), format.Number(k.Bytes)})
 			}
 			list := client.Page[node.KeptBackup]{Items: append([]node.KeptBackup{}, kept...)}
 			if err := a.Show(list, a.Columns("BERKAS|DIBUAT|BYTE", "FILE|MADE|BYTES"), rows); err != nil {
 				return err
 			}
 			if len(kept) > 0 {
-				a.Tell("%s", a.T("Dokumen ada di berkas tersendiri di folder itu. Setelan backup-copy menyalin semuanya ke disk lain.",
-					"The documents are in separate files of that folder. The setting backup-copy copies all to another disk."))
+				a.Tell("%s", a.T("Dokumen ada di berkas tersendiri di folder itu.", "The documents are in separate files of that folder."))
+				a.tellOfSecondCopy(cmd)
 				a.SuggestNext("backup", "test", kept[0].File, "--recovery", "FILE")
 			} else {
 				a.SuggestNext("backup", "start", "--recipient-file", "recovery.key.pub")
@@ -105,6 +106,28 @@ func (a Commands) backupList() *cobra.Command {
 			return nil
 		},
 	}
+}
+
+// tellOfSecondCopy asks the node, because only that reads the second folder.
+func (a Commands) tellOfSecondCopy(cmd *cobra.Command) {
+	if c, err := a.StatusClient(); err == nil {
+		if checkup, err := c.Health(cmd.Context()); err == nil && checkup.SecondCopy != nil {
+			a.Tell("%s", a.SecondCopyWords(checkup.SecondCopy.Folder, checkup.SecondCopy.Verified))
+			return
+		}
+	}
+	if now, err := nodeconfig.Load(a.App, cmd); err == nil && now.BackupCopy == "" {
+		a.Tell("%s", a.T("Setelan backup-copy menyalin semuanya ke disk lain.", "The setting backup-copy copies all to another disk."))
+	}
+}
+
+// SecondCopyWords say when the second copy was last verified.
+func (a Commands) SecondCopyWords(folder string, verified time.Time) string {
+	if verified.IsZero() {
+		return fmt.Sprintf(a.T("Salinan kedua di %s belum diverifikasi.", "The second copy in %s is not verified."), format.Plain(folder))
+	}
+	return fmt.Sprintf(a.T("Salinan kedua di %s terakhir diverifikasi %s.", "The second copy in %s was last verified %s."),
+		format.Plain(folder), a.Time(verified))
 }
 
 func (a Commands) backupTest() *cobra.Command {
@@ -125,7 +148,8 @@ func (a Commands) backupTest() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := a.Facts(k, a.T("Cadangan", "Backup"), k.File, a.T("Dibuat", "Made"), format.Time(k.Made), a.T("Byte", "Bytes"), format.Number(k.Bytes)); err != nil {
+			if err := a.Facts(k, a.T("Cadangan", "Backup"), k.File, a.T("Dibuat", "Made"), a.Time(k.Made),
+				a.T("Byte", "Bytes"), format.Number(k.Bytes)); err != nil {
 				return err
 			}
 			return a.tellTested(k)

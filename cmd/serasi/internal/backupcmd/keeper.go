@@ -66,7 +66,7 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 	if err != nil {
 		return err
 	}
-	ever := func(t time.Time) string { return format.Either(t.IsZero(), "-", format.Time(t)) }
+	ever := func(t time.Time) string { return format.Either(t.IsZero(), "-", a.Time(t)) }
 	troubles := map[string]string{
 		"silent": a.T("tidak menjawab", "does not answer"), "full": a.T("penuh", "is full"),
 		"fails": a.T("verifikasi gagal", "failed the proof"), "newer": a.T("lebih baru dari server ini", "has more than this node"),
@@ -89,7 +89,11 @@ func (a Commands) showKeepers(k client.Keepers, err error) error {
 	}
 	for _, h := range k.HandedOut {
 		a.Tell(a.T("%s: %s menyerahkan salinan %s, sesudah persetujuan admin pusat.",
-			"%s: %s handed out the copy of %s, after the officers approved."), format.Time(h.At), h.By, h.Balai)
+			"%s: %s handed out the copy of %s, after the officers approved."), a.Time(h.At), h.By, h.Balai)
+	}
+	if k.SameIsland {
+		a.Tell("%s", a.T("Tidak ada server cadangan di pulau lain. Satu bencana dapat menghilangkan server ini beserta salinannya.",
+			"No backup peer is on another island. One disaster could take this server together with its copies."))
 	}
 	if !k.Keyed {
 		a.Tell("%s", a.T("Tanpa kunci pemulihan tidak ada yang dicadangkan.", "Without a recovery key nothing is backed up."))

@@ -18,6 +18,9 @@ import (
 
 // RecoveryKey returns the recovery key from a file, which holds a key or a sheet. Without a file it asks.
 func (a Commands) RecoveryKey(path string) (string, error) {
+	if a.Recovery != "" {
+		return a.Recovery, nil
+	}
 	if path != "" {
 		return a.readRecoveryKey("--recovery", path)
 	}

@@ -12,7 +12,6 @@ import (
 
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -54,7 +53,7 @@ func (a Commands) showLeftBehind(ctx context.Context, c *client.Client, q client
 	}
 	var rows [][]string
 	for _, work := range left.Items {
-		rows = append(rows, []string{cmp.Or(work.Number, "-"), strings.Join(work.Acts, ", "), format.Time(work.Last)})
+		rows = append(rows, []string{cmp.Or(work.Number, "-"), strings.Join(work.Acts, ", "), a.Time(work.Last)})
 	}
 	return left, a.Show(left, a.Columns("KASUS|TINDAKAN|TERAKHIR", "CASE|ACTS|LAST"), rows)
 }

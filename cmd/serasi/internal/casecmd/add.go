@@ -40,7 +40,7 @@ func (a Commands) caseNote() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Facts(n, a.T("Catatan", "Note"), n.ID, a.T("Waktu", "Time"), format.Time(n.At),
+			return a.Facts(n, a.T("Catatan", "Note"), n.ID, a.T("Waktu", "Time"), a.Time(n.At),
 				a.T("Susulan", "Addendum"), format.Either(n.Addendum, a.T("ya; menyusul setelah berkas", "yes; it follows the file"), ""))
 		}),
 	}
@@ -77,7 +77,7 @@ func (a Commands) caseNotes() *cobra.Command {
 			}
 			var rows [][]string
 			for _, n := range p.Items {
-				rows = append(rows, []string{format.Time(n.At), n.Balai, n.Kind, format.Either(n.Addendum, a.T("susulan", "addendum"), ""), n.Text})
+				rows = append(rows, []string{a.Time(n.At), n.Balai, n.Kind, format.Either(n.Addendum, a.T("susulan", "addendum"), ""), n.Text})
 			}
 			return a.ShowPage(p, p.Next, a.Columns("WAKTU|BALAI|JENIS||ISI", "TIME|BALAI|KIND||TEXT"), rows)
 		}),
@@ -143,7 +143,7 @@ func (a Commands) caseConsent() *cobra.Command {
 				scope += a.T(" (belum berlaku: anak perlu --given-by guardian)", " (does not count: a child needs --given-by guardian)")
 			}
 			return a.Facts(out, a.T("Persetujuan", "Consent"), out.ID, a.T("Cakupan", "Scope"), scope,
-				a.T("Penerima", "Recipient"), out.Recipient, a.T("Ditarik", "Withdrawn"), format.Time(out.Withdrawn))
+				a.T("Penerima", "Recipient"), out.Recipient, a.T("Ditarik", "Withdrawn"), a.Time(out.Withdrawn))
 		}),
 	}
 	f := cmd.Flags()

@@ -55,7 +55,7 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 		a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
 		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), a.T("Dasar", "Basis"), a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.T("Dari balai", "From balai"), o.Case.From, a.T("Ke balai", "To balai"), o.Case.To,
-		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), format.Time(o.Case.Opened),
+		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), a.Time(o.Case.Opened),
 		a.T("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
 	}
 	if o.Held != "" {

@@ -5,7 +5,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -67,7 +66,7 @@ func (a Commands) showBrief(ctx context.Context, c *client.Client, args []string
 		rows = append(rows, []string{a.T("tugas ", "task ") + t.ID, t.Due + " " + t.What})
 	}
 	for _, n := range b.Notes {
-		rows = append(rows, []string{n.At.Local().Format(time.DateOnly) + " " + n.Author, n.Text})
+		rows = append(rows, []string{a.Day(n.At) + " " + n.Author, n.Text})
 	}
 	return a.Show(b, nil, rows)
 }

@@ -3,7 +3,6 @@ package casecmd
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -63,7 +62,7 @@ func (a Commands) listEntries(ctx context.Context, c *client.Client, id string, 
 	}
 	var rows [][]string
 	for _, e := range all.Items {
-		rows = append(rows, []string{e.ID, cmp.Or(e.Claim, e.Kind), e.Written.Local().Format(time.DateOnly), e.Text})
+		rows = append(rows, []string{e.ID, cmp.Or(e.Claim, e.Kind), a.Day(e.Written), e.Text})
 	}
 	return a.Show(all, a.Columns("ID|JENIS|DITULIS|ISI", "ID|KIND|WRITTEN|TEXT"), rows)
 }
@@ -78,7 +77,7 @@ func (a Commands) showRetraction(r client.Retraction, err error) error {
 func (a Commands) showRetractions(whole any, list ...client.Retraction) error {
 	var rows [][]string
 	for _, r := range list {
-		rows = append(rows, []string{r.ID, cmp.Or(r.Claim, r.Kind), r.Reason, r.State, r.Until.Local().Format(time.DateOnly)})
+		rows = append(rows, []string{r.ID, cmp.Or(r.Claim, r.Kind), r.Reason, r.State, a.Day(r.Until)})
 	}
 	return a.Show(whole, a.Columns("ID|JENIS|ALASAN|STATUS|BATAS PEMBATALAN", "ID|KIND|REASON|STATE|UNDO UNTIL"), rows)
 }

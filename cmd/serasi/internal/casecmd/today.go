@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node"
 	"serasi/node/client"
 )
@@ -37,7 +36,7 @@ func (a Commands) showErrands(page node.Errands, err error) error {
 		if e.AtRisk && e.Urgency == "" {
 			urgency = a.T("risiko tinggi", "high risk")
 		}
-		rows = append(rows, []string{urgency, format.Time(e.Due), what, about})
+		rows = append(rows, []string{urgency, a.Time(e.Due), what, about})
 	}
 	if len(rows) == 0 && !page.Partial && a.Output == "table" {
 		a.Tell("%s", a.T("Tidak ada yang menunggu.", "Nothing waits."))

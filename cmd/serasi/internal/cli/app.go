@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -42,6 +43,7 @@ type App struct {
 	RunAfterwards  bool     // the node is made and then run
 	CreatesRootKey bool     // the node gets a root key of its own
 	RootKey        []byte   // the passphrase that was typed for it
+	Recovery       string   // the recovery key that was typed for this command and its steps
 	AnyPorts       bool     // the new node need not have the usual ports
 
 	Cmd    *cobra.Command // what runs
@@ -49,14 +51,25 @@ type App struct {
 	caller *client.Client // carries the token of whoever asks, once a command has needed it
 
 	unitName string
+	*heardOfNode
+
+	// Machine is how the nodes of this run dial and are reached; the zero value is this computer.
+	Machine Machine
 
 	// FieldName names a field that the node refused as the person typed it; nil is FlagOf.
 	FieldName func(field string) string
 }
 
+// A Machine lets a run use another network, such as one in memory.
+type Machine struct {
+	Configure func(*node.Config) // changes the configuration of each node that the run opens; may be nil
+	Transport http.RoundTripper  // to the running node; may be nil
+	WorkDir   string             // where requests and answers lie; empty: the current folder
+}
+
 // New returns a run of the program with these arguments and streams.
 func New(args []string, stdin io.Reader, stdout, stderr io.Writer) *App {
-	return &App{Terminal: terminal.New(args, stdin, stdout, stderr), Args: args}
+	return &App{Terminal: terminal.New(args, stdin, stdout, stderr), Args: args, heardOfNode: &heardOfNode{}}
 }
 
 // Silent returns an App that prints nothing and words its errors in English, for code that only calls nodes.

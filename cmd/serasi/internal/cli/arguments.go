@@ -79,7 +79,7 @@ func ParseTime(a *App, flag, s string) (time.Time, error) {
 	if t, err := time.Parse(time.RFC3339, s); err == nil {
 		return t, nil
 	}
-	if t, err := time.ParseInLocation("2006-01-02", s, time.Local); err == nil {
+	if t, err := time.ParseInLocation("2006-01-02", s, a.Zone()); err == nil {
 		return t, nil
 	}
 	return time.Time{}, exit.Usagef("--"+flag, "%q: %s", s, a.T("tulis 2026-11-02 atau 2026-11-02T09:00:00+07:00", "write 2026-11-02 or 2026-11-02T09:00:00+07:00"))

@@ -101,7 +101,11 @@ func (a *App) GuestClient() (*client.Client, error) {
 	if trust == nil && u.Scheme == "https" { // reading the system's roots is slow
 		trust = trustAlso(a.Path("people.crt"))
 	}
-	return a.NewClient(base, &http.Client{Transport: client.Transport(trust)}), nil
+	transport := a.Machine.Transport
+	if transport == nil {
+		transport = client.Transport(trust)
+	}
+	return a.NewClient(base, &http.Client{Transport: listener{a, transport}}), nil
 }
 
 // trustAlso takes the certificate in a file, if it is there, beside those that

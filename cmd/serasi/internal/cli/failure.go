@@ -28,6 +28,9 @@ func (a *App) Finish(err error) int {
 	if f.Hint == "" && client.IsStatus(err, http.StatusForbidden) {
 		f.Hint = a.whoWasRefused()
 	}
+	if a.wasTold(f.Message) {
+		f.Message = a.T("tidak ada mayoritas", "there is no majority")
+	}
 	if f.Message != "" {
 		a.Tell("serasi: %s", f.Error())
 	}

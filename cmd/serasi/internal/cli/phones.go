@@ -37,5 +37,5 @@ func (a *App) TellToCheckPhones() {
 // PhoneRow returns a phone's label, its workers, its last contact and its unsent work.
 func (a *App) PhoneRow(p client.PhoneInUse) []string {
 	unsent := format.Either(p.Reported, format.Number(p.Unsent), a.T("tidak diketahui", "unknown"))
-	return []string{format.Plain(p.Label), format.Plain(strings.Join(p.Workers, ", ")), format.Time(p.Contact), unsent}
+	return []string{format.Plain(p.Label), format.Plain(strings.Join(p.Workers, ", ")), a.Time(p.Contact), unsent}
 }

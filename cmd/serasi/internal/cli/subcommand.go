@@ -32,7 +32,8 @@ func (a *App) NewStep(args []string) *App {
 			args = append(args, "--"+f.Name+"="+f.Value.String())
 		}
 	})
-	step := &App{Terminal: a.Terminal, Args: args, AddCommands: a.AddCommands, RootKey: a.RootKey}
+	step := &App{Terminal: a.Terminal, Args: args, AddCommands: a.AddCommands, RootKey: a.RootKey, Recovery: a.Recovery}
+	step.heardOfNode, step.Machine = a.heardOfNode, a.Machine
 	step.Stdout = a.Stderr
 	return step
 }

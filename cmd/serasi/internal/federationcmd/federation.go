@@ -211,7 +211,7 @@ func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h
 	}
 	if h.dry {
 		a.Tell(a.T("Terakhir terhubung %s; boleh sejak %s. Tidak ada yang diubah.",
-			"Last heard %s; possible from %s on. Nothing was changed."), format.Time(e.Heard), format.Time(e.Free))
+			"Last heard %s; possible from %s on. Nothing was changed."), a.Time(e.Heard), a.Time(e.Free))
 		return nil
 	}
 	if h.request != "" {

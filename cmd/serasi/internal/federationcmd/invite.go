@@ -78,7 +78,7 @@ func (a Commands) invite(ctx context.Context, c *client.Client, code string, fla
 		}
 		text = "@" + flags.out
 	}
-	a.Tell(a.T("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), format.Time(inv.Expires), inv.Code)
+	a.Tell(a.T("Berlaku sampai %s, untuk %s saja, satu kali.", "Good until %s, for %s only, once."), a.Time(inv.Expires), inv.Code)
 	if inv.Needs != "" {
 		a.Tell(a.T("%s memerlukan SERASI %s atau yang lebih baru. Program yang lebih lama harus diperbarui dahulu.",
 			"%s needs SERASI %s or later. An older program must be upgraded first."), inv.Code, format.Plain(inv.Needs))
@@ -89,10 +89,8 @@ func (a Commands) invite(ctx context.Context, c *client.Client, code string, fla
 		a.Tell("%s serasi setup %s", a.T("Di balai itu:", "At that balai:"), text)
 		return inv, nil
 	}
-	a.Tell(a.T("%s sudah pernah menjadi anggota. Di server barunya, agar kasus-kasusnya kembali: serasi setup --restore %s",
-		"%s has been a member. On its new server, to get its cases back: serasi setup --restore %s"), code, text)
-	a.Tell(a.T("Bila folder datanya masih utuh: serasi rejoin --invitation %s",
-		"If its data folder is intact: serasi rejoin --invitation %s"), text)
+	a.Tell(a.T("%s sudah pernah menjadi anggota. Di servernya, agar kasus-kasusnya kembali: serasi restore --invitation %s",
+		"%s has been a member. On its server, to get its cases back: serasi restore --invitation %s"), code, text)
 	return inv, nil
 }
 

@@ -32,7 +32,8 @@ func (a Commands) ledgerLog() *cobra.Command {
 			for _, x := range e.Items {
 				way := format.Either(x.From != "", x.From+" > "+x.To, "")
 				rows = append(rows, []string{
-					format.Number(x.Index), format.Time(x.Time), x.Actor, x.Act, format.Prefix(x.Subject, 8), way, a.Translate(x.Stage), format.IfPositive(x.Epoch), format.Prefix(x.Hash, 12),
+					format.Number(x.Index), a.Time(x.Time), x.Actor, x.Act, format.Prefix(x.Subject, 8), way, a.Translate(x.Stage),
+					format.IfPositive(x.Epoch), format.Prefix(x.Hash, 12),
 				})
 			}
 			columns := a.Columns(
@@ -65,7 +66,8 @@ func (a Commands) showHead(h client.Head, err error) error {
 	if err != nil {
 		return err
 	}
-	return a.Facts(h, a.T("Peristiwa", "Event"), format.Number(h.Index), "Hash", h.Hash, a.T("Waktu", "Time"), format.Time(h.Time), a.T("Federasi", "Federation"), h.Federation)
+	return a.Facts(h, a.T("Peristiwa", "Event"), format.Number(h.Index), "Hash", h.Hash, a.T("Waktu", "Time"), a.Time(h.Time),
+		a.T("Federasi", "Federation"), h.Federation)
 }
 
 func (a Commands) ledgerVerify() *cobra.Command {

@@ -96,8 +96,9 @@ func (a Commands) memberShow() *cobra.Command {
 				all = append(all, m.Code)
 				if m.Code == args[0] {
 					return a.Facts(m, "Balai", m.Code, a.T("Status", "Standing"), a.Translate(m.Standing), a.T("Peran", "Part"), a.raftRole(m),
-						a.T("Alamat", "Address"), a.wayTo(m), a.T("Versi program", "Program version"), m.Version, a.T("Sejak", "Since"), format.Time(m.Since), a.T("Sampai", "Until"), format.Time(m.Until),
-						a.T("Terakhir terhubung", "Last heard"), format.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
+						a.T("Alamat", "Address"), a.wayTo(m), a.T("Versi program", "Program version"), m.Version,
+						a.T("Sejak", "Since"), a.Time(m.Since), a.T("Sampai", "Until"), a.Time(m.Until),
+						a.T("Terakhir terhubung", "Last heard"), a.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
 				}
 			}
 			return exit.Errorf(a.T("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], format.List(all))

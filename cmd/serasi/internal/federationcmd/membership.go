@@ -130,7 +130,7 @@ func (a Commands) KeysCommand() *cobra.Command {
 func (a Commands) showKeys(m client.Membership) error {
 	var rows [][]string
 	for _, k := range m.Keys {
-		rows = append(rows, []string{k.Use, k.Fingerprint, format.Time(k.Since), k.Before})
+		rows = append(rows, []string{k.Use, k.Fingerprint, a.Time(k.Since), k.Before})
 	}
 	return a.Show(m.Keys, a.Columns("GUNA|KODE VERIFIKASI|SEJAK|SEBELUMNYA", "USE|FINGERPRINT|SINCE|BEFORE"), rows)
 }

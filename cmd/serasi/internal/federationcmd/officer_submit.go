@@ -191,8 +191,8 @@ func (s *submission) submit(ctx context.Context, answer officer.Answer) error {
 
 func (s *submission) submitMotion(ctx context.Context, signed node.Motion, signature node.Signature) (receipt, error) {
 	if signed.Act == "recover" {
-		s.app.Tell(s.app.T("Jawaban untuk pemulihan diserahkan di %s dengan: serasi recover FILE...",
-			"Answers for a recovery are handed in at %s with: serasi recover FILE..."), format.Plain(string(signed.Code)))
+		s.app.Tell(s.app.T("Jawaban untuk pemulihan diserahkan di %s dengan: serasi restore",
+			"Answers for a recovery are handed in at %s with: serasi restore"), format.Plain(string(signed.Code)))
 		return receipt{}, errClosed
 	}
 	matter, err := cli.Convert[client.Matter](signed, nil)

@@ -30,9 +30,9 @@ func (a Commands) RecoverCommand() *cobra.Command {
 		Short: a.T("Mayoritas server inti hilang: mulai lagi dari server ini, dengan k admin pusat", "Restart the federation from this node after most voters are lost (federation officers decide)"),
 		Long: a.T(
 			"Hentikan dulu server ini. Jalankan dengan --dry-run di setiap server yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
-				"Server lain, juga yang ternyata hanya terputus, kembali sebagai generasi baru dengan: serasi rejoin",
+				"Server lain, juga yang ternyata hanya terputus, kembali sebagai generasi baru dengan: serasi restore",
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
-				"All other nodes, also those that were only cut off, return as new instances by: serasi rejoin"),
+				"All other nodes, also those that were only cut off, return as new instances by: serasi restore"),
 		RunE: func(cmd *cobra.Command, answers []string) error {
 			in.signatures = append(in.signatures, answers...)
 			return a.recover(cmd, in)
@@ -94,8 +94,8 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if _, err := node.Recover(cmd.Context(), cfg, signatures); err != nil {
 		return err
 	}
-	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi rejoin di setiap server lain.",
-		"Recovered. Once this node runs: serasi rejoin at every other one.")))
+	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi restore di setiap server lain.",
+		"Recovered. Once this node runs: serasi restore at every other one.")))
 	a.SuggestNext("run")
 	return nil
 }
@@ -153,7 +153,7 @@ func (a Commands) showRecovery(p node.Recovery) error {
 	}
 	err := a.Facts(p,
 		"Balai", string(p.Code), a.T("Term", "Term"), format.Number(p.Term), a.T("Entri", "Entry"), format.Number(p.Last),
-		a.T("Peristiwa", "Event"), format.Number(p.Event), a.T("Waktu", "Time"), format.Time(p.Time),
+		a.T("Peristiwa", "Event"), format.Number(p.Event), a.T("Waktu", "Time"), a.Time(p.Time),
 		a.T("Belum pernah pasti", "Never decided"), format.IfPositive(p.Unheard),
 		a.T("Dibuang karena dari masa depan (benarkah jam di sini?)", "Left out as from the future (is this clock right?)"), format.IfPositive(p.Future),
 		a.T("Admin pusat yang harus menandatangani", "Officers who must sign"), format.Number(p.Need))

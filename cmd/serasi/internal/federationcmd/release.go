@@ -51,7 +51,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 	for _, r := range all.Items {
 		signatures := format.Either(r.State == upgrade.Withdrawn, "", fmt.Sprintf("%d / %d", len(r.Approvals), all.Council.K))
 		rows = append(rows, []string{
-			r.Version, format.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running), format.List(r.Failed),
+			r.Version, a.Time(r.Made), states[r.State], signatures, format.List(r.Fetched), format.List(r.Running), format.List(r.Failed),
 		})
 	}
 	err := a.Show(all, a.Columns("VERSI|DIBUAT|STATUS|TANDA TANGAN|SUDAH DIAMBIL|DIJALANKAN|GAGAL DI",

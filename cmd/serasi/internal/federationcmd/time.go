@@ -6,7 +6,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -27,9 +26,9 @@ func (a Commands) TimeCommand() *cobra.Command {
 
 func (a Commands) timeFacts(t client.LedgerTime) []string {
 	return []string{
-		a.T("Peristiwa terakhir", "Last event"), format.Time(t.Ledger),
-		a.T("Jam server ini", "Clock of this node"), format.Time(t.Clock),
-		a.T("Jam server inti", "Clocks of the voters"), format.Time(t.Voters),
+		a.T("Peristiwa terakhir", "Last event"), a.Time(t.Ledger),
+		a.T("Jam server ini", "Clock of this node"), a.Time(t.Clock),
+		a.T("Jam server inti", "Clocks of the voters"), a.Time(t.Voters),
 	}
 }
 
@@ -60,7 +59,7 @@ func (a Commands) confirmTime(ctx context.Context, c *client.Client, _ []string)
 		return a.Facts(t, a.timeFacts(t)...)
 	}
 	question := a.T("Jam server ini menunjukkan %s. Jika benar, semua tenggat sampai saat itu berakhir.", "The clock of this node shows %s. If that is right, all deadlines until then are over.")
-	if err := a.Confirm(a.T("benar", "right"), fmt.Sprintf(question, format.Time(t.Clock))); err != nil {
+	if err := a.Confirm(a.T("benar", "right"), fmt.Sprintf(question, a.Time(t.Clock))); err != nil {
 		return err
 	}
 	if t, err = c.ConfirmTime(ctx, client.ConfirmTimeInput{Now: t.Clock}); err != nil {

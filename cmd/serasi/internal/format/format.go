@@ -21,17 +21,6 @@ func Plain(s string) string {
 	}, s)
 }
 
-// Time writes a time in the zone of this machine.
-func Time(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.Local().Format("2006-01-02 15:04")
-}
-
-// Clock formats the time of day in the zone of this machine.
-func Clock(t time.Time) string { return t.Local().Format("15:04") }
-
 // Either returns yes if b is true, and otherwise no.
 func Either(b bool, yes, no string) string {
 	if b {

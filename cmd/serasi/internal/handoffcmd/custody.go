@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -91,11 +90,11 @@ func (a Commands) verifyCustody(path, federation string, alone bool) error {
 func (a Commands) tellWhatHolds(s client.CustodySheet) {
 	if len(s.Witnesses) == 0 {
 		a.Tell(a.Paint(terminal.Amber, a.T("Tanda tangannya cocok, tetapi tanpa saksi. Waktunya, dan bahwa tidak ada kejadian lain sampai %s, hanya keterangan %s.",
-			"The signatures fit, but there is no witness. The times, and that nothing else happened until %s, are the word of %s alone.")), zoned(s.Until), s.Issuer)
+			"The signatures fit, but there is no witness. The times, and that nothing else happened until %s, are the word of %s alone.")), a.Time(s.Until), s.Issuer)
 		return
 	}
 	a.Tell(a.Paint(terminal.Green, a.T("Utuh: setiap tanda tangan cocok. Berlaku sampai %s; yang terjadi sesudahnya tidak tercakup.",
-		"Whole: every signature fits. It holds until %s, and says nothing of what came later.")), zoned(s.Until))
+		"Whole: every signature fits. It holds until %s, and says nothing of what came later.")), a.Time(s.Until))
 	last := s.Periods[len(s.Periods)-1].Balai
 	if last != s.Issuer && !slices.ContainsFunc(s.Witnesses, func(w client.CustodyWitness) bool { return w.Balai == last }) {
 		a.Tell(a.Paint(terminal.Amber, a.T("%s, yang terakhir bertanggung jawab, bukan saksi berkas ini.", "%s, which was responsible last, is no witness of this file.")), last)
@@ -107,15 +106,15 @@ func (a Commands) showCustody(s client.CustodySheet, err error) error {
 		return err
 	}
 	facts := []string{
-		a.T("Kasus", "Case"), s.Number, a.T("Diterbitkan oleh", "Issued by"), s.Issuer, a.T("Berlaku sampai", "Holds until"), zoned(s.Until),
+		a.T("Kasus", "Case"), s.Number, a.T("Diterbitkan oleh", "Issued by"), s.Issuer, a.T("Berlaku sampai", "Holds until"), a.Time(s.Until),
 		a.T("Kode riwayat", "Code of the history"), s.Code, a.T("Tanda kasus di semua balai", "Mark of the case at all balai"), s.Handle,
 		a.T("Federasi", "Federation"), s.Federation,
 		a.T("Peristiwa terakhir", "Last event"), format.Number(s.Event) + ":" + format.Prefix(s.EventHash, 16),
 		a.T("Rujukan yang tidak jadi", "Offers that moved nothing"), format.IfPositive(s.Failed), a.T("Sedang dirujuk ke", "On offer to"), s.OfferedTo,
-		a.T("Ditutup, menurut penerbit", "Closed, by the issuer's word"), zoned(s.Closed),
+		a.T("Ditutup, menurut penerbit", "Closed, by the issuer's word"), a.Time(s.Closed),
 	}
 	for _, w := range s.Witnesses {
-		facts = append(facts, a.T("Saksi", "Witness"), w.Balai+a.T(", sampai ", ", until ")+zoned(w.Until))
+		facts = append(facts, a.T("Saksi", "Witness"), w.Balai+a.T(", sampai ", ", until ")+a.Time(w.Until))
 	}
 	if err := a.Facts(s, facts...); err != nil || a.Output == "json" {
 		return err
@@ -128,18 +127,14 @@ func (a Commands) showCustody(s client.CustodySheet, err error) error {
 	}
 	var periods, signatures [][]string
 	for _, p := range s.Periods {
-		periods = append(periods, []string{p.Balai, zoned(p.From), zoned(p.Until), how[p.How]})
+		periods = append(periods, []string{p.Balai, a.Time(p.From), a.Time(p.Until), how[p.How]})
 		for _, sig := range p.Signatures {
-			signatures = append(signatures, []string{sig.Act, format.Either(sig.Balai == "", a.T("petugas", "officer"), sig.Balai), zoned(sig.Time), format.Number(sig.Event), sig.Key, format.Prefix(sig.Signature, 16)})
+			signatures = append(signatures, []string{sig.Act, format.Either(sig.Balai == "", a.T("petugas", "officer"), sig.Balai),
+				a.Time(sig.Time), format.Number(sig.Event), sig.Key, format.Prefix(sig.Signature, 16)})
 		}
 	}
 	if err := a.Table(a.Columns("BALAI|DARI|SAMPAI|DASAR", "BALAI|FROM|UNTIL|HOW"), periods); err != nil || signatures == nil {
 		return err
 	}
 	return a.Table(a.Columns("LANGKAH|OLEH|WAKTU|PERISTIWA|KUNCI|TANDA TANGAN", "STEP|BY|TIME|EVENT|KEY|SIGNATURE"), signatures)
-}
-
-// zoned is format.Time with the zone, for a reader who may sit in another than the balai.
-func zoned(t time.Time) string {
-	return format.Either(t.IsZero(), "", t.Local().Format("2006-01-02 15:04 MST"))
 }

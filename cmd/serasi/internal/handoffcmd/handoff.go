@@ -69,7 +69,7 @@ func (a Commands) handoffList() *cobra.Command {
 			var rows [][]string
 			for _, h := range p.Items {
 				rows = append(rows, []string{
-					format.Prefix(h.ID, 8), a.kind(h), h.From + " > " + h.To, a.stageOf(h), ticks(h), format.Time(h.Deadline),
+					format.Prefix(h.ID, 8), a.kind(h), h.From + " > " + h.To, a.stageOf(h), ticks(h), a.Time(h.Deadline),
 				})
 			}
 			columns := a.Columns("ID|JENIS|DARI > KE|TAHAP|CENTANG|TENGGAT", "ID|KIND|FROM > TO|STAGE|TICKS|DEADLINE")
@@ -130,7 +130,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 	facts := []string{
 		"Id", h.ID, a.T("Jenis", "Kind"), a.kind(h), a.T("Dari", "From"), h.From, a.T("Ke", "To"), h.To,
 		a.T("Tahap", "Stage"), a.stageOf(h), a.T("Antre, sampai, dibaca, dijawab", "Queued, delivered, read, answered"), ticks(h),
-		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), format.Time(h.Deadline), a.T("Perkiraan", "Expected"), format.Time(h.Expected),
+		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), a.Time(h.Deadline), a.T("Perkiraan", "Expected"), a.Time(h.Expected),
 		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), a.packet(h),
 		a.T("Tertahan", "Held up"), a.outageWords(format.Either(h.Box == "in", h.From, h.To), h.Outage),
 		"Epoch", format.IfPositive(h.Epoch),
@@ -143,10 +143,10 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 	}
 	facts = append(facts, a.familyFacts(h)...)
 	for _, r := range h.Talk {
-		facts = append(facts, "  "+format.Time(r.At), fmt.Sprintf("%s %s: %s", r.By, r.Act, r.Text))
+		facts = append(facts, "  "+a.Time(r.At), fmt.Sprintf("%s %s: %s", r.By, r.Act, r.Text))
 	}
 	for _, n := range h.Notes {
-		facts = append(facts, "  "+format.Time(n.At), a.handoffNoteLine(n))
+		facts = append(facts, "  "+a.Time(n.At), a.handoffNoteLine(n))
 	}
 	err = a.Facts(h, append(facts, a.T("Boleh sekarang", "Possible now"), strings.Join(h.Actions, ", "))...)
 	if len(h.Actions) > 0 {

@@ -52,7 +52,7 @@ func (a Commands) notedStage(h client.Handoff) string {
 }
 
 func (a Commands) handoffNoteLine(n client.HandoffNote) string {
-	parts := []string{format.Either(n.When.IsZero(), "", format.Time(n.When)), n.Escort, n.Text}
+	parts := []string{format.Either(n.When.IsZero(), "", a.Time(n.When)), n.Escort, n.Text}
 	switch n.Delivery {
 	case "", "delivered":
 	case "pending":

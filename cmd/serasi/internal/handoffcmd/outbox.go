@@ -24,7 +24,7 @@ func (a Commands) OutboxCommand() *cobra.Command {
 			var rows [][]string
 			for _, q := range p.Items {
 				rows = append(rows, []string{
-					format.Time(q.Created), q.Act, q.To, q.State, cmp.Or(q.Reason, q.Waits), format.Number(q.Tries), format.Prefix(q.Handoff, 8),
+					a.Time(q.Created), q.Act, q.To, q.State, cmp.Or(q.Reason, q.Waits), format.Number(q.Tries), format.Prefix(q.Handoff, 8),
 				})
 			}
 			columns := a.Columns(

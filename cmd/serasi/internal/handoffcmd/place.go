@@ -59,7 +59,7 @@ func (a Commands) showAsked(whole any, list ...client.Inquiry) error {
 	for _, q := range list {
 		for _, x := range q.Asked {
 			said := cmp.Or(x.Answer, &client.PlaceAnswer{})
-			rows = append(rows, []string{format.Time(q.At), x.Balai, said.Answer, said.From, format.Time(said.HeldUntil), ends[x.End], said.Text})
+			rows = append(rows, []string{a.Time(q.At), x.Balai, said.Answer, said.From, a.Time(said.HeldUntil), ends[x.End], said.Text})
 		}
 	}
 	return a.Show(whole, a.Columns("DITANYA|BALAI|JAWABAN|MULAI|DITAHAN SAMPAI|AKHIRNYA|SYARAT", "ASKED|BALAI|ANSWER|FROM|HELD UNTIL|END|CONDITIONS"), rows)
@@ -70,7 +70,8 @@ func (a Commands) showHeard(whole any, list ...client.HeardInquiry) error {
 	for _, q := range list {
 		said := cmp.Or(q.Answer, &client.PlaceAnswer{})
 		end := format.Either(q.Handoff != "", a.T("dirujuk ke sini", "offered here"), format.Either(q.Over.IsZero(), "", a.T("tidak diperlukan lagi", "no longer needed")))
-		rows = append(rows, []string{q.ID, q.From, q.Question.Sex, q.Question.AgeBand, q.Question.Urgency, said.Answer, format.Time(said.HeldUntil), end})
+		rows = append(rows, []string{q.ID, q.From, q.Question.Sex, q.Question.AgeBand, q.Question.Urgency, said.Answer,
+			a.Time(said.HeldUntil), end})
 	}
 	return a.Show(whole, a.Columns("ID|DARI|L/P|UMUR|MENDESAK|JAWABAN|DITAHAN SAMPAI|AKHIRNYA", "ID|FROM|SEX|AGE|URGENCY|ANSWER|HELD UNTIL|END"), rows)
 }

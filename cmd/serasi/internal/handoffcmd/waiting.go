@@ -39,7 +39,7 @@ func (a Commands) outageWords(balai string, o client.Outage) string {
 	if o.Cause == "" {
 		return ""
 	}
-	text := node.CauseWords(a.Language(), o.Cause, balai, format.Time(o.Since))
+	text := node.CauseWords(a.Language(), o.Cause, balai, a.Time(o.Since))
 	if o.Phone != "" {
 		text += a.T(" Telepon piket: ", " Duty phone: ") + o.Phone
 	}

@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/backupcmd"
 	"serasi/cmd/serasi/internal/buildinfo"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/restorecmd"
 	"serasi/cmd/serasi/internal/systemd"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
@@ -29,6 +32,7 @@ func (a Commands) DoctorCommand() *cobra.Command {
 			"Bertanya kepada server yang berjalan tentang gangguan dan daftar kesiapannya. Kalau tidak ada yang menjawab, folder data, disk, jam, setelan, alamat, dan kunci diperiksa langsung.\n\nKode keluar: 0 tanpa gangguan, 3 ada yang perlu dibereskan, 4 server tidak berjalan dan tidak ada sebab yang ditemukan, 6 tanpa mayoritas.",
 			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs fixing, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			a.TellsOfMajority()
 			err := a.checkRunningNode(cmd, strict)
 			f := exit.AsUnreachable(err)
 			if a.URL != "" || f == nil {
@@ -36,8 +40,8 @@ func (a Commands) DoctorCommand() *cobra.Command {
 			}
 			a.Tell("%s", f.Error())
 			if buildinfo.IsPackageDir(a.Dir) && nodeconfig.CheckEmptyFolder(a.App) == nil {
-				f.Hint = a.T("Buat atau pulihkan: serasi setup. Bila dulu ada server di sini, disknya belum terpasang.",
-					"Make or restore one: serasi setup. If there was a node here, its disk is not mounted.")
+				f.Hint = a.T("Buat: serasi setup. Pulihkan: serasi restore. Bila dulu ada server di sini, disknya belum terpasang.",
+					"Make one: serasi setup. Restore one: serasi restore. If there was a node here, its disk is not mounted.")
 				return f
 			}
 			return a.checkStoppedNode(cmd)
@@ -62,6 +66,7 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	if err := a.ShowCheckup(found); err != nil {
 		return err
 	}
+	a.tellWayBack(&found)
 	switch {
 	case found.Lamp == node.CutOff:
 		return &exit.Error{Code: exit.NoQuorum, Message: found.Title}
@@ -97,9 +102,33 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 		return err
 	}
 	if len(found.Ailments) > 0 {
+		a.tellWayBack(nil)
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
 	}
 	return &exit.Error{Code: exit.Unreachable, Message: found.Title, Hint: a.T("Hidupkan: ", "Start it: ") + a.CommandLine("run")}
+}
+
+// tellWayBack names the case that serasi restore would find. running is nil for a node that does not run.
+func (a Commands) tellWayBack(running *node.Checkup) {
+	if words := restorecmd.CaseWords(a.App, restorecmd.Outlook(a.App, running).Case); words != "" {
+		a.Tell("%s %s %s", words, a.T("Jalan kembalinya:", "The way back:"), a.CommandLine("restore"))
+	}
+}
+
+// foldAlike makes one entry of the ailments that differ only in their balai.
+func foldAlike(all []node.Ailment) (folded []node.Ailment) {
+	for _, x := range all {
+		i := slices.IndexFunc(folded, func(y node.Ailment) bool {
+			return x.Balai != "" && y.Code == x.Code && y.Severity == x.Severity
+		})
+		if i < 0 {
+			folded = append(folded, x)
+			continue
+		}
+		folded[i].Title += "; " + x.Title
+		folded[i].Silent = slices.Concat(folded[i].Silent, x.Silent)
+	}
+	return folded
 }
 
 // ShowCheckup writes a checkup: the state, then each cause with what people
@@ -115,7 +144,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		colour = terminal.Amber
 	}
 	line("%s", a.Paint(colour, format.Plain(c.Title)))
-	for _, x := range c.Ailments {
+	for _, x := range foldAlike(c.Ailments) {
 		mark, tone := "!", terminal.Amber
 		if x.Severity == node.Grave {
 			mark, tone = "X", terminal.Red
@@ -123,8 +152,9 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		line("")
 		line("%s %s  (%s)", a.Paint(tone, mark), a.Paint(terminal.Bold, format.Plain(x.Title)), x.Code)
 		line("  %s %s", a.T("Dampak:", "Impact:"), format.Plain(x.Impact))
-		line("  %s %s (%s %s)", a.T("Bukti:", "Evidence:"), format.Plain(x.Evidence), cmp.Or(string(x.By), a.T("mesin ini", "this machine")), format.Time(x.At))
-		line("  %s %s", a.T("Sejak:", "Since:"), format.Time(x.Since))
+		line("  %s %s (%s %s)", a.T("Bukti:", "Evidence:"), format.Plain(x.Evidence),
+			cmp.Or(string(x.By), a.T("mesin ini", "this machine")), a.Time(x.At))
+		line("  %s %s", a.T("Sejak:", "Since:"), a.Time(x.Since))
 		for _, s := range x.Silent {
 			line("  %s %s", a.T("Telepon:", "Phone:"), format.Plain(a.phoneLine(s)))
 		}
@@ -153,12 +183,15 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		line("")
 		line("%s", format.Plain(c.WayIn.Words))
 	}
+	if c.SecondCopy != nil {
+		line("%s", backupcmd.New(a.App).SecondCopyWords(c.SecondCopy.Folder, c.SecondCopy.Verified))
+	}
 	for _, x := range c.Alerts {
 		if x.Delivered.IsZero() {
 			line(a.T("Lewat %s belum ada notifikasi yang terkirim.", "No alert has left through %s yet."), format.Plain(x.Setting))
 		} else {
 			line(a.T("Notifikasi terakhir lewat %s terkirim %s.", "The last alert through %s left %s."), format.Plain(x.Setting),
-				format.Time(x.Delivered))
+				a.Time(x.Delivered))
 		}
 	}
 	for _, x := range c.Carried {
@@ -178,7 +211,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 func (a Commands) phoneLine(s node.Silent) string {
 	out := string(s.Balai) + " " + cmp.Or(s.Phone, a.T("(belum menulis nomor di direktori)", "(no number in the directory)"))
 	if !s.Heard.IsZero() {
-		out += fmt.Sprintf(a.T(", servernya terakhir terhubung %s", ", its node was last heard %s"), format.Time(s.Heard))
+		out += fmt.Sprintf(a.T(", servernya terakhir terhubung %s", ", its node was last heard %s"), a.Time(s.Heard))
 	}
 	return out
 }

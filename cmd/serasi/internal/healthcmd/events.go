@@ -24,13 +24,15 @@ func (a Commands) EventsCommand() *cobra.Command {
 			if err := cmp.Or(a.completeTime("from", &q.From), a.completeTime("until", &q.Until)); err != nil {
 				return err
 			}
+			q.Group = format.Either(a.Output == "json", "", "cause")
 			page, err := c.ListHealthEvents(ctx, q)
 			if err != nil {
 				return err
 			}
 			var rows [][]string
 			for _, e := range page.Items {
-				rows = append(rows, []string{format.Time(e.Start), a.lasted(e), cmp.Or(e.Balai, a.T("semua", "all")), e.Title, e.Reason})
+				who, why := cmp.Or(e.Balais, e.Balai, a.T("semua", "all")), strings.Trim(e.Reason+"; "+e.Shared, "; ")
+				rows = append(rows, []string{a.Time(e.Start), a.lasted(e), who, e.Title, why})
 			}
 			return a.ShowPage(page, page.Next, a.Columns("MULAI|LAMA|BALAI|KEJADIAN|SEBAB", "START|LASTED|BALAI|EVENT|CAUSE"), rows)
 		}),

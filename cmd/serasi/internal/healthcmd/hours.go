@@ -95,7 +95,7 @@ func (a Commands) showPlan(plan client.ServerPlan, err error) error {
 		hours += format.Either(h.OffOnHolidays, a.T(", kecuali hari libur", ", except on holidays"), "")
 	}
 	if m := plan.Maintenance; !m.Until.IsZero() {
-		maintenance = format.Time(m.From) + " - " + format.Time(m.Until)
+		maintenance = a.Time(m.From) + " - " + a.Time(m.Until)
 	}
 	return a.Facts(plan, a.T("Menyala", "On"), hours, a.T("Pemeliharaan", "Maintenance"), maintenance)
 }

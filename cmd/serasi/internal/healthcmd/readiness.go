@@ -38,7 +38,7 @@ func (a Commands) readinessText(items []node.ReadinessItem) string {
 		state := a.Paint(colour, fmt.Sprintf("%-9s", states[item.State]))
 		fmt.Fprintf(&text, "  %s %s\n", state, format.Plain(fmt.Sprintf("%s (%s): %s", item.Title, item.ID, item.Evidence)))
 		if !item.Since.IsZero() {
-			detail(a.T("Sejak", "Since"), format.Time(item.Since))
+			detail(a.T("Sejak", "Since"), a.Time(item.Since))
 		}
 		if i+1 < len(items) && items[i+1].Step == item.Step {
 			continue // a step that several items share is printed once, after the last

@@ -29,6 +29,7 @@ func (a Commands) StatusCommand() *cobra.Command {
 			if ready {
 				return a.AsGuest(a.ready)(cmd, nil)
 			}
+			a.TellsOfMajority()
 			s, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).NodeStatus)
 			if summarized || err != nil {
 				return err
@@ -99,18 +100,41 @@ func (a Commands) showStatus(s client.Status) error {
 			cases = append(cases, fmt.Sprintf("%s %d", a.Translate(state), s.Cases[state]))
 		}
 	}
-	return a.Facts(s,
+	facts := []string{
 		"Balai", s.Balai, a.T("Versi", "Version"), s.Version, a.T("Federasi", "Federation"), s.Federation,
-		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.T("Peran", "Role"), a.Translate(s.Raft.Role), a.T("Pemimpin", "Leader"), s.Raft.Leader,
+		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.T("Rujukan antarbalai", "Handoffs"), a.handoffState(s.Raft),
+		a.T("Server ini", "This server"), a.part(s.Raft.Role),
 		a.T("Server inti terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
 		a.T("Jalan masuk", "Way in"), s.Reached,
 		a.T("Sinkronisasi", "Ledger"), fmt.Sprintf("%d  %.16s", s.Ledger.Index, s.Ledger.Hash),
-		a.T("Tertinggal", "Lag"), format.IfPositive(s.Raft.Lag),
+		a.T("Masih harus disusul", "Still to catch up"), format.IfPositive(s.Raft.Lag),
 		a.T("Kotak keluar", "Outbox"), format.Number(s.Outbox.Pending), a.T("Kasus", "Cases"), strings.Join(cases, ", "),
 		a.T("Ruang disk", "Disk free"), fmt.Sprintf("%.1f GB / %.1f GB", float64(s.Disk.Free)/1e9, float64(s.Disk.Total)/1e9),
 		a.T("Selisih jam", "Clock offset"), format.Either(s.Clock.Trusted, fmt.Sprintf("%+.1f s", s.Clock.Offset), ""),
-		a.T("Berjalan sejak", "Running since"), format.Time(s.Started),
-	)
+		a.T("Berjalan sejak", "Running since"), a.Time(s.Started),
+	}
+	if !a.StderrIsTerminal { // scripts read these rows
+		facts = append(facts, a.T("Peran", "Role"), a.Translate(s.Raft.Role), a.T("Pemimpin", "Leader"), s.Raft.Leader,
+			a.T("Tertinggal", "Lag"), format.IfPositive(s.Raft.Lag))
+	}
+	return a.Facts(s, facts...)
+}
+
+func (a Commands) handoffState(r client.RaftStatus) string {
+	return format.Either(r.Leader != "", a.T("berjalan", "pass"), a.T("menunggu", "wait"))
+}
+
+// part says what a role of Raft means for the balai.
+func (a Commands) part(role string) string {
+	switch role {
+	case "waiting":
+		return a.T("belum menjadi anggota", "is no member yet")
+	case "learner":
+		return a.T("anggota; boleh mati tanpa menghentikan balai lain", "is a member; others go on while it is off")
+	case "leader", "follower", "candidate":
+		return a.T("server inti; mayoritas server inti harus menyala", "is a voter; most voters must be on")
+	}
+	return a.T("berhenti mengikuti catatan antarbalai", "has stopped following the ledger")
 }
 
 // verdict turns a status into the exit code. It prints warnings but exits with 0 for them;
@@ -123,6 +147,7 @@ func (a Commands) verdict(ready bool, lamp string, alone bool, faults []string, 
 			Message: a.T("mayoritas server inti tidak terjangkau; kerja lokal tetap jalan",
 				"no majority of the voters can be reached; local work goes on"),
 			Details: faults,
+			Hint:    a.NoMajority(),
 		}
 	case !ready || node.Lamp(lamp) != node.Healthy:
 		return &exit.Error{

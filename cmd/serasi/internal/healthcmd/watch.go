@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -20,14 +19,18 @@ func (a Commands) WatchCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "watch [CODE]", Aliases: []string{"pantau"}, Args: cobra.MaximumNArgs(1),
 		Short: a.T("Status semua balai, yang terparah di atas; dengan CODE: satu balai dan 90 harinya", "Show cluster health, the worst balai first; with CODE, its last 90 days"),
-		Long: a.T(
-			"Satu huruf satu hari, hari ini paling kanan: . normal, m perlu perhatian, G gangguan, - tidak diketahui.\n\nKode keluar: 3 bila ada gangguan.",
-			"Each character is one day, with today at the right: . healthy, m needs fixing, G critical, - unknown.\n\nExit code: 3 if anything is critical."),
-		RunE: a.AsStatusReader(a.watch),
+		Long:  a.dayLegend() + a.T("\n\nKode keluar: 3 bila ada gangguan.", "\n\nExit code: 3 if anything is critical."),
+		RunE:  a.AsStatusReader(a.watch),
 	}
 }
 
+func (a Commands) dayLegend() string {
+	return a.T("HARI: satu huruf satu hari, hari ini paling kanan. . normal, m perlu perhatian, G gangguan, - tidak diketahui.",
+		"DAYS: one character for each day, with today at the right. . healthy, m needs fixing, G critical, - unknown.")
+}
+
 func (a Commands) watch(ctx context.Context, c *client.Client, args []string) error {
+	a.TellsOfMajority()
 	w, err := c.Watch(ctx)
 	if err != nil {
 		return err
@@ -37,6 +40,7 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 		code := strings.ToUpper(args[0])
 		w.Balais = slices.DeleteFunc(w.Balais, func(b client.Watched) bool { return b.Balai != code })
 		w.Late = slices.DeleteFunc(w.Late, func(l client.LateHandoffs) bool { return l.From != code && l.To != code })
+		w.Incidents = slices.DeleteFunc(w.Incidents, func(x client.HealthIncident) bool { return !slices.Contains(x.Balais, code) })
 		if days = 90; len(w.Balais) == 0 {
 			return exit.Usagef("CODE", "%s", a.T("bukan anggota federasi ini", "is no member of this federation"))
 		}
@@ -54,6 +58,7 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 		return err
 	}
 	if a.Output != "json" {
+		a.Tell("%s", a.Paint(terminal.Dim, a.dayLegend()))
 		if err := a.showVitals(w.Balais[0], len(args) > 0); err != nil {
 			return err
 		}
@@ -90,7 +95,7 @@ func (a Commands) watchRow(b client.Watched, days int) []string {
 		if v.Backup != nil {
 			backup = a.T("belum pernah", "never")
 			if !v.Backup.Made.IsZero() {
-				backup = v.Backup.Made.Local().Format(time.DateOnly)
+				backup = a.Day(v.Backup.Made)
 			}
 		}
 	}
@@ -105,41 +110,70 @@ func (a Commands) showVitals(b client.Watched, alone bool) error {
 	}
 	backup, release := cmp.Or(v.Backup, &client.StatedBackup{}), cmp.Or(v.Release, &client.Release{})
 	facts := []string{
-		a.T("Angka ditandatangani", "Figures signed"), format.Time(b.Stated), a.T("Terakhir terhubung", "Last heard"), format.Time(b.Heard),
+		a.T("Angka ditandatangani", "Figures signed"), a.Time(b.Stated), a.T("Terakhir terhubung", "Last heard"), a.Time(b.Heard),
 		a.T("Peristiwa catatan antarbalai", "Event of the ledger"), fmt.Sprint(b.Event), a.T("Ruang disk tersisa", "Free on the disk"),
 		fmt.Sprint(v.FreeMB, " MB"),
 		a.T("Rilis yang sudah diambil", "Release fetched"), release.Fetched,
-		a.T("Belum terkirim sejak", "Unsent since"), format.Time(v.Outbox), a.T("Pesan menunggu sejak", "Messages wait since"), format.Time(v.Courier),
-		a.T("Sertifikat berakhir", "Certificate ends"), format.Time(v.Certificate), a.T("Sertifikat publik berakhir", "Public certificate ends"), format.Time(v.PublicCertificate),
-		a.T("Otoritas berakhir", "Authority ends"), format.Time(v.Authority),
-		a.T("Cadangan terakhir", "Last backup"), format.Time(backup.Made), a.T("Cadangan terakhir diuji", "Backup last tested"), format.Time(backup.Proven),
+		a.T("Belum terkirim sejak", "Unsent since"), a.Time(v.Outbox), a.T("Pesan menunggu sejak", "Messages wait since"), a.Time(v.Courier),
+		a.T("Sertifikat berakhir", "Certificate ends"), a.Time(v.Certificate),
+		a.T("Sertifikat publik berakhir", "Public certificate ends"), a.Time(v.PublicCertificate),
+		a.T("Otoritas berakhir", "Authority ends"), a.Time(v.Authority),
+		a.T("Cadangan terakhir", "Last backup"), a.Time(backup.Made), a.T("Cadangan terakhir diuji", "Backup last tested"), a.Time(backup.Proven),
 	}
 	for _, k := range backup.Keepers {
-		state := format.Either(k.Lacks.IsZero(), a.T("utuh dan terkini", "whole and current"), a.T("tertinggal sejak ", "behind since ")+format.Time(k.Lacks))
+		state := format.Either(k.Lacks.IsZero(), a.T("utuh dan terkini", "whole and current"),
+			a.T("tertinggal sejak ", "behind since ")+a.Time(k.Lacks))
 		facts = append(facts, a.T("Salinan di ", "Copy at ")+format.Plain(k.Balai), format.Either(k.Whole, state, a.T("belum utuh", "not whole yet")))
 	}
 	_, _ = fmt.Fprintln(a.Stdout)
 	return a.Facts(b, facts...)
 }
 
-// watchAdvice names each fault with its first step and whom to telephone, and then the late handoffs.
+// incidentAdvice is one entry for each cause. A node of an earlier release does not group them.
+func (a Commands) incidentAdvice(w client.Watch) string {
+	incidents, phones := w.Incidents, map[string]string{}
+	for _, b := range w.Balais {
+		phones[b.Balai] = b.Phone
+		for _, x := range b.Ailments {
+			if len(w.Incidents) == 0 {
+				incidents = append(incidents, client.HealthIncident{Code: x.Code, Title: x.Title, Step: x.Step, Balais: []string{b.Balai}})
+			}
+		}
+	}
+	var text strings.Builder
+	for _, x := range incidents {
+		var numbers []string
+		for _, code := range x.Balais {
+			if phones[code] != "" {
+				numbers = append(numbers, format.Either(len(x.Balais) > 1, code+" ", "")+phones[code])
+			}
+		}
+		text.WriteString(a.adviceEntry(format.List(x.Balais), x))
+		if len(numbers) > 0 {
+			fmt.Fprintf(&text, "  %s %s\n", a.T("Telepon:", "Phone:"), format.Plain(format.List(numbers)))
+		}
+	}
+	return text.String()
+}
+
+func (a Commands) adviceEntry(who string, x client.HealthIncident) string {
+	entry := fmt.Sprintf("\n%s: %s  (%s)\n", format.Plain(who), a.Paint(terminal.Bold, format.Plain(x.Title)), format.Plain(x.Code))
+	if len(x.Shared) > 0 {
+		entry += fmt.Sprintf("  %s %s\n", a.T("Kesamaan:", "In common:"), format.Plain(format.List(x.Shared)))
+	}
+	return entry + fmt.Sprintf("  %s %s\n", a.T("Langkah pertama:", "First step:"), format.Plain(x.Step))
+}
+
+// watchAdvice names each cause with its first step and whom to telephone, and then the late handoffs.
 func (a Commands) watchAdvice(w client.Watch) string {
 	var text strings.Builder
-	advise := func(who, phone string, all []client.Ailment) {
-		for _, x := range all {
-			fmt.Fprintf(&text, "\n%s: %s  (%s)\n  %s %s\n", who, a.Paint(terminal.Bold, format.Plain(x.Title)), x.Code, a.T("Langkah pertama:", "First step:"), format.Plain(x.Step))
-		}
-		if len(all) > 0 && phone != "" {
-			fmt.Fprintf(&text, "  %s %s\n", a.T("Telepon:", "Phone:"), format.Plain(phone))
-		}
+	for _, x := range w.Federation {
+		text.WriteString(a.adviceEntry(a.T("Federasi", "Federation"), client.HealthIncident{Code: x.Code, Title: x.Title, Step: x.Step}))
 	}
-	advise(a.T("Federasi", "Federation"), "", w.Federation)
-	for _, b := range w.Balais {
-		advise(b.Balai, b.Phone, b.Ailments)
-	}
+	text.WriteString(a.incidentAdvice(w))
 	for _, p := range w.Pauses {
 		fmt.Fprintf(&text, a.T("\nSemua rujukan menunggu dari %s sampai %s\n", "\nAll handoffs wait from %s until %s\n"),
-			format.Time(p.From), format.Time(p.Until))
+			a.Time(p.From), a.Time(p.Until))
 	}
 	if w.KeepOn != "" {
 		fmt.Fprintf(&text, a.T("Itu tidak terjadi bila server %s tetap menyala.\n", "They would not if the server of %s stayed on.\n"), w.KeepOn)
@@ -149,7 +183,7 @@ func (a Commands) watchAdvice(w client.Watch) string {
 	}
 	for _, l := range w.Late {
 		fmt.Fprintf(&text, a.T("\nRujukan terlambat dari %s ke %s: %d %s, sejak %s\n", "\nLate handoffs from %s to %s: %d %s, since %s\n"),
-			l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), format.Time(l.Since))
+			l.From, l.To, l.Count, cmp.Or(why[l.Why], l.Why), a.Time(l.Since))
 	}
 	return text.String()
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -84,7 +83,7 @@ func (a Commands) importList() *cobra.Command {
 			}
 			var rows [][]string
 			for _, u := range page.Items {
-				rows = append(rows, []string{u.ID, format.Time(u.At), a.importWord(u.State), strconv.Itoa(u.Rows), u.Name})
+				rows = append(rows, []string{u.ID, a.Time(u.At), a.importWord(u.State), strconv.Itoa(u.Rows), u.Name})
 			}
 			return a.Show(page, a.Columns("ID|WAKTU|STATUS|BARIS|BERKAS", "ID|WHEN|STATE|ROWS|FILE"), rows)
 		}),

@@ -224,7 +224,7 @@ func (a Commands) showOffer(ctx context.Context, c *client.Client, o offer) (led
 		return false, err
 	}
 	a.TellFacts([]string{
-		a.T("Sekarang", "Now"), buildinfo.Version, a.T("Baru", "New"), o.Version + ", " + format.Time(o.Made),
+		a.T("Sekarang", "Now"), buildinfo.Version, a.T("Baru", "New"), o.Version + ", " + a.Time(o.Made),
 		a.T("Ditandatangani", "Signed by"), fmt.Sprintf(a.T("%d dari %d admin pusat", "%d of %d officers"), o.signed, len(o.officers.Officers)),
 		a.T("SHA-256 program", "SHA-256 of the program"), o.build.Program, a.T("SHA-256 paket", "SHA-256 of the package"), o.build.Package,
 		a.T("Siapa pun dapat membangunnya lagi", "Anybody can build it again"), fmt.Sprintf("git checkout %s && GOTOOLCHAIN=%s make dist VERSION=%s", o.Commit, o.Go, o.Version),
@@ -372,7 +372,8 @@ func (a Commands) checkStaged(ctx context.Context, s staging, o offer) error {
 	case err != nil:
 		return exit.Errorf(a.T("%s tidak dapat dijalankan di komputer ini (%v); tidak ada yang dipasang", "%s does not run on this machine (%v); nothing was installed"), o.Version, err)
 	case is.Version != o.Version || !is.Made.Equal(o.Made):
-		return exit.Errorf(a.T("program di dalam %s menyebut dirinya %s; tidak ada yang dipasang", "the program in %s calls itself %s; nothing was installed"), o.Version, format.Plain(is.Version+", "+format.Time(is.Made)))
+		return exit.Errorf(a.T("program di dalam %s menyebut dirinya %s; tidak ada yang dipasang",
+			"the program in %s calls itself %s; nothing was installed"), o.Version, format.Plain(is.Version+", "+a.Time(is.Made)))
 	case is.Ledger < ledger || is.Store < store:
 		return exit.Errorf(a.T("%s hanya mengenal format yang lebih tua daripada program ini; tidak ada yang dipasang", "%s knows only older formats than this program; nothing was installed"), o.Version)
 	}

@@ -105,7 +105,7 @@ func (a Commands) showExpectedVisitors(ctx context.Context, c *client.Client, _ 
 	}
 	var rows [][]string
 	for _, v := range expected.Items {
-		rows = append(rows, []string{v.Number, format.Clock(v.At), v.Request})
+		rows = append(rows, []string{v.Number, a.Clock(v.At), v.Request})
 	}
 	return a.Show(expected, a.Columns("PERMINTAAN|JANJI|ID", "REQUEST|APPOINTMENT|ID"), rows)
 }
@@ -199,7 +199,7 @@ func (a Commands) listTicketsVerb() *cobra.Command {
 		CSV:     func(ctx context.Context, c *client.Client) (io.ReadCloser, error) { return c.TicketTable(ctx, q) },
 		Columns: a.Columns("ID|MEJA|STATUS|DATANG", "ID|DESK|STATE|CAME"),
 		Row: func(t client.TicketFile) []string {
-			return []string{t.ID, t.Desk, a.ticketState(t.State), format.Clock(t.Came)}
+			return []string{t.ID, t.Desk, a.ticketState(t.State), a.Clock(t.Came)}
 		},
 	}.Command(a.App, "list", a.T("Pengunjung satu hari", "The visitors of a day"))
 	cmd.Flags().StringVar(&q.Day, "day", "", a.T("2026-11-23; kosong: hari ini", "2026-11-23; none: today"))

@@ -34,7 +34,7 @@ func (a Commands) requestList() *cobra.Command {
 		},
 		Columns: a.Columns("NOMOR|MASUK|STATUS|BATAS|TEMPAT", "NUMBER|RECEIVED|STATE|DUE|PLACE"),
 		Row: func(r client.PublicRequest) []string {
-			return []string{r.Number, format.Time(r.At), r.State, format.Time(r.Due), r.Said.Place}
+			return []string{r.Number, a.Time(r.At), r.State, a.Time(r.Due), r.Said.Place}
 		},
 	}.Command(a.App, "list", a.T("Daftar permohonan", "List the requests"))
 	cmd.Flags().StringVar(&state, "state", "", "waiting, appointments, passed, answered")

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -73,7 +72,7 @@ func (a Commands) showCertificate(s client.StaffCertificate, err error) error {
 	if err != nil {
 		return err
 	}
-	facts := []string{a.T("Sumber", "Source"), a.sourceOf(s), a.T("Berakhir", "Ends"), format.Time(s.Ends)}
+	facts := []string{a.T("Sumber", "Source"), a.sourceOf(s), a.T("Berakhir", "Ends"), a.Time(s.Ends)}
 	add := func(label string, authority *client.BalaiAuthority) {
 		if authority != nil {
 			facts = append(facts, label, authority.Name, "SHA-256", authority.Fingerprint, a.T("Untuk", "For"), strings.Join(authority.Hosts, " "))

@@ -33,12 +33,17 @@ type initFlags struct {
 }
 
 // origin is the backup with whose cases a node of a new federation begins.
-type origin struct{ from, recovery string }
+type origin struct {
+	from, recovery string
+	inPlace        bool // the node is restored already; a step of serasi restore
+}
 
 func (o *origin) flags(a Commands, f *pflag.FlagSet) {
 	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya",
 		"backup of a balai whose federation is gone: the node begins with its cases"))
 	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulihan, bersama --from", "file of the recovery key, with --from"))
+	f.BoolVar(&o.inPlace, "in-place", false, "")
+	f.Lookup("in-place").Hidden = true
 }
 
 func (a Commands) InitCommand() *cobra.Command {
@@ -72,7 +77,17 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 	if err := in.check(a, cmd); err != nil {
 		return err
 	}
-	founding := node.Founding{K: in.k, Seats: in.seats}
+	founding := node.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
+	found := func(cfg node.Config) (node.Made, error) {
+		if err := a.foundingOfficers(&founding, in); err != nil {
+			return node.Made{}, err
+		}
+		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
+		return node.Init(cmd.Context(), cfg, founding)
+	}
+	if in.inPlace {
+		return a.changeNode(cmd, found)
+	}
 	if in.from != "" {
 		backup, recovery, err := backupcmd.New(a.App).OpenBackup("--from", in.from, in.recovery)
 		if err != nil {
@@ -87,17 +102,27 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 	if err := nodeconfig.CheckEmptyFolder(a.App); err != nil {
 		return err
 	}
-	made, err := a.makeNew(cmd, func(cfg node.Config) (node.Made, error) {
-		if err := a.foundingOfficers(&founding, in); err != nil {
-			return node.Made{}, err
-		}
-		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
-		return node.Init(cmd.Context(), cfg, founding)
-	})
+	made, err := a.makeNew(cmd, found)
 	if err != nil {
 		return err
 	}
 	return a.madeAndRun(cmd, made)
+}
+
+// changeNode is makeNode for the node that the folder holds.
+func (a Commands) changeNode(cmd *cobra.Command, do func(node.Config) (node.Made, error)) error {
+	cfg, err := nodeconfig.Stored(a.App, cmd)
+	if err != nil {
+		return err
+	}
+	made, err := do(cfg)
+	if err != nil {
+		return err
+	}
+	if made.Fingerprint != "" {
+		a.tellFiled()
+	}
+	return a.showMade(made)
 }
 
 // madeAndRun shows what was made, and runs it if that was asked for.

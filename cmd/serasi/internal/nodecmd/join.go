@@ -5,7 +5,6 @@ import (
 
 	"serasi/cmd/serasi/internal/backupcmd"
 	"serasi/cmd/serasi/internal/federationcmd"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/node"
 )
@@ -24,6 +23,9 @@ func (a Commands) JoinCommand() *cobra.Command {
 			}
 			if err := o.check(a, cmd); err != nil {
 				return err
+			}
+			if o.inPlace {
+				return a.changeNode(cmd, func(cfg node.Config) (node.Made, error) { return node.Move(cmd.Context(), cfg, nil, "", invitation) })
 			}
 			do := func(cfg node.Config) (node.Made, error) { return node.Join(cmd.Context(), cfg, zone, invitation) }
 			if o.from != "" {
@@ -48,8 +50,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			a.Tell("%s", a.T("Permintaan terkirim. Bacakan kode verifikasi di bawah kepada admin pusat lewat telepon.",
-				"The request is filed. Read the fingerprint below to the federation officers on the phone."))
+			a.tellFiled()
 			return a.madeAndRun(cmd, made)
 		},
 	}
@@ -61,13 +62,18 @@ func (a Commands) JoinCommand() *cobra.Command {
 	return cmd
 }
 
+func (a Commands) tellFiled() {
+	a.Tell("%s", a.T("Permintaan terkirim. Bacakan kode verifikasi di bawah kepada admin pusat lewat telepon.",
+		"The request is filed. Read the fingerprint below to the federation officers on the phone."))
+}
+
 // showInvitation shows an invitation and does not use it: that would ask for admission.
 func (a Commands) showInvitation(invitation string) error {
 	i, err := node.ReadInvitation(invitation)
 	if err != nil {
 		return err
 	}
-	err = a.Facts(i, "Balai", string(i.Code), a.T("Berlaku sampai", "Good until"), format.Time(i.Expires))
+	err = a.Facts(i, "Balai", string(i.Code), a.T("Berlaku sampai", "Good until"), a.Time(i.Expires))
 	a.TellUnchanged()
 	return err
 }

@@ -30,6 +30,9 @@ func (a Commands) repair(cmd *cobra.Command, recoveryFile string, backup io.Read
 	if err != nil {
 		return err
 	}
+	if a.IsStep {
+		got.Review = nil // the links come when their turn has come
+	}
 	links := append(got.Review, "", "")
 	err = a.Facts(got,
 		"Balai", got.Code,
@@ -53,19 +56,19 @@ func (a Commands) tellRepaired(got node.Repaired) {
 			"%d records are back. Nothing is lost."), got.Rows)))
 	case got.Replaced:
 		warn(a.T("Pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
-			"The work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
+			"The work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
 	default:
 		warn(a.T("Catatan yang rusak kembali seperti pada %s; tulisan sesudah itu di bagian yang rusak hilang. Semua yang lain tetap.",
 			"The damaged records are back as they were at %s, and later work in those places is lost. All else is unchanged."),
-			format.Time(got.Until))
+			a.Time(got.Until))
 	}
 	if got.MissingCases > 0 {
 		warn(a.T("Paling banyak %d kasus tidak ada di cadangan itu, dan hilang.",
 			"At most %d cases are not in that backup, and are lost."), got.MissingCases)
 	}
 	if !got.Newer.IsZero() {
-		warn(a.T("Server cadangan punya data sampai %s. Untuk mengambilnya, pulihkan ke folder kosong dengan --invitation.",
-			"The backup peers have work until %s. To get it, restore into an empty folder with --invitation."), format.Time(got.Newer))
+		warn(a.T("Server cadangan punya data sampai %s. serasi restore dapat mengambilnya.",
+			"The backup peers have work until %s. serasi restore can fetch it."), a.Time(got.Newer))
 	}
 	a.Tell("%s", a.T("Periksa disknya dengan smartctl, dan ganti bila ini terjadi lagi.",
 		"Check the disk with smartctl, and replace it if this happens again."))

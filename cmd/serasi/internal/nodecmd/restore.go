@@ -13,8 +13,8 @@ import (
 	"serasi/cmd/serasi/internal/backupcmd"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/federationcmd"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/restoreplan"
 	"serasi/cmd/serasi/internal/systemd"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
@@ -26,12 +26,18 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
-		Short: a.T("Pulihkan server dari cadangan di balai lain atau dari berkas, sebagai generasi baru", "Build a node from its backup peers or from a backup, as a new instance"),
+		Short: a.T("Pulihkan balai ini, apa pun yang hilang atau rusak", "Bring this balai back, whatever is lost or damaged"),
 		Long: a.T(
-			"Di folder yang basis datanya rusak: memperbaikinya di tempat, dari salinan baik terbaru atau dari FILE.\n"+
-				"Dengan --invitation dan tanpa FILE: menunggu persetujuan admin pusat, lalu mengambil semuanya dari server cadangan.\nBila terputus, ulangi perintah yang sama.",
-			"In a folder whose database is damaged, it repairs that in place, from the newest good copy or from FILE.\n"+
-				"With --invitation and no FILE it waits for the federation officers, and then fetches all from the backup peers.\nIf it is cut short, repeat the same command."),
+			"Di terminal: memeriksa apa yang ada dan siapa yang menjawab, menyebutkan langkahnya dan apa yang hilang, lalu bertanya.\n"+
+				"Bila terputus, atau sesudah yang ditunggunya datang, ulangi perintahnya.\n\n"+
+				"Tanpa terminal, atau dengan --yes, --dry-run, --file-only, atau --undo-erasures, hanya satu langkah:\n"+
+				"memperbaiki basis data yang rusak, atau mengisi folder kosong dari FILE atau, dengan --invitation, dari server cadangan.\n\n"+
+				"Kode keluar di terminal: 0 petugas dapat bekerja, 3 masih menunggu sesuatu, 6 tanpa mayoritas.",
+			"At a terminal it looks at what is there and who answers, says what it will do and what would be lost, and asks.\n"+
+				"If it is cut short, or once what it waits for has come, repeat it.\n\n"+
+				"Without a terminal, or with --yes, --dry-run, --file-only or --undo-erasures, it takes one step:\n"+
+				"it repairs a damaged database, or fills an empty folder from FILE or, with --invitation, from the backup peers.\n\n"+
+				"Exit codes at a terminal: 0 staff can work, 3 it waits for something, 6 no majority."),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) > 0 {
 				f, err := os.Open(args[0])
@@ -55,7 +61,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
 				return err
 			}
-			r.From = strings.ToUpper(r.From)
+			r.From, r.AskKeepers = strings.ToUpper(r.From), a.IsStep
 			return a.restore(cmd, r)
 		},
 	}
@@ -87,6 +93,7 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
 	}
 	r.StandingIn = a.tellStandIn
+	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
 	var got node.Restored
 	made, err := a.makeNode(cmd, func(cfg node.Config) (_ node.Made, err error) {
@@ -106,6 +113,7 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 		}
 		a.tellRestored(got)
 		a.tellOfKeys(got)
+		a.tellIfAlone(got)
 	}
 	return a.showMade(made)
 }
@@ -139,7 +147,7 @@ func (a Commands) clearCutRestore() error {
 
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
-		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair",
+		node.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
 		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }
@@ -153,7 +161,7 @@ func (a Commands) tellRestored(got node.Restored) {
 				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
 		case s.GivenUp:
 			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."),
-				s.Balai, format.Time(s.Until))
+				s.Balai, a.Time(s.Until))
 		case s.Silent:
 			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
 		case s.Until.IsZero():
@@ -185,17 +193,17 @@ func (a Commands) tellRestored(got node.Restored) {
 		"The node first asks the ledger what became of its cases before it edits them."))
 	if got.Lacking > 0 && len(got.Sources) > 0 {
 		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
-			"All other work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
+			"All other work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
 		return
 	}
 	if len(got.Sources) > 0 {
 		a.Tell(a.T("Semua pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
-			"All work until %s is back. Ask the staff what they wrote after that."), format.Time(got.Until))
+			"All work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
 		return
 	}
 	if !got.Newer.IsZero() {
-		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, pulihkan lagi ke folder kosong dengan --invitation sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up.",
-			"The backup peers have work until %s, which this file lacks. To get it, restore again into an empty folder with --invitation before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), format.Time(got.Newer))
+		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, jalankan serasi restore di terminal sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up.",
+			"The backup peers have work until %s, which this file lacks. To get it, run serasi restore at a terminal before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), a.Time(got.Newer))
 	}
 	if !got.Heard {
 		accountcmd.New(a.App).RemindOfLostTime()
@@ -231,11 +239,22 @@ func (a Commands) tellOfKeys(got node.Restored) {
 	case got.KeysUnconfirmed:
 		warning = a.T("Tidak ada balai yang menjawab. Bila server tetap terputus padahal jaringan baik, berkas ini terlalu lama dan server perlu undangan.",
 			"No balai answered. If the node stays cut off although the network works, this file is too old and the node needs an invitation.")
-	default:
+	}
+	if warning == "" || a.IsStep {
 		return
 	}
 	file := got.Code + ".undangan"
 	a.Tell("%s", a.Paint(terminal.Amber, warning))
 	a.Tell("%s serasi invite %s --out %s", a.T("Di balai lain:", "At another balai:"), got.Code, file)
 	a.Tell("%s %s", a.T("Lalu di sini:", "Then here:"), a.CommandLine("rejoin", "--invitation", "@"+file))
+}
+
+// tellIfAlone is for a restore without a terminal, which cannot ask whether anybody has joined since.
+func (a Commands) tellIfAlone(got node.Restored) {
+	facts := restoreplan.Facts{Backup: &restoreplan.Backup{Members: got.Members}}
+	if !a.IsStep && restoreplan.Choose(facts).Case == restoreplan.LoneBalai {
+		a.Tell("%s %s", a.Paint(terminal.Amber, a.T(
+			"Cadangan ini tidak mengenal anggota lain, jadi kasusnya tetap tertahan. Lanjutkan di terminal:",
+			"This backup knows no other member, so its cases stay on hold. Go on at a terminal:")), a.CommandLine("restore"))
+	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/installer"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/terminal"
@@ -139,7 +138,10 @@ func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	}
 	r.Tell(r.T("Server %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
-	stop := cli.OnSIGHUP(func() { r.reload(n, cfg) })
+	stop := func() {}
+	if !r.IsStep { // there the signal means that the terminal was closed
+		stop = cli.OnSIGHUP(func() { r.reload(n, cfg) })
+	}
 	err = r.trials.RunUntilTrial(ctx, n)
 	stop()
 	return errors.Join(err, n.Close())
@@ -161,7 +163,7 @@ func (r *runner) greet(ctx context.Context, n *node.Node) {
 		return
 	}
 	r.Tell(r.T("\nBuat akun pertama di peramban; tautan ini berlaku satu kali, sampai %s:\n  %s\natau di terminal lain: %s\n",
-		"\nMake the first account in a browser; this link is good once, until %s:\n  %s\nor in another terminal: %s\n"), format.Clock(l.Expires), r.Paint(terminal.Bold, l.Address), r.CommandLine("first-admin"))
+		"\nMake the first account in a browser; this link is good once, until %s:\n  %s\nor in another terminal: %s\n"), r.Clock(l.Expires), r.Paint(terminal.Bold, l.Address), r.CommandLine("first-admin"))
 }
 
 // whileOpen returns a context that ends when r does: whoever started this

@@ -54,6 +54,16 @@ func AddFlags(a *cli.App, f *pflag.FlagSet) {
 	}
 }
 
+// TypedFlags returns the settings that were typed as flags, as arguments for another command.
+func TypedFlags(cmd *cobra.Command) (args []string) {
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		if _, isSetting := f.Value.(*FlagValue); isSetting || f.Name == "config" {
+			args = append(args, "--"+f.Name+"="+f.Value.String())
+		}
+	})
+	return args
+}
+
 // Load returns the settings of the file, with the environment and the flags
 // that were typed on top of them.
 func Load(a *cli.App, cmd *cobra.Command) (Settings, error) {
@@ -228,6 +238,9 @@ func (c Settings) NodeConfig(a *cli.App) (node.Config, error) {
 	var err error
 	if cfg.Profile, err = node.ParseProfile(c.Profile); err != nil {
 		return cfg, err
+	}
+	if a.Machine.Configure != nil {
+		a.Machine.Configure(&cfg)
 	}
 	return cfg, c.Locate(cfg.Check())
 }

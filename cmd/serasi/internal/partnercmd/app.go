@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -38,7 +37,7 @@ func (a Commands) appList() *cobra.Command {
 			for _, p := range all.Items {
 				rows = append(rows, []string{
 					p.Partner, p.Name, a.appState(p), strings.Join(p.Scopes, ","),
-					strconv.Itoa(p.Use.Receipts), strconv.Itoa(p.Use.News), strconv.Itoa(p.Use.Errors), format.Time(p.Use.Last),
+					strconv.Itoa(p.Use.Receipts), strconv.Itoa(p.Use.News), strconv.Itoa(p.Use.Errors), a.Time(p.Use.Last),
 				})
 			}
 			return a.Show(all, a.Columns("MITRA|NAMA|STATUS|IZIN|TANDA TERIMA|INFORMASI|GAGAL|TERAKHIR",
@@ -54,11 +53,12 @@ func (a Commands) showApp(p client.App, err error) error {
 		a.T("Izin", "Scopes"), strings.Join(p.Scopes, ",")}
 	for _, t := range p.Tokens {
 		facts = append(facts,
-			a.T("Kunci", "Token"), strings.TrimSpace(t.ID+a.T(" sampai ", " until ")+format.Time(t.Expires)+" "+t.Through),
+			a.T("Kunci", "Token"), strings.TrimSpace(t.ID+a.T(" sampai ", " until ")+a.Time(t.Expires)+" "+t.Through),
 			a.T("Rahasia, tampil sekali", "Secret, shown once"), t.Secret)
 	}
 	for _, e := range p.Use.LastErrors {
-		facts = append(facts, format.Time(e.At), strings.TrimSpace(strings.Join(append([]string{e.Route, strconv.Itoa(e.Status), e.Words}, e.Fields...), " ")))
+		facts = append(facts, a.Time(e.At),
+			strings.TrimSpace(strings.Join(append([]string{e.Route, strconv.Itoa(e.Status), e.Words}, e.Fields...), " ")))
 	}
 	return a.Facts(p, facts...)
 }

@@ -83,7 +83,7 @@ func (a Commands) partnerScansVerb() *cobra.Command {
 			}
 			var rows [][]string
 			for _, s := range p.Scans {
-				rows = append(rows, []string{s.ID, s.Title, s.Media, format.Time(s.At)})
+				rows = append(rows, []string{s.ID, s.Title, s.Media, a.Time(s.At)})
 			}
 			page := client.Page[client.AgreementScan]{Items: append([]client.AgreementScan{}, p.Scans...)}
 			return a.Show(page, a.Columns("ID|JUDUL|JENIS|DISIMPAN", "ID|TITLE|TYPE|ADDED"), rows)
@@ -134,7 +134,7 @@ func (a Commands) partnerSentVerb() *cobra.Command {
 		},
 		Columns: a.Columns("ID|MITRA|NOMOR|STATUS|KASUS|KEWAJIBAN|BATAS", "ID|PARTNER|NUMBER|STATE|CASE|OWED|DUE"),
 		Row: func(r client.InboundReferral) []string {
-			return []string{r.ID, r.PartnerName, r.Number, r.State, r.CaseNumber, r.Owed, format.Time(r.Due)}
+			return []string{r.ID, r.PartnerName, r.Number, r.State, r.CaseNumber, r.Owed, a.Time(r.Due)}
 		},
 	}.Command(a.App, "sent", a.T("Kiriman mitra dan kewajiban balai", "What partners sent, and what the balai owes them"))
 	cmd.Flags().StringVar(&q.Filter, "filter", "", "owed, accepted, declined, withdrawn, review")
@@ -192,13 +192,13 @@ func (a Commands) showInbound(r client.InboundReferral, err error) error {
 		a.T("Pesan masuk", "Arrivals"), strconv.Itoa(r.Arrivals),
 		a.T("Kasus", "Case"), r.CaseNumber,
 		a.T("Kewajiban", "Owed"), r.Owed,
-		a.T("Batas", "Due"), format.Time(r.Due),
+		a.T("Batas", "Due"), a.Time(r.Due),
 	}
 	if r.Review != "" {
 		pairs = append(pairs, a.T("Perlu diperiksa", "To check"), r.Review+" "+r.Twin)
 	}
 	for _, m := range r.Messages {
-		pairs = append(pairs, format.Time(m.At), m.By+": "+m.Text)
+		pairs = append(pairs, a.Time(m.At), m.By+": "+m.Text)
 	}
 	for _, v := range r.Visits {
 		pairs = append(pairs, v.Day, v.Condition)

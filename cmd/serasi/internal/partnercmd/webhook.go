@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
 )
 
@@ -42,7 +41,8 @@ func (a Commands) showWebhook(w client.Webhook, err error) error {
 		return err
 	}
 	return a.Facts(w, a.T("Mitra", "Partner"), w.Name, a.T("Alamat", "Address"), cmp.Or(w.Url, "-"), a.T("Rahasia, tampil sekali", "Secret, shown once"), w.Secret,
-		a.T("Terhenti", "Stopped"), w.Stopped, a.T("Gagal sejak", "Failing since"), format.Time(w.Failing), a.T("Terakhir sampai", "Last delivered"), format.Time(w.Delivered),
+		a.T("Terhenti", "Stopped"), w.Stopped, a.T("Gagal sejak", "Failing since"), a.Time(w.Failing),
+		a.T("Terakhir sampai", "Last delivered"), a.Time(w.Delivered),
 		a.T("Menunggu", "Waiting"), strconv.Itoa(w.Waiting), a.T("Gagal", "Failed"), strconv.Itoa(w.Failed))
 }
 
@@ -61,7 +61,7 @@ func (a Commands) appDeliveries() *cobra.Command {
 				if len(d.Tries) > 0 {
 					answer = cmp.Or(d.Tries[0].Fault, strconv.Itoa(d.Tries[0].Status))
 				}
-				rows = append(rows, []string{d.ID, format.Time(d.At), d.Kind, d.State, answer, format.Time(d.Next)})
+				rows = append(rows, []string{d.ID, a.Time(d.At), d.Kind, d.State, answer, a.Time(d.Next)})
 			}
 			return a.Show(page, a.Columns("ID|WAKTU|JENIS|STATUS|JAWABAN|BERIKUTNYA", "ID|TIME|KIND|STATE|ANSWER|NEXT"), rows)
 		})

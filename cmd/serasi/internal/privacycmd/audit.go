@@ -30,7 +30,7 @@ func (a Commands) AuditCommand() *cobra.Command {
 			}
 			var rows [][]string
 			for _, l := range p.Items {
-				rows = append(rows, []string{format.Number(l.Seq), format.Time(l.At), l.Name, l.Role, l.Act, l.What, format.Prefix(l.Case, 8), l.Outcome})
+				rows = append(rows, []string{format.Number(l.Seq), a.Time(l.At), l.Name, l.Role, l.Act, l.What, format.Prefix(l.Case, 8), l.Outcome})
 			}
 			columns := a.Columns("NO|WAKTU|NAMA|PERAN|TINDAKAN|BAGIAN|KASUS|HASIL", "NO|TIME|NAME|ROLE|ACT|PART|CASE|OUTCOME")
 			return a.ShowPage(p, p.Next, columns, rows)

@@ -63,7 +63,7 @@ func (a Commands) erasureList() *cobra.Command {
 			}
 			var rows [][]string
 			for _, e := range all.Items {
-				rows = append(rows, []string{e.ID, strings.Join(e.Numbers, ", "), e.Reason, e.Letter, format.Time(e.Asked), a.erasureState(e)})
+				rows = append(rows, []string{e.ID, strings.Join(e.Numbers, ", "), e.Reason, e.Letter, a.Time(e.Asked), a.erasureState(e)})
 			}
 			columns := a.Columns("ID|KASUS|ALASAN|SURAT|DIMINTA|STATUS", "ID|CASES|REASON|LETTER|ASKED|STATE")
 			return a.Show(all, columns, rows)
@@ -179,8 +179,8 @@ func (a Commands) findErasure(ctx context.Context, c *client.Client, ref string)
 func (a Commands) showErasure(e client.Erasure) error {
 	defer a.tellTraces(e)
 	return a.Facts(e, "Id", e.ID, a.T("Kasus", "Cases"), strings.Join(e.Numbers, ", "), a.T("Alasan", "Reason"), e.Reason, a.T("Surat", "Letter"), e.Letter,
-		a.T("Diminta", "Asked"), format.Time(e.Asked), a.T("Status", "State"), a.erasureState(e),
-		a.T("Hilang dari semua cadangan", "Gone from all backups"), format.Time(e.Gone))
+		a.T("Diminta", "Asked"), a.Time(e.Asked), a.T("Status", "State"), a.erasureState(e),
+		a.T("Hilang dari semua cadangan", "Gone from all backups"), a.Time(e.Gone))
 }
 
 func (a Commands) erasureState(e client.Erasure) string {

@@ -29,7 +29,7 @@ func (a Commands) wishHolders() *cobra.Command {
 			}
 			var rows [][]string
 			for _, h := range all.Holders {
-				rows = append(rows, []string{h.Holder, h.Name, strings.Join(h.Ways, ", "), format.Time(h.Since)})
+				rows = append(rows, []string{h.Holder, h.Name, strings.Join(h.Ways, ", "), a.Time(h.Since)})
 			}
 			return a.Show(all, a.Columns("PEMEGANG|NAMA|MEMEGANG|SEJAK", "HOLDER|NAME|HOLDS|SINCE"), rows)
 		}),
@@ -49,7 +49,7 @@ func (a Commands) wishList() *cobra.Command {
 			for _, l := range w.Lines {
 				lines = append(lines, cmp.Or(l.Holder, "?")+": "+l.State)
 			}
-			return []string{w.ID, w.Kind, w.Number, w.From, format.Time(w.At), w.State, strings.Join(lines, ", ")}
+			return []string{w.ID, w.Kind, w.Number, w.From, a.Time(w.At), w.State, strings.Join(lines, ", ")}
 		},
 	}.Command(a.App, "list", a.T("Semua pemberitahuan ke pihak lain, yang terbuka dahulu", "List the forwarded requests, open ones first"))
 	cmd.Flags().StringVar(&view, "view", "", "open, overdue, ended")
@@ -62,9 +62,9 @@ func (a Commands) wishColumns() []string {
 
 // wishRows begin with this balai's own part.
 func (a Commands) wishRows(w client.Wish) [][]string {
-	rows := [][]string{{w.Kind, a.T("di sini", "here"), w.Number, w.From, w.State, w.Ground, format.Time(w.Decided), format.Time(w.BackupsEnd)}}
+	rows := [][]string{{w.Kind, a.T("di sini", "here"), w.Number, w.From, w.State, w.Ground, a.Time(w.Decided), a.Time(w.BackupsEnd)}}
 	for _, l := range w.Lines {
-		rows = append(rows, []string{w.Kind, l.Holder, l.Name, l.Via, l.State, l.Ground, format.Time(l.Decided), format.Time(l.BackupsEnd)})
+		rows = append(rows, []string{w.Kind, l.Holder, l.Name, l.Via, l.State, l.Ground, a.Time(l.Decided), a.Time(l.BackupsEnd)})
 	}
 	return rows
 }

@@ -3,22 +3,18 @@ package setupcmd
 import (
 	"cmp"
 	"context"
-	"errors"
-	"io"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/cmd/serasi/internal/buildinfo"
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/nodeconfig"
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/restorecmd"
+	"serasi/cmd/serasi/internal/restoreplan"
 	"serasi/cmd/serasi/internal/systemd"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
-	"serasi/node/settings"
 )
 
 // ensureNode makes the node if the folder holds none, and sees that it runs with the settings that were typed.
@@ -38,8 +34,8 @@ func (s *setup) ensureNode(ctx context.Context) error {
 	s.Tell(s.T("Folder %s sudah berisi server; setup melanjutkan dengan server itu.",
 		"The folder %s holds a node; setup goes on with that one."), s.Dir)
 	if s.in.restored || s.in.backup != "" {
-		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, hentikan server dan pindahkan folder itu dahulu.",
-			"Nothing is restored over it. For that, stop the node and move that folder aside first.")))
+		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, jalankan serasi restore.",
+			"Nothing is restored over it. For that, run serasi restore.")))
 	}
 	return s.applySettings(ctx)
 }
@@ -47,6 +43,9 @@ func (s *setup) ensureNode(ctx context.Context) error {
 func (s *setup) createNode(ctx context.Context) error {
 	if err := s.askKind(); err != nil {
 		return err
+	}
+	if s.in.restored && restorecmd.IsGuided(s.App) {
+		return s.restore(ctx)
 	}
 	prepare := s.prepareJoin
 	if s.in.first {
@@ -58,19 +57,29 @@ func (s *setup) createNode(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	now, err := nodeconfig.Load(s.App, s.Cmd)
-	if err != nil {
+	if err := s.saveSettingsOutside(); err != nil {
 		return err
 	}
-	if now.ConfigFile != "" { // else the command writes them into the folder that it makes
-		if _, err := s.saveSettings(); err != nil {
-			return err
-		}
+	return s.RunStep(ctx, append(args, nodeconfig.TypedFlags(s.Cmd)...)...)
+}
+
+// saveSettingsOutside writes a settings file that is not in the data folder. The command that makes that folder writes any other.
+func (s *setup) saveSettingsOutside() error {
+	now, err := nodeconfig.Load(s.App, s.Cmd)
+	if err != nil || now.ConfigFile == "" {
+		return err
 	}
-	for _, key := range settings.Keys() {
-		args = append(args, s.passOn(key.Name)...)
+	_, err = s.saveSettings()
+	return err
+}
+
+// restore is serasi restore up to the review of access, which is a later step of setup.
+func (s *setup) restore(ctx context.Context) error {
+	if err := s.saveSettingsOutside(); err != nil {
+		return err
 	}
-	return s.RunStep(ctx, append(args, s.passOn("config")...)...)
+	given := restorecmd.Given{Backup: s.in.backup, Invitation: s.in.invited, Officers: s.in.officers}
+	return restorecmd.UntilReview(ctx, s.App, s.node, given)
 }
 
 // askKind also asks somebody who has an invitation: a balai that lost its server gets one too, and must not
@@ -95,12 +104,10 @@ func (s *setup) askKind() error {
 
 func (s *setup) prepareInit() ([]string, error) {
 	if len(s.in.officers) == 0 {
-		found, _ := filepath.Glob("*.pub")
-		found = slices.DeleteFunc(found, func(path string) bool {
-			text, _ := os.ReadFile(path)
-			_, err := node.ParseOfficerPublic(string(text))
-			return err != nil || s.NoInput // nobody becomes an officer unseen
-		})
+		var found []string
+		if !s.NoInput { // nobody becomes an officer unseen
+			found = restorecmd.OfficerKeysHere(s.App)
+		}
 		question := s.T("Berkas kunci publik admin pusat", "Public key files of the federation officers")
 		files, err := s.answer("", "officer", question, strings.Join(found, " "))
 		if err != nil {
@@ -161,61 +168,18 @@ func (s *setup) invitationArgument() string {
 	return s.in.invited
 }
 
-func (s *setup) nodeAnswers(ctx context.Context) bool {
-	c, err := s.GuestClient()
-	if err == nil {
-		_, err = c.Healthz(ctx)
-	}
-	return exit.AsUnreachable(err) == nil
-}
-
-// startNode has systemd start the package's node. Any other node runs in this process until setup ends.
+// startNode first unlocks a folder whose root key this machine lacks.
 func (s *setup) startNode(ctx context.Context) error {
-	if s.nodeAnswers(ctx) {
+	if s.node.Answers(ctx) {
 		return nil
 	}
-	now, err := nodeconfig.Load(s.App, s.Cmd)
-	if err != nil {
-		return err
-	}
-	if buildinfo.IsPackageDir(s.Dir) {
-		return s.startService(ctx, now)
-	}
-	if now.Key == "passphrase" { // asked here, because the node's output is not shown
-		if _, err := nodeconfig.RootPassphrase(s.App, now.PassphraseFile); err != nil {
+	if restorecmd.Outlook(s.App, nil).Action == restoreplan.Unlock {
+		s.Tell("%s", s.T("Komputer ini tidak punya kunci induk folder data ini.", "This machine does not have the root key of this data folder."))
+		if err := s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...); err != nil {
 			return err
 		}
 	}
-	runner := s.NewStep(append([]string{"run"}, s.passOn("config")...))
-	runner.Stdout, runner.Stderr, runner.Keyboard = io.Discard, io.Discard, nil
-	running, cancel := context.WithCancel(ctx)
-	ended := make(chan error, 1)
-	go func() { ended <- runner.Execute(running) }()
-	s.stopNode = func() error {
-		s.stopNode = nil
-		cancel()
-		return <-ended
-	}
-	late := &exit.Error{Code: exit.Unreachable, Message: s.T("server tidak menjawab", "the node does not answer"),
-		Hint: s.CommandLine("doctor")}
-	return poll.Every(ctx, 100*time.Millisecond, 10*time.Minute, late, func() (bool, error) {
-		if len(ended) > 0 {
-			return true, errors.Join(s.stopNode(), ctx.Err())
-		}
-		return s.nodeAnswers(ctx), nil
-	})
-}
-
-func (s *setup) startService(ctx context.Context, now nodeconfig.Settings) error {
-	name, kept := strings.CutPrefix(now.Key, "systemd:")
-	if kept && !systemd.CredentialOpens(name) {
-		s.Tell("%s", s.T("Komputer ini tidak punya kunci induk folder data ini.", "This machine does not have the root key of this data folder."))
-		return s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...)
-	}
-	if err := systemd.Control(s.App, "enable", "--now"); err != nil {
-		return err
-	}
-	return systemd.WaitForNode(ctx, s.App)
+	return s.node.Start(ctx)
 }
 
 // applySettings writes the settings that were typed or answered, and sees that the node runs with them.
@@ -226,9 +190,9 @@ func (s *setup) applySettings(ctx context.Context) error {
 	case err != nil || !changed:
 	case buildinfo.IsPackageDir(s.Dir):
 		err = systemd.Control(s.App, "stop")
-	case s.stopNode != nil:
-		err = s.stopNode()
-	case s.nodeAnswers(ctx):
+	case s.node.RunsHere():
+		err = s.node.Stop()
+	case s.node.Answers(ctx):
 		words := s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku",
 			"the settings are written; stop the node so that they take effect")
 		err = &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()}

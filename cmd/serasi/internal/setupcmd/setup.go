@@ -17,6 +17,7 @@ import (
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/healthcmd"
+	"serasi/cmd/serasi/internal/localnode"
 	"serasi/cmd/serasi/internal/nodecmd"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/poll"
@@ -45,13 +46,13 @@ type setupFlags struct {
 // the readiness list, so a run that was interrupted is simply repeated.
 type setup struct {
 	Commands
-	in       setupFlags
-	api      *client.Client // signed in as the IT admin
-	stopNode func() error   // set while this process runs the node
+	in   setupFlags
+	api  *client.Client // signed in as the IT admin
+	node *localnode.Node
 }
 
 func (a Commands) SetupCommand() *cobra.Command {
-	s := &setup{Commands: a}
+	s := &setup{Commands: a, node: localnode.New(a.App)}
 	cmd := &cobra.Command{
 		Use: "setup [INVITATION | @FILE]", Aliases: []string{"siapkan"}, Args: cobra.MaximumNArgs(1),
 		Short: a.T("Siapkan balai baru atau yang dipulihkan, langkah demi langkah", "Set up a new or a restored balai, step by step"),
@@ -116,10 +117,10 @@ func (s *setup) run(ctx context.Context) error {
 	if errors.Is(err, context.Canceled) {
 		err = &exit.Error{Code: exit.Failed, Message: s.T("dihentikan", "interrupted"), Hint: s.resumeHint()}
 	}
-	if s.stopNode == nil {
+	if !s.node.RunsHere() {
 		return err
 	}
-	if err := s.stopNode(); err != nil {
+	if err := s.node.Stop(); err != nil {
 		return err
 	}
 	if s.in.keepRunning && (err == nil || s.Explain(err).Code == exit.Unhealthy) {

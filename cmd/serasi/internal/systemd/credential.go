@@ -79,6 +79,6 @@ func CheckCredential(a *cli.App, name string) error {
 		Code: exit.Failed,
 		Message: a.T("komputer ini tidak dapat lagi membuka kunci induk, misalnya sesudah perubahan Secure Boot atau TPM",
 			"this machine can no longer decrypt the root key, for example after a change to Secure Boot or the TPM"),
-		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("recovery", "unlock"),
+		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("restore"),
 	}
 }

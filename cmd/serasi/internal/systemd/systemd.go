@@ -19,8 +19,8 @@ import (
 	"serasi/cmd/serasi/internal/exit"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/restoreplan"
 	"serasi/cmd/serasi/internal/terminal"
-	"serasi/node"
 )
 
 const (
@@ -37,7 +37,7 @@ const (
 func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 	do := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		fresh := fresh && !IsRepair(a, cmd)
+		fresh := fresh && !IsRepair(a, cmd) && !cmd.Flags().Changed("in-place")
 		if fresh && a.DryRun {
 			return do(cmd, args) // no real key is needed for it
 		}
@@ -68,8 +68,10 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 
 // IsRepair reports whether cmd is a restore that repairs the damaged node in the data folder, instead of making one.
 func IsRepair(a *cli.App, cmd *cobra.Command) bool {
-	inPlace := cmd.Name() == "restore" && !a.DryRun && !cmd.Flags().Changed("invitation")
-	return inPlace && !node.RestoreUnfinished(a.Dir) && node.NeedsRepair(a.Dir)
+	if cmd.Name() != "restore" || a.DryRun || cmd.Flags().Changed("invitation") {
+		return false
+	}
+	return restoreplan.Choose(restoreplan.Facts{Folder: nodeconfig.FolderState(a)}).Action == restoreplan.Repair
 }
 
 // WithNodeStopped runs a verb while the package's node does not, and starts the node
@@ -144,7 +146,7 @@ func EnsureCredential(a *cli.App, name string, fresh bool) error {
 	return &exit.Error{
 		Code:    exit.Failed,
 		Message: path + ": " + a.T("kunci induk server ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
-		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("recovery", "unlock") + "\n" +
+		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("restore") + "\n" +
 			a.T("Bila di brankas ada kunci induk, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
 			"systemd-creds encrypt --name=" + name + " - " + path + " " + bindings[0],
 	}
@@ -187,6 +189,14 @@ func RunAsUnit(a *cli.App, name string) error {
 	for _, arg := range a.Args {
 		line = append(line, strings.ReplaceAll(arg, "$", "$$")) // systemd would look for a variable
 	}
+	if a.Recovery != "" && a.Cmd.Flag("recovery") != nil {
+		path, err := handOver(a.Recovery)
+		if err != nil {
+			return err
+		}
+		defer os.Remove(path) //nolint:errcheck // it is in memory, and only root reads it
+		line = append(line, "--recovery="+path)
+	}
 	cmd := exec.Command(run, line[1:]...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, a.Stdout, a.Stderr
 	err = cmd.Run()
@@ -194,4 +204,14 @@ func RunAsUnit(a *cli.App, name string) error {
 		return &exit.Error{Code: ended.ExitCode(), Cause: err} // the unit has printed the reason
 	}
 	return err
+}
+
+// handOver writes a secret that was typed already where a unit can read it, and no disk keeps it.
+func handOver(secret string) (path string, err error) {
+	file, err := os.CreateTemp("/run", "serasi-")
+	if err != nil {
+		return "", err
+	}
+	_, err = file.WriteString(secret)
+	return file.Name(), errors.Join(err, file.Close())
 }

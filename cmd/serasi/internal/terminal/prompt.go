@@ -166,4 +166,4 @@ func (t *Terminal) Confirm(word, question string) error {
 }
 
 // Interactive reports whether a person can be asked without eating a script's input.
-func (t *Terminal) Interactive() bool { return t.Keyboard != nil && !t.NoInput }
+func (t *Terminal) Interactive() bool { return t.Attended && !t.NoInput }

@@ -21,6 +21,7 @@ type Terminal struct {
 	Stderr   io.Writer
 	Keyboard *os.File // stdin, if somebody sits at it
 
+	Attended         bool // somebody answers questions
 	StderrIsTerminal bool // somebody reads it now, and no log keeps it
 	Colour           bool
 
@@ -39,7 +40,7 @@ type Terminal struct {
 func New(args []string, stdin io.Reader, stdout, stderr io.Writer) Terminal {
 	t := Terminal{Stdin: bufio.NewReader(stdin), Stdout: stdout, Stderr: stderr, Lang: language(args), ctx: context.Background()}
 	if f, ok := stdin.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		t.Keyboard = f
+		t.Keyboard, t.Attended = f, true
 	}
 	if f, ok := stderr.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		t.StderrIsTerminal = true

@@ -1,0 +1,200 @@
+package restorecmd
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/cmd/serasi/internal/buildinfo"
+	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/restoreplan"
+	"serasi/cmd/serasi/internal/systemd"
+	"serasi/cmd/serasi/internal/terminal"
+	"serasi/node"
+	"serasi/node/officer"
+	"serasi/node/settings"
+)
+
+// changing are the steps that need the node stopped.
+var changing = []restoreplan.Action{
+	restoreplan.Unlock, restoreplan.Repair, restoreplan.FromFile, restoreplan.Fetch, restoreplan.SetAside, restoreplan.Rejoin,
+	restoreplan.RejoinInvited, restoreplan.Found, restoreplan.Move, restoreplan.Request, restoreplan.Recover,
+}
+
+// invited are the steps that use an invitation.
+var invited = []restoreplan.Action{restoreplan.Fetch, restoreplan.RejoinInvited, restoreplan.Move}
+
+// step says what it will do and what would be lost, asks, and does it. A failure that leaves another way is only noted.
+func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
+	if err := g.announce(p); err != nil {
+		return err
+	}
+	if slices.Contains(changing, p.Action) {
+		if err := g.stopNode(ctx); err != nil {
+			return err
+		}
+		delete(g.facts.Done, restoreplan.Start)
+		delete(g.facts.Failed, restoreplan.Start)
+	}
+	err := g.carryOut(ctx, p.Action)
+	if err == nil {
+		g.facts.Done[p.Action] = true
+		g.spendInvitation(p.Action)
+		return nil
+	}
+	lacksSignatures := p.Action == restoreplan.Recover && g.Explain(err).Code == exit.Usage
+	hasOtherWay := p.Action == restoreplan.Start || p.Action == restoreplan.Repair || lacksSignatures
+	if !hasOtherWay || errors.Is(err, context.Canceled) {
+		return g.withResumeHint(p.Action, err)
+	}
+	g.facts.Failed[p.Action] = true
+	if words := g.Explain(err).Message; words != "" { // else a unit has printed them
+		g.Tell("%s", g.Paint(terminal.Amber, words))
+	}
+	return nil
+}
+
+// spendInvitation makes a later step ask for a new one, because an invitation serves once.
+func (g *guide) spendInvitation(done restoreplan.Action) {
+	if !slices.Contains(invited, done) {
+		return
+	}
+	g.invitation, g.invitationArgument, g.facts.Invitation = node.Invitation{}, "", nil
+	delete(g.facts.Said, restoreplan.WhichInvitation)
+}
+
+func (g *guide) withResumeHint(failed restoreplan.Action, err error) error {
+	if errors.Is(err, context.Canceled) {
+		return err
+	}
+	failure := g.Explain(err)
+	if failure.Hint != "" {
+		return failure
+	}
+	if slices.Contains(invited, failed) {
+		failure.Hint = g.T("Bila undangannya tidak diterima, telepon balai yang mengundang, dan minta undangan baru. ",
+			"If the invitation was not taken, phone the balai that sent it, and ask for a new invitation. ")
+	}
+	failure.Hint += g.resumeHint()
+	return failure
+}
+
+// announce leaves the question to rejoin and recover, which first list the handoffs concerned.
+func (g *guide) announce(p restoreplan.Plan) error {
+	words := g.stepWords(p.Action)
+	if words == "" {
+		return nil
+	}
+	g.Tell("\n%s\n%s", g.Paint(terminal.Bold, CaseWords(g.App, p.Case)), words)
+	needsNoQuestion := []restoreplan.Action{
+		restoreplan.Rejoin, restoreplan.RejoinInvited, restoreplan.Recover, restoreplan.Request, restoreplan.Suspend,
+	}
+	if slices.Contains(needsNoQuestion, p.Action) {
+		return nil
+	}
+	return confirm(g.App)
+}
+
+// stopNode leaves the package's node to each step, which also starts it again.
+func (g *guide) stopNode(ctx context.Context) error {
+	if err := g.node.Stop(); err != nil {
+		return err
+	}
+	if buildinfo.IsPackageDir(g.Dir) || !g.node.Answers(ctx) {
+		return nil
+	}
+	words := g.T("Hentikan server di terminal tempat server berjalan, dengan Ctrl-C.",
+		"Stop the node in the terminal where it runs, with Ctrl-C.")
+	g.Tell("%s", words)
+	late := &exit.Error{Code: exit.Unhealthy, Message: words, Hint: g.resumeHint()}
+	return poll.Every(ctx, time.Second, 30*time.Minute, late, func() (bool, error) {
+		return !node.Diagnose(node.Config{Dir: g.Dir}, "stopping").Has("node.locked"), nil // it closes its port first
+	})
+}
+
+func (g *guide) carryOut(ctx context.Context, action restoreplan.Action) error {
+	switch action {
+	case restoreplan.Start:
+		err := g.node.Start(ctx)
+		if err != nil {
+			g.RootKey = nil // it may have been mistyped
+		}
+		return err
+	case restoreplan.SetAside:
+		return g.setAside()
+	case restoreplan.Suspend:
+		return g.RunStep(ctx, "review", "links", "--put-back")
+	case restoreplan.GiveLinks:
+		g.Tell("")
+		return g.RunStep(ctx, "review", "links")
+	default:
+		return g.RunStep(ctx, slices.Concat(g.commandFor(action), g.settings)...)
+	}
+}
+
+func (g *guide) commandFor(action restoreplan.Action) []string {
+	var sheet, backup, invitation, peer []string
+	if path := g.Cmd.Flag("recovery").Value.String(); path != "" {
+		sheet = []string{"--recovery=" + path}
+	}
+	if g.peer != "" {
+		peer = []string{"--from=" + g.peer}
+	}
+	if g.backup != "" {
+		backup = []string{g.backup}
+	}
+	if g.invitation.Text != "" {
+		invitation = []string{"--invitation=" + g.invitationArgument}
+	}
+	found := []string{"init", "--in-place"}
+	for _, path := range g.officers {
+		found = append(found, "--officer="+path)
+	}
+	return map[restoreplan.Action][]string{
+		restoreplan.Unlock:        slices.Concat([]string{"recovery", "unlock"}, sheet),
+		restoreplan.Repair:        slices.Concat([]string{"restore"}, backup, sheet),
+		restoreplan.FromFile:      slices.Concat([]string{"restore"}, backup, sheet),
+		restoreplan.Fetch:         slices.Concat([]string{"restore"}, backup, sheet, invitation, peer),
+		restoreplan.Rejoin:        {"rejoin"},
+		restoreplan.RejoinInvited: slices.Concat([]string{"rejoin"}, invitation),
+		restoreplan.Found:         found,
+		restoreplan.Move:          {"join", "--in-place", g.invitationArgument},
+		restoreplan.Request:       {"recover", "--request=" + g.requestStem() + officer.RequestSuffix},
+		restoreplan.Recover:       slices.Concat([]string{"recover"}, g.answerFiles()),
+	}[action]
+}
+
+// setAside renames the data folder, and carries on the settings that it held. The run begins anew with the invitation.
+func (g *guide) setAside() error {
+	now, err := nodeconfig.Load(g.App, g.Cmd)
+	if err != nil {
+		return err
+	}
+	if buildinfo.IsPackageDir(g.Dir) {
+		if err := systemd.Control(g.App, "stop"); err != nil {
+			return err
+		}
+	}
+	former := filepath.Clean(g.Dir) + time.Now().In(g.Zone()).Format(".former-20060102-150405")
+	if err := files.Rename(filepath.Clean(g.Dir), former); err != nil {
+		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err,
+			Hint: g.T("Pindahkan sendiri isi folder data ke tempat lain. ",
+				"Move the contents of the data folder elsewhere yourself. ") + g.resumeHint()}
+	}
+	g.Tell(g.T("Folder lama ada di %s. Penghapusan data tidak sampai ke sana: hapus folder itu sesudah balai bekerja lagi.",
+		"The former folder is %s. Erasures do not reach it: delete it once the balai works again."), former)
+	for _, key := range settings.Keys() {
+		if now.ConfigFile == "" && now.From(key.Name) != "" {
+			g.settings = append(g.settings, "--"+key.Name+"="+now.Get(key.Name))
+		}
+	}
+	g.forgetSteps()
+	g.facts.Said[restoreplan.WhichBackup] = false
+	g.backup, g.facts.Backup = "", nil
+	return nil
+}

@@ -1,0 +1,264 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
+)
+
+var (
+	lossCount = flag.Int("losses", len(lossKinds), "how many losses TestDrawnLosses draws")
+	firstLoss = flag.Int("first-loss", 0, "the seed of the first")
+)
+
+// A loss is what has happened, and the state in which it finds the federation.
+type loss struct {
+	kind    string
+	members int
+	victim  int // index of the balai
+
+	hasFile     bool // somebody brings a backup file
+	hasPeers    bool // the balai keep each other's copies
+	rotated     bool // the keys were replaced after that file was made
+	othersOff   bool // the others have no power, until the second phone call
+	scripted    bool // somebody has given the file to a script first
+	interruptAt int  // the line of output at which the admin presses Ctrl-C; 0: never
+}
+
+var lossKinds = []struct {
+	name    string
+	members []int
+	strike  func(*disaster)
+}{
+	{"new disk", []int{2, 3, 5}, (*disaster).loseDisk},
+	{"damaged file", []int{1, 3}, (*disaster).damageFile},
+	{"lost root key", []int{1, 3}, (*disaster).loseRootKey},
+	{"reverted machine", []int{1, 2, 3, 5}, (*disaster).revert},
+	{"lone balai", []int{1}, (*disaster).loseDisk},
+	{"joined since", []int{3}, (*disaster).loseDisk},
+	{"lost majority", []int{3, 5}, (*disaster).loseMajority},
+	{"all lost", []int{2, 3}, (*disaster).loseAll},
+}
+
+func drawLoss(seed int) (loss, func(*disaster)) {
+	dice := rand.New(rand.NewPCG(uint64(seed), 91))
+	kind := lossKinds[seed%len(lossKinds)]
+	l := loss{kind: kind.name, members: kind.members[dice.IntN(len(kind.members))]}
+	l.victim, l.hasPeers = dice.IntN(l.members), l.members > 1 && dice.IntN(4) > 0
+	l.hasFile = !l.hasPeers || l.kind == "all lost" || dice.IntN(2) == 0
+	l.rotated, l.othersOff = dice.IntN(4) == 0, l.members > 1 && dice.IntN(3) == 0
+	l.scripted = l.hasFile && dice.IntN(4) == 0
+	if dice.IntN(2) == 0 {
+		l.interruptAt = 1 + dice.IntN(25)
+	}
+	if l.kind == "joined since" {
+		l.victim, l.hasFile = 0, true
+	}
+	return l, kind.strike
+}
+
+// Whatever is lost, an admin without the guide types serasi restore, does what it prints, and staff work again.
+func TestDrawnLosses(t *testing.T) {
+	turns := make(chan struct{}, 3) // each holds up to five nodes
+	for seed := *firstLoss; seed < *firstLoss+*lossCount; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			turns <- struct{}{}
+			defer func() { <-turns }()
+			virtual.Run(t, "loss", func(t *testing.T) {
+				l, strike := drawLoss(seed)
+				t.Logf("%+v", l)
+				d := prepareDisaster(t, l)
+				strike(d)
+				d.bringAllBack()
+				d.checkStaffWork()
+			})
+		})
+	}
+}
+
+// A disaster is a federation, and the truth about its loss.
+type disaster struct {
+	*nodetest.Cluster
+	loss
+	t     *testing.T
+	desks []*desk
+	calls int // to balai without power
+}
+
+func prepareDisaster(t *testing.T, l loss) *disaster {
+	tune := nodetest.Keeping(-1)
+	if l.hasPeers {
+		tune = nodetest.WithBackupPeers
+	}
+	codes := []string{"TMG", "KPG", "PLU", "SRK", "MGL"}[:l.members]
+	founders := codes
+	if l.kind == "joined since" {
+		founders = codes[:1]
+	}
+	d := &disaster{Cluster: nodetest.Start(t, tune, founders...), loss: l, t: t}
+	for i, code := range codes {
+		if i >= len(founders) {
+			d.Join(code)
+		}
+		d.desks = append(d.desks, d.newDesk(d.Of(code)))
+	}
+	d.WaitFor("all seats to be taken", func() bool {
+		s, err := d.Balai[0].Status()
+		return err == nil && s.Raft.Voters == l.members-(l.members+1)%2
+	})
+	if l.rotated {
+		victim := d.Balai[l.victim]
+		victim.Must("admin", http.MethodPost, "/membership/keys", map[string]string{"use": "sign"}, nil)
+		victim.WaitReopened()
+		victim.WaitLevel()
+	}
+	for _, desk := range d.desks {
+		desk.later = desk.Open("Sesudah Cadangan", nil).ID
+		if l.hasPeers {
+			desk.WaitKept()
+		}
+	}
+	return d
+}
+
+func (d *disaster) cutOthers() {
+	for _, desk := range d.desks {
+		if d.othersOff && desk.Alive() && desk != d.desks[d.victim] {
+			d.Kill(desk.Code)
+			d.Silence(desk.Code)
+			desk.isOff = true
+		}
+	}
+}
+
+func (d *disaster) loseDisk() {
+	d.desks[d.victim].lose()
+	d.cutOthers()
+}
+
+func (d *disaster) damageFile() {
+	desk := d.desks[d.victim]
+	d.WaitFor("a daily backup", func() bool {
+		kept, _ := filepath.Glob(filepath.Join(desk.Dir, "backups", desk.Code+"-*.age"))
+		return len(kept) > 0
+	})
+	d.Kill(desk.Code)
+	d.must(os.WriteFile(filepath.Join(desk.Dir, "node.db"), make([]byte, 64<<10), 0o600))
+	desk.needsRestore, desk.mayLackLater = true, !d.hasPeers
+	d.cutOthers()
+}
+
+func (d *disaster) loseRootKey() {
+	desk := d.desks[d.victim]
+	d.Kill(desk.Code)
+	d.must(os.Remove(desk.Config().Key[len("file:"):]))
+	desk.needsRestore = true
+	d.cutOthers()
+}
+
+func (d *disaster) revert() {
+	desk := d.desks[d.victim]
+	desk.Stop()
+	snapshot := desk.Image()
+	desk.Start()
+	desk.WaitLevel()
+	desk.Open("Sesudah Snapshot", nil)
+	if d.hasPeers {
+		desk.WaitKept()
+	}
+	d.Kill(desk.Code)
+	desk.PutBack(snapshot)
+	d.Cut(desk.Code)
+	if d.scripted { // as the package does at boot
+		desk.Start()
+	}
+	desk.needsRestore, desk.isReverted = true, true
+	d.cutOthers()
+}
+
+func (d *disaster) loseMajority() {
+	for i := range d.members/2 + 1 {
+		desk := d.desks[(d.victim+i)%d.members]
+		desk.hasFile = true // its backup peers may be among the lost
+		desk.lose()
+		desk.mayLackLater = true
+	}
+	d.cutOthers()
+}
+
+func (d *disaster) loseAll() {
+	for _, desk := range d.desks {
+		desk.lose()
+		desk.mayLackLater = true
+	}
+}
+
+func (d *disaster) bringAllBack() {
+	for i := range d.desks {
+		if desk := d.desks[(d.victim+i)%d.members]; desk.needsRestore {
+			desk.restore()
+		}
+	}
+	d.powerOn()
+}
+
+// checkStaffWork edits a case from before the loss at each balai, and offers it to the next.
+func (d *disaster) checkStaffWork() {
+	for i, desk := range d.desks {
+		if _, err := desk.Case(desk.later); err != nil && !desk.mayLackLater {
+			d.t.Errorf("%s has lost work that a backup peer had: %v", desk.Code, err)
+		}
+		desk.Open("Sesudah Pulih", nil)
+		desk.Note(desk.earlier, "progress", "sesudah pemulihan")
+		d.WaitFor(desk.Code+" to edit an old case", func() bool {
+			was, err := desk.Case(desk.earlier)
+			return err == nil && desk.TryEdit(was.Case, casework.Patch{}) == nil
+		})
+		if d.members == 1 {
+			d.Join("GWA")
+		}
+		next := d.Balai[(i+1)%len(d.Balai)]
+		d.WaitFor(desk.Code+" to know "+next.Code, func() bool { return desk.Member(next.Code).Standing == "active" })
+		next.WaitStage(desk.Offer(desk.earlier, next.Code, nil).ID, "offered")
+	}
+}
+
+// phone brings the power back at the second call.
+func (d *disaster) phone() {
+	d.calls++
+	if d.calls > 1 {
+		d.powerOn()
+	}
+}
+
+func (d *disaster) powerOn() {
+	if !slices.ContainsFunc(d.desks, func(desk *desk) bool { return desk.isOff }) {
+		return
+	}
+	for _, desk := range d.desks {
+		if desk.isOff {
+			d.Heal(desk.Code)
+			desk.Start()
+			desk.isOff = false
+		}
+	}
+	virtual.Sleep(time.Minute)
+}
+
+func (d *disaster) must(err error) {
+	d.t.Helper()
+	if err != nil {
+		d.t.Fatal(err)
+	}
+}
