@@ -45,7 +45,7 @@ groups:
           langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
           runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
       - alert: SerasiHealthWarning
-        expr: 'serasi_health_check{severity="warning"} == 1'
+        expr: 'serasi_health_check{severity="warning",code!~"(peer|voter).silent"} == 1'
         for: 30m
         labels:
           severity: warning
@@ -72,8 +72,8 @@ groups:
         annotations:
           summary: 'No leader is known; handoffs wait in the outbox'
           ringkasan: 'Tidak ada pemimpin; serah terima menunggu di kotak keluar'
-          langkah: 'Kerja lokal jalan terus. serasi status: server inti mana yang hilang? Telepon balai itu; nyalakan servernya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
-          runbook: 'Local work goes on. serasi status: which voters are missing? Call them. If a majority is gone for ever: guide, "A majority is lost".'
+          langkah: 'Kerja lokal jalan terus. serasi status menyebut server inti yang hilang dan nomor teleponnya. Bila hilang untuk selamanya: serasi restore.'
+          runbook: 'Local work goes on. serasi status names the missing voters, and whom to phone. If they are lost for good: serasi restore.'
       - alert: SerasiNoSpareVoter
         expr: '(serasi_raft_voters_reachable - floor(serasi_raft_voters / 2) - 1) == 0 and serasi_raft_voters >= 3 unless serasi_raft_voters_reachable + serasi_raft_voters_off >= serasi_raft_voters'
         for: 10m
@@ -161,8 +161,8 @@ groups:
         annotations:
           summary: 'The ledger is no longer followed here'
           ringkasan: 'Sinkronisasi berhenti di sini'
-          langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (panduan, "Disk rusak").'
-          runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (guide, "A broken disk").'
+          langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (serasi restore).'
+          runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (serasi restore).'
       - alert: SerasiOutboxOld
         expr: 'serasi_outbox_oldest_seconds > 4 * 3600 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
@@ -310,8 +310,8 @@ groups:
         annotations:
           summary: 'node.db stopped after a failed write'
           ringkasan: 'node.db berhenti setelah gagal menulis'
-          langkah: 'serasi doctor; journalctl -u serasi -n 50; disk rusak: panduan, "Disk rusak".'
-          runbook: 'serasi doctor; journalctl -u serasi -n 50; broken disk: guide, "A broken disk".'
+          langkah: 'serasi doctor; journalctl -u serasi -n 50; disk rusak: serasi restore.'
+          runbook: 'serasi doctor; journalctl -u serasi -n 50; broken disk: serasi restore.'
       - alert: SerasiStoreDamaged
         expr: 'serasi_store_damaged_places > 0'
         labels:
@@ -319,8 +319,8 @@ groups:
         annotations:
           summary: 'Places of node.db do not open'
           ringkasan: 'Ada bagian node.db yang tidak terbuka'
-          langkah: 'serasi doctor; panduan, "Basis data rusak".'
-          runbook: 'serasi doctor; guide, "The database is damaged".'
+          langkah: 'serasi doctor; serasi restore.'
+          runbook: 'serasi doctor; serasi restore.'
       - alert: SerasiRestarts
         expr: 'serasi_starts_last_hour > 3'
         labels:
@@ -391,24 +391,25 @@ groups:
   # About every balai, as any one node knows it. Where several nodes are scraped, a fault is still one alert.
   - name: serasi-federation
     rules:
+      # One cause is one alert. Its label balai is a code, or "several"; the summary then lists them.
       - alert: SerasiBalaiIll
-        expr: 'max by (balai) (serasi_balai_condition{condition="critical"}) == 1'
+        expr: 'max by (balai, code) (serasi_incident_member{severity="critical"}) == 1'
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.balai }} is gravely ill'
-          ringkasan: '{{ $labels.balai }} mengalami gangguan'
+          summary: 'A critical fault, {{ $labels.code }}, at {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}{{ range printf "max by (shared) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
+          ringkasan: 'Gangguan kritis, {{ $labels.code }}, di {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiToMend
-        expr: 'max by (balai, code) (serasi_balai_finding{severity="warning"}) == 1'
+        expr: 'max by (balai, code) (serasi_incident_member{severity="warning"}) == 1'
         for: 30m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.balai }} has something to mend: {{ $labels.code }}'
-          ringkasan: 'Ada yang perlu perhatian di {{ $labels.balai }}: {{ $labels.code }}'
+          summary: 'Something to fix, {{ $labels.code }}, at {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}{{ range printf "max by (shared) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
+          ringkasan: 'Ada yang perlu perhatian, {{ $labels.code }}, di {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiHandoffsLate

@@ -125,8 +125,8 @@ tests:
             exp_annotations:
               summary: 'No leader is known; handoffs wait in the outbox'
               ringkasan: 'Tidak ada pemimpin; serah terima menunggu di kotak keluar'
-              langkah: 'Kerja lokal jalan terus. serasi status: server inti mana yang hilang? Telepon balai itu; nyalakan servernya. Bila mayoritas hilang untuk selamanya: panduan, "Mayoritas hilang".'
-              runbook: 'Local work goes on. serasi status: which voters are missing? Call them. If a majority is gone for ever: guide, "A majority is lost".'
+              langkah: 'Kerja lokal jalan terus. serasi status menyebut server inti yang hilang dan nomor teleponnya. Bila hilang untuk selamanya: serasi restore.'
+              runbook: 'Local work goes on. serasi status names the missing voters, and whom to phone. If they are lost for good: serasi restore.'
   - name: 'SerasiNoLeader is silent'
     interval: 1m
     input_series:
@@ -307,8 +307,8 @@ tests:
             exp_annotations:
               summary: 'The ledger is no longer followed here'
               ringkasan: 'Sinkronisasi berhenti di sini'
-              langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (panduan, "Disk rusak").'
-              runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (guide, "A broken disk").'
+              langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (serasi restore).'
+              runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (serasi restore).'
   - name: 'SerasiHalted is silent'
     interval: 1m
     input_series:
@@ -593,8 +593,8 @@ tests:
             exp_annotations:
               summary: 'node.db stopped after a failed write'
               ringkasan: 'node.db berhenti setelah gagal menulis'
-              langkah: 'serasi doctor; journalctl -u serasi -n 50; disk rusak: panduan, "Disk rusak".'
-              runbook: 'serasi doctor; journalctl -u serasi -n 50; broken disk: guide, "A broken disk".'
+              langkah: 'serasi doctor; journalctl -u serasi -n 50; disk rusak: serasi restore.'
+              runbook: 'serasi doctor; journalctl -u serasi -n 50; broken disk: serasi restore.'
   - name: 'SerasiStoreStopped is silent'
     interval: 1m
     input_series:
@@ -619,8 +619,8 @@ tests:
             exp_annotations:
               summary: 'Places of node.db do not open'
               ringkasan: 'Ada bagian node.db yang tidak terbuka'
-              langkah: 'serasi doctor; panduan, "Basis data rusak".'
-              runbook: 'serasi doctor; guide, "The database is damaged".'
+              langkah: 'serasi doctor; serasi restore.'
+              runbook: 'serasi doctor; serasi restore.'
   - name: 'SerasiStoreDamaged is silent'
     interval: 1m
     input_series:
@@ -941,9 +941,9 @@ tests:
   - name: 'SerasiBalaiIll fires'
     interval: 1m
     input_series:
-      - series: 'serasi_balai_condition{instance="a",balai="MGL",condition="critical"}'
+      - series: 'serasi_incident_member{instance="a",balai="MGL",member="MGL",code="disk.full",severity="critical"}'
         values: '1+0x60'
-      - series: 'serasi_balai_condition{instance="b",balai="MGL",condition="critical"}'
+      - series: 'serasi_incident_member{instance="b",balai="MGL",member="MGL",code="disk.full",severity="critical"}'
         values: '1+0x60'
     alert_rule_test:
       - eval_time: 40m
@@ -951,18 +951,19 @@ tests:
         exp_alerts:
           - exp_labels:
               balai: 'MGL'
+              code: 'disk.full'
               severity: 'critical'
             exp_annotations:
-              summary: 'MGL is gravely ill'
-              ringkasan: 'MGL mengalami gangguan'
+              summary: 'A critical fault, disk.full, at MGL'
+              ringkasan: 'Gangguan kritis, disk.full, di MGL'
               langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
               runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiIll is silent'
     interval: 1m
     input_series:
-      - series: 'serasi_balai_condition{instance="a",balai="MGL",condition="critical"}'
+      - series: 'serasi_incident_member{instance="a",balai="MGL",member="MGL",code="disk.full",severity="critical"}'
         values: '0 1 1 0+0x57'
-      - series: 'serasi_balai_condition{instance="b",balai="MGL",condition="critical"}'
+      - series: 'serasi_incident_member{instance="b",balai="MGL",member="MGL",code="disk.full",severity="critical"}'
         values: '0 1 1 0+0x57'
     alert_rule_test:
       - eval_time: 2m
@@ -971,9 +972,9 @@ tests:
   - name: 'SerasiBalaiToMend fires'
     interval: 1m
     input_series:
-      - series: 'serasi_balai_finding{instance="a",balai="MGL",code="backup.old",severity="warning"}'
+      - series: 'serasi_incident_member{instance="a",balai="MGL",member="MGL",code="backup.old",severity="warning"}'
         values: '1+0x60'
-      - series: 'serasi_balai_finding{instance="b",balai="MGL",code="backup.old",severity="warning"}'
+      - series: 'serasi_incident_member{instance="b",balai="MGL",member="MGL",code="backup.old",severity="warning"}'
         values: '1+0x60'
     alert_rule_test:
       - eval_time: 40m
@@ -984,21 +985,45 @@ tests:
               code: 'backup.old'
               severity: 'warning'
             exp_annotations:
-              summary: 'MGL has something to mend: backup.old'
-              ringkasan: 'Ada yang perlu perhatian di MGL: backup.old'
+              summary: 'Something to fix, backup.old, at MGL'
+              ringkasan: 'Ada yang perlu perhatian, backup.old, di MGL'
               langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
               runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiToMend is silent'
     interval: 1m
     input_series:
-      - series: 'serasi_balai_finding{instance="a",balai="MGL",code="backup.old",severity="warning"}'
+      - series: 'serasi_incident_member{instance="a",balai="MGL",member="MGL",code="backup.old",severity="warning"}'
         values: '0 1 1 0+0x57'
-      - series: 'serasi_balai_finding{instance="b",balai="MGL",code="backup.old",severity="warning"}'
+      - series: 'serasi_incident_member{instance="b",balai="MGL",member="MGL",code="backup.old",severity="warning"}'
         values: '0 1 1 0+0x57'
     alert_rule_test:
       - eval_time: 2m
         alertname: SerasiBalaiToMend
         exp_alerts: []
+  - name: 'SerasiBalaiIll is one alert for a regional outage'
+    interval: 1m
+    input_series:
+      - series: 'serasi_incident_member{instance="a",balai="several",member="PLU",code="peer.silent",severity="critical",shared="all on Sulawesi"}'
+        values: '1+0x60'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="GWA",code="peer.silent",severity="critical",shared="all on Sulawesi"}'
+        values: '1+0x60'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="MND",code="peer.silent",severity="critical",shared="all on Sulawesi"}'
+        values: '1+0x60'
+      - series: 'serasi_incident_member{instance="b",balai="several",member="GWA",code="peer.silent",severity="critical",shared="all on Sulawesi"}'
+        values: '1+0x60'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SerasiBalaiIll
+        exp_alerts:
+          - exp_labels:
+              balai: 'several'
+              code: 'peer.silent'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'A critical fault, peer.silent, at GWA, MND, PLU (all on Sulawesi)'
+              ringkasan: 'Gangguan kritis, peer.silent, di GWA, MND, PLU'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiHandoffsLate fires'
     interval: 1m
     input_series:
