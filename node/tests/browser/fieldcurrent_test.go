@@ -245,3 +245,34 @@ func TestThePageOfAnEarlierReleaseSharesThePhonesDatabase(t *testing.T) {
 		t.Errorf("the file holds %+v", notes)
 	}
 }
+
+func TestAWrongChoiceOnAPhoneLeavesNothing(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	b := nodetest.Start(t, nil, "TMG").Of("TMG")
+	b.AllowFieldWork()
+	b.Open("Paimin", nil)
+	p := startPhone(t, phoneProfile(t), startFieldNetwork(t, b).url)
+	p.takeAll()
+	p.tap("Paimin", "Alergi")
+	p.begin("Kunjungan")
+	p.waitFor("no danger to be chosen at the start", "document.getElementById('danger-').checked")
+	p.fill("text", "Sehat, berkebun lagi")
+	p.tick("danger-violence")
+	p.see("Balai belum tahu")
+	p.tick("danger-")
+	p.lacks("Balai belum tahu")
+	p.finish()
+	p.await("Masuk berkas")
+	p.lacks("Risiko tinggi")
+
+	p.begin("Catat kejadian")
+	p.lacks("Hapus pilihan")
+	p.fill("text", "Terpeleset di dapur")
+	p.tick("incident-kekerasan")
+	p.inspect("clearable")
+	p.tap("Hapus pilihan", "Selesai dan simpan")
+	p.lacks("Hapus pilihan")
+	p.must(byWords("Selesai dan simpan")+".click()", nil)
+	p.waitFor("the choice to be missed", "!!document.querySelector('.bad #incident-kekerasan:not(:checked)')")
+}

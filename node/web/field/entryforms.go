@@ -37,8 +37,9 @@ func (v *visit) kindName(kind fieldwork.EntryKind) string {
 	return v.T("fieldwork.kind." + string(kind))
 }
 
-// dangerOptions are what a worker can see or hear on a visit.
-func (v *visit) dangerOptions() (options []ui.Option) {
+// dangerOptions are what a worker can see or hear on a visit. The first has no value, so the phone chooses it at the start.
+func (v *visit) dangerOptions() []ui.Option {
+	options := []ui.Option{{Label: v.T("fieldwork.danger.none")}}
 	kinds := []danger.Kind{danger.SuicidePlan, danger.SuicideThoughts, danger.Medical, danger.Violence, danger.Harm, danger.Other}
 	for _, kind := range kinds {
 		options = append(options, ui.Option{Value: string(kind), Label: format.Capitalize(kind.Name().In(v.Lang))})

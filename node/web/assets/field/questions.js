@@ -15,6 +15,23 @@ function unmark(box) {
   box.classList.remove('bad');
 }
 
+/** A second tap does not clear a radio button, so this does. It shows once one is checked. @param {HTMLElement} box */
+function clearButton(box) {
+  const clear = button(t('choice.clear'), () => {
+    const chosen = [...box.querySelectorAll('input')].find(input => input.checked);
+    if (!chosen) return;
+    chosen.checked = false;
+    chosen.focus();
+    chosen.dispatchEvent(new Event('input', {bubbles: true}));
+  });
+  const update = () => {
+    clear.hidden = checkedValues(box).length === 0;
+  };
+  box.addEventListener('input', update);
+  update();
+  return clear;
+}
+
 export class Questions {
   /**
    * @param {Form} form @param {Field[]} fields @param {Values} values @param {string} day
@@ -51,14 +68,17 @@ export class Questions {
     if (this.prefix) options.push({code: notYet, id: t('unknown')});
     const type = field.kind === 'multi' ? 'checkbox' : 'radio';
     const given = answersTo(this.values, key);
-    const inputs = options.map(option => choice(type, this.prefix + key, option.code, labelText(option), given.includes(option.code)));
+    // An option without a code, such as "no danger", stands for no answer.
+    const checked = given.length ? given : [''];
+    const inputs = options.map(option => choice(type, this.prefix + key, option.code, labelText(option), checked.includes(option.code)));
     const hint = field.hint && el('p', {class: 'hint'}, labelText(field.hint));
     let list = /** @type {HTMLElement} */ (el('div', isYesNo ? {class: 'inline'} : {}, ...inputs));
     if (options.length > 15 && !given.length) list = el('details', {class: 'fold'}, el('summary', {}, t('choose')), list);
     const box = el('fieldset', {class: 'field'}, el('legend', {}, label), hint, list);
     box.addEventListener('input', () => {
-      this.values[key] = checkedValues(box);
+      this.values[key] = checkedValues(box).filter(Boolean);
     });
+    if (type === 'radio' && options.every(option => option.code)) box.append(clearButton(box));
     return box;
   }
 
