@@ -152,6 +152,31 @@ func TestAConsentInErrorEndsNoOther(t *testing.T) {
 	}
 }
 
+func TestAConsentInErrorIsNoWithdrawal(t *testing.T) {
+	for name, tt := range map[string]struct{ isRefusal, hadWithdrawn, waits bool }{
+		"for the wrong person":      {},
+		"after her true withdrawal": {hadWithdrawn: true, waits: true},
+		"a refusal still counts":    {isRefusal: true, waits: true},
+	} {
+		d := newDesk(t, "SRK", wib)
+		c := opened(t, d, named("Sri Rahayu"))
+		service := casework.Consent{Scope: casework.ForProcessing, Purpose: "layanan", How: "spoken", GivenBy: "person"}
+		if tt.hadWithdrawn {
+			surely(d.WithdrawConsent(ctx, worker, c.ID, surely(d.AddConsent(ctx, worker, c.ID, service)).ID))
+		}
+		service.Refused = tt.isRefusal
+		wrong := surely(d.AddConsent(ctx, worker, c.ID, service))
+		surely(d.Retract(ctx, worker, c.ID, inError(wrong.ID)))
+		ok(t, d.store.View(func(tx casework.Tx) error {
+			waiting, err := caseload.UndecidedWithdrawal(tx, c)
+			if (waiting != nil) != tt.waits {
+				t.Errorf("%s: the lead must decide about %+v", name, waiting)
+			}
+			return err
+		}))
+	}
+}
+
 func TestARefusalWhoseNameFitsNoConsentIsATask(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d, named("Sri Rahayu"))

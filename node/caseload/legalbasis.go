@@ -59,7 +59,7 @@ func (d BasisDecision) check() error {
 }
 
 func isWithdrawnService(c casework.Consent) bool {
-	return c.Scope == casework.ForProcessing && !c.Withdrawn.IsZero()
+	return c.Scope == casework.ForProcessing && !c.Withdrawn.IsZero() && !c.IsVoid()
 }
 
 // decisionID is the id of the history entry that decides about a withdrawn consent.

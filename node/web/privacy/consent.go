@@ -131,6 +131,8 @@ func (v *visit) consentState(c casework.Consent) (kind, text string) {
 	switch {
 	case c.Refused:
 		return ui.Bad, v.T("consent.is.refused")
+	case c.IsVoid():
+		return ui.Plain, v.T("retract.title")
 	case !c.Withdrawn.IsZero():
 		return ui.Bad, v.T("consent.is.withdrawn")
 	case c.NeedsGuardian:

@@ -22,7 +22,7 @@ func Words(v *web.Visit, partners *partner.Register, c casework.Consent) string 
 		parts = append(parts, c.Purpose)
 	}
 	parts = append(parts, v.Code("consent.way", caseload.WayOf(c)))
-	if c.Refused { // its purpose says so
+	if c.Refused || c.IsVoid() { // its purpose says so
 		return strings.Join(parts, " · ")
 	}
 	if !c.Withdrawn.IsZero() {
