@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -85,6 +86,23 @@ func TestDrawnLosses(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAnOlderCommandNamesTheWayBackForAnotherLoss(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		d := prepareDisaster(t, loss{members: 1})
+		d.damageFile()
+		desk := d.desks[0]
+		for _, command := range []string{"rejoin", "recover"} {
+			desk.run(true, command, desk.settings())
+			if !strings.Contains(desk.screen, "The database is damaged.\nThis command is not for that case.") {
+				t.Errorf("%s says: %s", command, desk.screen)
+			}
+			if desk.run(false, command, desk.settings()); strings.Contains(desk.screen, "not for that case") {
+				t.Errorf("%s asks a script: %s", command, desk.screen)
+			}
+		}
+	})
 }
 
 // A disaster is a federation, and the truth about its loss.
