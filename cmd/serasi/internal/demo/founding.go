@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/url"
 	"slices"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -125,11 +128,35 @@ func (d founding) finishBigBalai(ctx context.Context, n *Node, year *pastYear) e
 
 // renewKeys replaces the keys that have grown old in the node's past. With an old TLS key it would restart in the middle of a story.
 func (d founding) renewKeys(ctx context.Context, n *Node) error {
-	if _, err := d.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "seal"}); err != nil || !d.withYear {
+	if d.withYear {
+		if err := d.renewTLSKey(ctx, n); err != nil {
+			return fmt.Errorf("replace the TLS key: %w", err)
+		}
+	}
+	_, err := d.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "seal"})
+	return err
+}
+
+// renewTLSKey expects a restart at any moment, because the node may be replacing its old key by itself.
+func (d founding) renewTLSKey(ctx context.Context, n *Node) error {
+	admin := d.As(n.Code, Admin)
+	var before time.Time
+	err := poll.Until(ctx, "an answer of the node", func() (_ bool, err error) {
+		if before, err = tlsKeySince(ctx, admin); err == nil {
+			_, err = admin.RotateKey(ctx, client.RotateKeyInput{Use: "tls"})
+		}
+		return err == nil, unlessRestarting(err)
+	})
+	if err != nil {
 		return err
 	}
-	if _, err := d.As(n.Code, Admin).RotateKey(ctx, client.RotateKeyInput{Use: "tls"}); err != nil {
-		return fmt.Errorf("replace the TLS key: %w", err)
+	// A node that is stopped before it has stored the new key restarts once more afterwards.
+	err = poll.Until(ctx, "the new key", func() (bool, error) {
+		since, err := tlsKeySince(ctx, admin)
+		return since.After(before), unlessRestarting(err)
+	})
+	if err != nil {
+		return err
 	}
 	KeptConnections.CloseIdleConnections()
 	if err := d.Processes[n.Code].Stop(); err != nil {
@@ -139,6 +166,24 @@ func (d founding) renewKeys(ctx context.Context, n *Node) error {
 		return err
 	}
 	return d.settle(ctx)
+}
+
+func tlsKeySince(ctx context.Context, admin *client.Client) (time.Time, error) {
+	membership, err := admin.Membership(ctx)
+	for _, key := range membership.Keys {
+		if key.Use == "tls" {
+			return key.Since, nil
+		}
+	}
+	return time.Time{}, err
+}
+
+func unlessRestarting(err error) error {
+	_, unreachable := errors.AsType[*url.Error](err)
+	if unreachable || client.IsStatus(err, http.StatusServiceUnavailable) {
+		return nil
+	}
+	return err
 }
 
 // openSmallBalai admits all but the big balai, and gives each its staff and people.
