@@ -29,6 +29,7 @@ const (
 	wayReadsRecords
 	wayPartTime
 	wayKeepsHolders
+	wayFollowsTakingBack
 )
 
 // A Way is what a member states of how it is reached, and of what it does for others.
@@ -41,6 +42,8 @@ type Way struct {
 	ReadsRecords bool // it takes the record of a case first, and fetches the documents singly
 	PartTime     bool // it is switched off regularly
 	KeepsHolders bool // in a merger it takes over joined records, and the list of who got a person's data
+
+	FollowsTakingBack bool // it follows a departure or an arrival that is taken back
 }
 
 func (w Way) encode() []byte {
@@ -59,6 +62,9 @@ func (w Way) encode() []byte {
 	if w.KeepsHolders {
 		b[1] |= wayKeepsHolders
 	}
+	if w.FollowsTakingBack {
+		b[1] |= wayFollowsTakingBack
+	}
 	for _, code := range w.Carriers {
 		b = append(append(b, byte(len(code))), code...)
 	}
@@ -74,6 +80,7 @@ func ParseWay(b []byte) (Way, error) {
 	w.ReadsRecords = flags&wayReadsRecords != 0
 	w.PartTime = flags&wayPartTime != 0
 	w.KeepsHolders = flags&wayKeepsHolders != 0
+	w.FollowsTakingBack = flags&wayFollowsTakingBack != 0
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
 	}
@@ -112,6 +119,12 @@ func (g *Gossip) Closed(id string) bool {
 func (g *Gossip) NoCases(id string) bool {
 	w, _ := g.wayOf(id)
 	return w.NoCases
+}
+
+// FollowsTakingBack reports what a member states in Way.FollowsTakingBack, and whether its statement is known here.
+func (g *Gossip) FollowsTakingBack(id string) (follows, known bool) {
+	w, known := g.wayOf(id)
+	return w.FollowsTakingBack, known
 }
 
 // ReadsRecords reports what a member states in Way.ReadsRecords, and whether its statement is known here.

@@ -32,6 +32,7 @@ import (
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
 	"serasi/node/letter"
+	"serasi/node/member"
 	"serasi/node/national"
 	"serasi/node/once"
 	"serasi/node/outreach"
@@ -269,9 +270,10 @@ func (n *Node) openHandoffs() (err error) {
 		Step:       func(id casework.HandoffID, name string) func(error) { return n.tracer.Step(string(id), name) },
 		MaxBackoff: f.Config.Tuning.RetryAtMost,
 
-		Incarnation:  f.ID.Raft,
-		ReadsRecords: n.member.ReadsRecords,
-		Relayed:      n.member.IsRelayed,
+		Incarnation:       f.ID.Raft,
+		ReadsRecords:      n.member.ReadsRecords,
+		FollowsTakingBack: member.FollowsTakingBack(n.member),
+		Relayed:           n.member.IsRelayed,
 	})
 	return inRoom("handoffs", err)
 }

@@ -21,6 +21,9 @@ func dayDoubtRoutes(r chapter, cases *caseload.Cases) {
 	r.get("/cases/{id}/day-doubts", "listDayDoubts", casework.ReadCase, or(access.Assist)).does(
 		"Why a day is unlikely for an entry in this case. Ask before you write: no call refuses such a day",
 		withParams(func(c call, q dayDoubtsQuery) (casework.Page[casework.Warning], error) {
+			if q.Of == "end" {
+				return onePage(cases.Care().EndDoubts(c, c.by, c.caseID(), casework.Day(q.Day)))
+			}
 			return onePage(cases.DayDoubts(c, c.by, c.caseID(), casework.Day(q.Day)))
 		}))
 }
@@ -31,4 +34,5 @@ type repairEarlierImportsInBody struct {
 
 type dayDoubtsQuery struct {
 	Day string `query:"day" maxLength:"10" doc:"2006-01-02"`
+	Of  string `query:"of" pattern:"^(end)?$" doc:"end: it is the day of a death, or the last of a stay or a case"`
 }

@@ -10,6 +10,7 @@ import (
 type entriesParams struct {
 	Paging
 	Kind string `query:"kind" pattern:"^[a-z ]{0,40}$" doc:"Only the entries of this kind"`
+	ID   string `query:"id" pattern:"^([0-9a-f]{32})?$" doc:"Only this entry, with what stands against taking it back"`
 }
 
 func (a caseCalls) retractionRoutes() {
@@ -17,7 +18,7 @@ func (a caseCalls) retractionRoutes() {
 	r.get("/cases/{id}/entries", "listEntries", casework.ReadCase, or(casework.FollowUp), or(access.Assist)).does(
 		"The entries of a file that you may mark as entered in error, newest first",
 		withParams(func(c call, q entriesParams) (casework.Page[caseload.FileEntry], error) {
-			return cases.Entries(c, c.by, c.caseID(), caseload.EntryQuery{Kind: table.Name(q.Kind), Cursor: q.Cursor, Limit: q.Limit})
+			return cases.Entries(c, c.by, c.caseID(), caseload.EntryQuery{Kind: table.Name(q.Kind), ID: q.ID, Cursor: q.Cursor, Limit: q.Limit})
 		}))
 	r.post("/cases/{id}/retractions", "retractEntry", casework.AddToCase, or(casework.Assign), or(access.Assist)).does(
 		"Mark any entry as entered in error (its author or a supervisor); it leaves the file here and at other balai",

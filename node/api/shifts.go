@@ -47,6 +47,11 @@ func houseShiftRoutes(r chapter, shifts *shift.Service) {
 		withBody(func(c call, b shift.RollCall) (noContent, error) {
 			return done(shifts.TakeRollCall(c, c.by, care.ID(c.id()), b))
 		}))
+	r.post("/houses/{id}/still-here", "disputeArrival", access.Assist).does(
+		"Say that a resident is still here, although another balai has recorded their arrival",
+		withBody(func(c call, b shift.StillHere) (noContent, error) {
+			return done(shifts.DisputeArrival(c, c.by, care.ID(c.id()), b))
+		}))
 	r.post("/houses/{id}/notes", "addDailyNotes", access.Assist).does("Write a progress note for each of several residents",
 		withBody(func(c call, b shift.DailyNotes) (noContent, error) {
 			return done(shifts.AddNotes(c, c.by, care.ID(c.id()), b))

@@ -14,7 +14,7 @@ import (
 var _ = addRoom("shifts", func(w *world) api.Calls {
 	guard := casework.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
 	shared := room.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}
-	return api.ShiftCalls(shift.New(shared, w.cases), w.cases, w.accounts.Accounts)
+	return api.ShiftCalls(shift.New(shared, w.cases, nil), w.cases, w.accounts.Accounts)
 }, everyShiftCall)
 
 func everyShiftCall(w *world, do doer) {

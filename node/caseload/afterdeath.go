@@ -32,10 +32,18 @@ func (cs *Cases) answerDeath(tx casework.Tx, d room.Death) error {
 	if f.c.State == casework.HandedOver {
 		return f.dependants().AskAfterDeath()
 	}
-	if err := f.endTasks(d.Noted); err != nil {
-		return err
+	end := func() error {
+		if err := f.endTasks(d.Noted); err != nil {
+			return err
+		}
+		return f.endStay(f.c.Died, care.LeftByDeath)
 	}
-	if err := f.endStay(f.c.Died, care.LeftByDeath); err != nil {
+	if d.Noted.IsZero() { // only the day was corrected
+		err = end()
+	} else {
+		err = versions{f}.keep(ChangeDeath, allRowsOf(table.Tasks, table.Stays), end)
+	}
+	if err != nil {
 		return err
 	}
 	return f.dependants().AskAfterDeath()
@@ -79,10 +87,8 @@ func (f *caseTx) undoDeath() error {
 			return err
 		}
 	}
-	if err := f.resumeStay(func(s care.Stay) bool { return s.Left == care.LeftByDeath }); err != nil {
-		return err
-	}
-	if err := f.reviveTasks(); err != nil {
+	known, err := versions{f}.restoreState(ChangeDeath, "")
+	if err := cmp.Or(err, f.dropTasksAboutDeath()); err != nil {
 		return err
 	}
 	if err := f.strikeDeathFromRecords(); err != nil {
@@ -91,21 +97,23 @@ func (f *caseTx) undoDeath() error {
 	if err := f.dependants().UndoDeath(); err != nil || f.c.State == casework.HandedOver {
 		return err
 	}
+	if !known && f.c.InCare() {
+		if err := (versions{f}).sayUnknown(); err != nil {
+			return err
+		}
+	}
 	if err := leadtasks.Of(f.file()).Drop(f.c, askAfterMistake); err != nil {
 		return err
 	}
 	return leadtasks.Of(f.file()).Ask(askAfterMistake, askAfterMistake)
 }
 
-func (f *caseTx) reviveTasks() error {
+// dropTasksAboutDeath also drops the request to confirm it, which has been answered.
+func (f *caseTx) dropTasksAboutDeath() error {
 	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
 	for _, r := range tasks {
-		switch {
-		case followsDeath(r):
+		if followsDeath(r) || r.Data.What == askToConfirm && r.Data.Done.IsZero() {
 			err = errors.Join(err, f.tx.Delete(table.Tasks, string(f.c.ID), string(r.ID)), f.save(true))
-		case r.Data.Result == endedByDeath && r.Data.DoneBy == "" && r.Data.What != askToConfirm:
-			r.Data.Done, r.Data.Result, r.Version = time.Time{}, "", r.Version+1
-			err = errors.Join(err, saveRecord(f, table.Tasks, r))
 		}
 	}
 	return err

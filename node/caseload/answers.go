@@ -31,7 +31,7 @@ func (cs *Cases) answerHandover(tx casework.Tx, h room.Handover) error {
 	if err := f.askToPassOn(f.c, askToPassOnThere); err != nil {
 		return err
 	}
-	return f.endReview()
+	return errors.Join(versions{f}.drop(), f.endReview())
 }
 
 // answerClosedCase has no bed to free: vacate has done that.

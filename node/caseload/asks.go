@@ -5,6 +5,8 @@ package caseload
 const (
 	askToConfirm    = "Ada laporan kematian. Pastikan, lalu catat bila ia sendiri yang meninggal"
 	askToTellBalai  = "Beri tahu balai tempat ia pernah dipindahkan bahwa ia meninggal dunia" // only earlier releases wrote it
+	askAfterUnknown = "Isi berkas sebelum entri yang salah input tidak tersimpan. Periksa tahap, tempat tidur, dan tugasnya"
+	askForBed       = "Tempat tidurnya yang dulu tidak dapat dikembalikan. Periksa di mana PM tidur"
 	askAfterMistake = "Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya"
 	askWhereSleeps  = "Ia tercatat di dua tempat tidur, dan yang di kasus ini dikosongkan. Periksa di mana ia tidur"
 	askWhichGoesOn  = "Orang ini juga punya kasus %s. Tentukan mana yang dilanjutkan, lalu tutup yang lain"

@@ -63,9 +63,22 @@ func (c *AssistedCase) Stay() (*care.Record[care.Stay], error) {
 	return c.f.stayNow()
 }
 
-// SaveStay writes the absences of a stay that Stay returned.
-func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay]) error {
-	return updateRecord(c.f, table.Stays, stay, stay.Version, stay.Data)
+// SaveStay writes the absences of a stay that Stay returned. An incident, if there is one, is taken back with the absence.
+func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay], incident *IncidentReport) error {
+	kind, watched := ChangeAbsence, []rowKey{{table.Stays, string(stay.ID)}}
+	if stay.Data.NowAway() == nil {
+		kind = ChangeReturn
+	}
+	if incident != nil {
+		watched = append(watched, allRowsOf(table.Notes)...)
+	}
+	return versions{c.f}.keep(kind, watched, func() error {
+		if err := saveVersion(c.f, table.Stays, stay, stay.Version, stay.Data); err != nil || incident == nil {
+			return err
+		}
+		_, err := c.f.reportIncident(c.by, *incident)
+		return err
+	})
 }
 
 // Case is for reading the medicines. The user may not see all of it.
@@ -99,12 +112,6 @@ func (c *AssistedCase) MakeUrgent(note casework.NoteID, fears danger.Kind) error
 		return err
 	}
 	return c.f.save(true)
-}
-
-// ReportIncident is Cases.ReportIncident.
-func (c *AssistedCase) ReportIncident(in IncidentReport) error {
-	_, err := c.f.reportIncident(c.by, in)
-	return err
 }
 
 // Components returns the kinds of service that the user gives to this person.

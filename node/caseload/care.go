@@ -231,10 +231,33 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 	return f.noticeDeathInRecord(r.Data)
 }
 
-// updateRecord writes data over r, which the caller saw at version.
+// updateRecord writes other words over r, which the caller saw at version. Whoever rewords a record answers for it.
 func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
-	if care.KindOf(t).FollowsCustody {
-		r.Balai = f.cfg.Balai
+	return keepRecord(f, ChangeEdit, t, r.ID, func() error { return overwriteRecord(f, t, r, version, data) })
+}
+
+// changeRecord is updateRecord for a new state of r, such as an absence or an approval. The author stays.
+func changeRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T], version uint64, data T) error {
+	return keepRecord(f, kind, t, r.ID, func() error { return saveVersion(f, t, r, version, data) })
+}
+
+// keepRecord keeps the version that staff replace. What the node changes by itself is part of a closure or a death.
+func keepRecord(f *caseTx, kind ChangeKind, t table.Name, id care.ID, change func() error) error {
+	if f.by == "" {
+		return change()
+	}
+	return versions{f}.keep(kind, []rowKey{{t, string(id)}}, change)
+}
+
+// overwriteRecord is updateRecord that keeps no version, for an import and for a record that follows a workshop's order.
+func overwriteRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
+	r.By = f.by
+	return saveVersion(f, t, r, version, data)
+}
+
+func saveVersion[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
+	if care.KindOf(t).FollowsCustody && r.Balai != f.cfg.Balai {
+		r.Balai, r.By = f.cfg.Balai, f.by
 	}
 	if r.Balai != f.cfg.Balai {
 		return casework.Conflict.Because("this was written at %s; only that balai changes it", r.Balai)
@@ -242,7 +265,7 @@ func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uin
 	if r.Version != version {
 		return casework.Stale(r.Data, data)
 	}
-	r.Data, r.By, r.Version = data, f.by, r.Version+1
+	r.Data, r.Version = data, r.Version+1
 	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
 	return saveRecord(f, t, *r)
 }

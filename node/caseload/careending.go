@@ -7,15 +7,46 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
+
+// The rows that closing a case may write.
+var (
+	closureRows    = allRowsOf(table.Stays, table.Discharges, table.Tasks, table.Steps, table.Reviews)
+	settlementRows = append(allRowsOf(table.Services), closureRows...)
+)
+
+// closeCase is Cases.change for a use case that closes the case.
+func closeCase(
+	ctx context.Context, cs *Cases, by casework.Actor, id casework.CaseID, version uint64, rows []rowKey, end func(*caseTx) error,
+) (c casework.Case, err error) {
+	err = cs.write(ctx, by, casework.WriteCase, ofClosing, id, func(f *caseTx) error {
+		return keepClosure(f, rows, func() (err error) {
+			c, err = f.changeAtVersion(version, cs.editable, end)
+			return err
+		})
+	})
+	return stored.UnlessFailed(c, err)
+}
+
+// keepClosure runs end, which closes and saves the case, and keeps what that replaces.
+func keepClosure(f *caseTx, rows []rowKey, end func() error) error {
+	if f.c.State == casework.Closed {
+		return end()
+	}
+	if err := (versions{f}).drop(ChangeClosure, ChangeReopening); err != nil {
+		return err
+	}
+	return versions{f}.keep(ChangeClosure, rows, end)
+}
 
 // Discharge ends a case with its record (form F10). The bed is freed, and what
 // is due afterwards follows from the reason.
 //
 // The error is Invalid with all that is missing, else those of Cases.Close.
 func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
-	return k.cs.change(ctx, by, ofClosing, id, version, k.cs.editable, func(f *caseTx) error {
+	return closeCase(ctx, k.cs, by, id, version, closureRows, func(f *caseTx) error {
 		return f.discharge(d)
 	})
 }
@@ -52,7 +83,7 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Case{}, err
 	}
-	return k.cs.change(ctx, by, ofClosing, id, version, k.cs.editable, func(f *caseTx) error {
+	return closeCase(ctx, k.cs, by, id, version, settlementRows, func(f *caseTx) error {
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(in.Day)); err != nil {
 			return err
 		}

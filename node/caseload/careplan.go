@@ -161,7 +161,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by casework.Actor, id casework.C
 		r = *v.Draft
 		p := r.Data
 		p.Approved, p.ApprovedBy = f.now, by.User
-		return updateRecord(f, table.Plans, &r, version, p)
+		return changeRecord(f, ChangeApproval, table.Plans, &r, version, p)
 	})
 	return stored.UnlessFailed(r, err)
 }
@@ -193,19 +193,26 @@ func (k *Care) EndGoal(
 		if !ok {
 			return casework.NotFound.Because("there is no such goal in the plan")
 		}
-		if err := endRecord(f, table.Plans, &r, version, p, goal); err != nil {
-			return err
-		}
-		// The draft was copied before this was known.
-		if d := v.Draft; d != nil {
-			if g, ok := d.Data.Goal(goal); ok && care.MayJudge(*d, g, f.cfg.Balai) {
-				p, _ := withGoalResult(d.Data, goal, said)
-				return endRecord(f, table.Plans, d, d.Version, p, goal)
+		return versions{f}.keep(ChangeGoalResult, allRowsOf(table.Plans), func() error {
+			if err := endRecord(f, ChangeGoalResult, table.Plans, &r, version, p, goal); err != nil {
+				return err
 			}
-		}
-		return nil
+			return endGoalInDraft(f, v.Draft, goal, said)
+		})
 	})
 	return stored.UnlessFailed(r, err)
+}
+
+// endGoalInDraft is for a draft that was copied before the result was known. It may be nil.
+func endGoalInDraft(f *caseTx, draft *care.Record[care.Plan], goal care.ID, said care.GoalResult) error {
+	if draft == nil {
+		return nil
+	}
+	if g, found := draft.Data.Goal(goal); !found || !care.MayJudge(*draft, g, f.cfg.Balai) {
+		return nil
+	}
+	p, _ := withGoalResult(draft.Data, goal, said)
+	return endRecord(f, ChangeGoalResult, table.Plans, draft, draft.Version, p, goal)
 }
 
 // withGoalResult is p with a result at one of its goals.

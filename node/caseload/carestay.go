@@ -48,11 +48,13 @@ func (k *Care) MoveBed(ctx context.Context, by casework.Actor, id casework.CaseI
 		if now.Data.Bed == in.Bed && slices.Equal(now.Data.FamilyBeds, in.FurtherBeds()) {
 			return errors.Join(casework.Conflict.Because("case %s has this bed already", f.c.Number), ErrSameBeds)
 		}
-		if err := f.leave(now, in.From, "pindah kamar"); err != nil {
+		return versions{f}.keep(ChangeBed, allRowsOf(table.Stays), func() error {
+			if err := f.leave(now, in.From, "pindah kamar"); err != nil {
+				return err
+			}
+			*now, err = f.admit(in)
 			return err
-		}
-		*now, err = f.admit(in)
-		return err
+		})
 	})
 }
 
@@ -82,7 +84,7 @@ func (k *Care) GoAway(ctx context.Context, by casework.Actor, id casework.CaseID
 		if err := casework.Faulty(faults...); err != nil {
 			return err
 		}
-		return updateRecord(f, table.Stays, now, now.Version, s)
+		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
 	})
 }
 
@@ -123,7 +125,7 @@ func (k *Care) ComeBackAt(
 		if err := casework.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
 			return err
 		}
-		return updateRecord(f, table.Stays, now, now.Version, s)
+		return changeRecord(f, ChangeReturn, table.Stays, now, now.Version, s)
 	})
 }
 
@@ -287,7 +289,11 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day casework.Day, why string) 
 	if err := f.freeBeds(s); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return updateRecord(f, table.Stays, r, r.Version, s)
+	kind := ChangeStayEnd
+	if why == care.LeftByDeath { // it is taken back with the death
+		kind = ChangeDeath
+	}
+	return changeRecord(f, kind, table.Stays, r, r.Version, s)
 }
 
 // vacate frees the bed of a case that ended here or went elsewhere. Whoever
@@ -318,7 +324,7 @@ func (f *caseTx) vacate() error {
 		s.Away = slices.Clone(s.Away)
 		s.Away[n-1].Until = s.Until
 	}
-	r.Data, r.By, r.Version = s, f.by, r.Version+1
+	r.Data, r.Version = s, r.Version+1
 	if err := f.freeBeds(s); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}

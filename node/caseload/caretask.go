@@ -77,7 +77,7 @@ func (k *Care) finishTask(f *caseTx, by casework.Actor, task care.ID, result str
 	if care.EndsByRecord(r.Data.Kind) {
 		return r, casework.Conflict.Because("this task ends by itself once its work is recorded in the case")
 	}
-	err = endRecord(f, table.Tasks, &r, r.Version, r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result}), "")
+	err = endRecord(f, ChangeTaskDone, table.Tasks, &r, r.Version, r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result}), "")
 	return r, err
 }
 
@@ -144,6 +144,7 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 	if d.Consents, err = stored.Rows[casework.Consent](tx, table.Consents, c.ID); err != nil {
 		return nil, err
 	}
+	d.Consents = slices.DeleteFunc(d.Consents, casework.Consent.IsVoid)
 	if d.Care, err = care.Read(tx, c.ID, table.Tasks, table.Plans, table.Conferences, table.Discharges, table.Visits); err != nil {
 		return nil, err
 	}

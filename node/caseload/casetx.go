@@ -53,6 +53,8 @@ type caseTx struct {
 	alreadyWaits bool // of a new case: see casework.Intake
 
 	whyAidChanges string // see aidLog
+
+	isKeeping bool // see versions.keep
 }
 
 func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {

@@ -69,9 +69,20 @@ func (cs *Cases) ChangeSomeone(
 			}
 		}
 		if in.Barred || in.Removed {
-			if err := f.withdrawAll(a.held); err != nil {
-				return err
-			}
+			return silence(f, ChangeBan, a)
+		}
+		return f.keepSomeone(a.row)
+	})
+}
+
+// silence stores a, and withdraws the consents to tell them. Without any, the line can simply be set again.
+func silence(f *caseTx, kind ChangeKind, a Around) error {
+	if len(a.held) == 0 {
+		return f.keepSomeone(a.row)
+	}
+	return keepConsents(f, kind, func() error {
+		if err := f.withdrawAll(a.held); err != nil {
+			return err
 		}
 		return f.keepSomeone(a.row)
 	})
@@ -121,7 +132,8 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by casework.Actor, id casewor
 		case faults != nil:
 			return casework.Faulty(faults...)
 		case in.Answer == HearsNothing:
-			s.Refusal, err = &care.NewsRefusal{GivenBy: in.GivenBy, How: in.How}, f.withdrawAll(a.held)
+			s.Refusal = &care.NewsRefusal{GivenBy: in.GivenBy, How: in.How}
+			return silence(f, ChangeWithdrawal, a)
 		case !a.MayAsk:
 			return errMayNotAsk
 		default:

@@ -79,10 +79,12 @@ func (k *Care) ApproveClosure(ctx context.Context, by casework.Actor, id casewor
 			return casework.Conflict.Because("someone else changed this meanwhile")
 		}
 		task := newRecord(f, care.Task{What: askToFollowUp + row.Closure.Contact, Kind: care.DueTask, Due: row.Closure.ContactDay})
-		if err := cmp.Or(put(f.tx, table.Tasks, id, string(task.ID), task), f.discharge(row.Closure.Discharge)); err != nil {
-			return err
-		}
-		err = f.save(false)
+		err = keepClosure(f, closureRows, func() error {
+			if err := cmp.Or(put(f.tx, table.Tasks, id, string(task.ID), task), f.discharge(row.Closure.Discharge)); err != nil {
+				return err
+			}
+			return f.save(false)
+		})
 		c = f.c
 		return err
 	})

@@ -256,7 +256,7 @@ func (cs *Cases) mustHaveBeen(tx casework.Tx, c casework.Case, h casework.Handof
 }
 
 // NoteArrival says since when the person of an arriving case is here, or corrects that time. From then on the case is
-// InCare, and what is written in it is an addendum. It does nothing unless h is bringing the case.
+// InCare, and what is written in it is an addendum. A zero time takes the arrival back. It does nothing unless h is bringing the case.
 func NoteArrival(tx casework.Tx, c casework.Case, h casework.HandoffID, at time.Time) error {
 	if c.State != casework.Arriving || c.Handoff != h || c.Arrived.Equal(at) {
 		return nil

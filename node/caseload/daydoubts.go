@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 )
 
 // DayDoubts tells whoever is about to record something in a case why its day is unlikely. No use case refuses such a
@@ -24,4 +25,47 @@ func (cs *Cases) DayDoubts(ctx context.Context, by casework.Actor, id casework.C
 		return casework.Faulty(faults...)
 	})
 	return stored.UnlessFailed(doubts, err)
+}
+
+// EndDoubts is DayDoubts for the day of a death, a closure or the end of a stay. It also doubts a day before
+// something that is recorded in the case. The errors are those of DayDoubts.
+func (k *Care) EndDoubts(ctx context.Context, by casework.Actor, id casework.CaseID, day casework.Day) ([]casework.Warning, error) {
+	var doubts []casework.Warning
+	err := k.cs.cfg.ForReading().ReadCase(ctx, by, casework.ReadCase, ofDay, id, func(r *casework.Reader, c casework.Case) error {
+		var faults casework.Checker
+		faults.Day("day", day)
+		if len(faults) > 0 {
+			return casework.Faulty(faults...)
+		}
+		recorded, err := care.Read(r, id, table.Stays, table.Services, table.Visits)
+		c.Died = "" // a case is closed after the death, and the day of a death may be corrected to a later one
+		doubts = care.DayDoubts(c, day, k.cs.cfg.Now())
+		if day.Valid() && day < lastRecordedDay(recorded) {
+			doubts = []casework.Warning{{Field: "day", Code: "before record", Words: "a stay or a service is recorded after that date"}}
+		}
+		return err
+	})
+	return stored.UnlessFailed(doubts, err)
+}
+
+// lastRecordedDay is the last day on which somebody saw the person, by the records.
+func lastRecordedDay(recorded care.Care) (last casework.Day) {
+	for _, r := range recorded.Stays {
+		last = max(last, r.Data.From)
+		if r.Data.Left != care.LeftByDeath {
+			last = max(last, r.Data.Until)
+		}
+		for _, away := range r.Data.Away {
+			last = max(last, away.From)
+		}
+	}
+	for _, r := range recorded.Services {
+		last = max(last, r.Data.Day)
+	}
+	for _, r := range recorded.Visits {
+		if r.Data.Died == "" {
+			last = max(last, r.Data.Day)
+		}
+	}
+	return last
 }

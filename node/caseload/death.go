@@ -84,12 +84,19 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casewo
 		faults.Need("why", why, casework.MaxValue)
 		err := cmp.Or(cs.checkInCareOrClosed(f.c), casework.Faulty(faults...))
 		if err == nil && f.c.Died != "" {
-			err = cmp.Or(f.writeHistory(deathUndoneLabel+": "+why), f.raiseDeath("", f.now))
+			err = takeBackDeath(f, why)
 		}
 		c = f.c
 		return err
 	})
 	return stored.UnlessFailed(c, err)
+}
+
+func takeBackDeath(f *caseTx, why string) error {
+	if err := f.writeHistory(deathUndoneLabel + ": " + why); err != nil {
+		return err
+	}
+	return f.raiseDeath("", f.now)
 }
 
 // noteDeath is for a death that somebody has written down in this case.

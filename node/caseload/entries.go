@@ -29,6 +29,16 @@ type FileEntry struct {
 	Movable bool               `json:"movable,omitempty" doc:"It can be moved to the right case"`
 	InOffer bool               `json:"inOffer,omitempty" doc:"Marking it withdraws the offer of the case, unless that is accepted"`
 
+	Change         ChangeKind      `json:"change,omitempty" doc:"Of a change: edit, absence, return, bed, stay end, approval, goal result, task done, withdrawal, refusal, ban, closure, reopening or death"`
+	Of             table.Name      `json:"of,omitempty" doc:"The kind that it is about: of a change, its record; of a note or a risk entry, an incident"`
+	Changed        bool            `json:"changed,omitempty" doc:"A record that was changed later. Marking it takes out all of it, not the change"`
+	EarlierUnknown bool            `json:"earlierUnknown,omitempty" doc:"What the change replaced is not kept, so it cannot come back"`
+	NeedsSecond    bool            `json:"needsSecond,omitempty" doc:"Two people must mark it, one of them a supervisor or the head"`
+	AskedBy        casework.UserID `json:"askedBy,omitempty" doc:"The first of the two"`
+	Obstacle       string          `json:"obstacle,omitempty" doc:"Why it cannot be taken back now. Only if you ask for one entry"`
+	First          string          `json:"first,omitempty" doc:"The entry that must be taken back first. Only if you ask for one entry"`
+
+	kept       KeptChange
 	rows       []revocation.RowRef // its own first
 	handoff    casework.HandoffID
 	hasOthers  bool // a colleague's work would go with it
@@ -101,6 +111,8 @@ func entryKindOf(t table.Name) entryKind {
 		return entryKind{takeOut: (*removal).stay, putBack: (*caseTx).putStayBack}
 	case table.CareIncidents:
 		return entryKind{takeOut: (*removal).registeredIncident}
+	case table.Changes:
+		return entryKind{"Perubahan", changeEntries, (*removal).change, putChangeBack}
 	case table.Services:
 		return entryKind{putBack: putServiceBack}
 	case table.Provisions:
@@ -115,7 +127,7 @@ func EntryTitle(t table.Name) string { return cmp.Or(entryKindOf(t).title, care.
 // EntryTables are the tables of a case file whose rows can be marked as entered in error.
 func EntryTables() (names []table.Name) {
 	for _, t := range table.All() {
-		if t.Travels() && EntryTitle(t.Name) != "" {
+		if (t.Travels() || t.Name == table.Changes) && EntryTitle(t.Name) != "" {
 			names = append(names, t.Name)
 		}
 	}
@@ -139,6 +151,13 @@ func entriesOf[T any](f *caseTx, t table.Name, describe func(T, *FileEntry) bool
 	return list, err
 }
 
+func listEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
+	if list := entryKindOf(t).list; list != nil {
+		return list(f, t)
+	}
+	return recordEntries(f, t)
+}
+
 // entries lists what the case has in some tables, whoever asks.
 func (f *caseTx) entries(tables ...table.Name) (all []FileEntry, err error) {
 	var transfer HandoffLink
@@ -148,19 +167,19 @@ func (f *caseTx) entries(tables ...table.Name) (all []FileEntry, err error) {
 		}
 	}
 	for _, t := range tables {
-		list := entryKindOf(t).list
-		if list == nil {
-			list = recordEntries
-		}
-		some, err := list(f, t)
+		some, err := listEntries(f, t)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, some...)
 	}
+	if err := (versions{f}).annotate(all); err != nil {
+		return nil, err
+	}
 	for i, e := range all {
 		isAddendum := e.handoff == f.c.Handoff && !e.Written.Before(transfer.At)
-		all[i].InOffer = f.c.State == casework.OnOffer && !isAddendum
+		hasWords := e.Kind != table.Changes || e.Change == ChangeEdit // else the earlier version simply follows the file
+		all[i].InOffer = f.c.State == casework.OnOffer && !isAddendum && hasWords
 		all[i].Text = excerpt(e.Text)
 		if f.c.State == casework.HandedOver {
 			all[i].Text, all[i].Movable = "", false
@@ -231,6 +250,8 @@ var errNoEntry = casework.NotFound.Because("there is no such record")
 func (u entryUser) mayRetract(e FileEntry) error {
 	isOwn := u.isAuthor(e.By, e.Balai) && !e.hasOthers
 	switch {
+	case e.isOfCase():
+		return u.gate.Check(u.tx, withoutToken(u.actor), casework.WriteCase, &u.c)
 	case isOwn:
 		return nil
 	case !u.sees(e.visibility):
@@ -249,6 +270,14 @@ type EntryQuery struct {
 	ID     string     // "": all
 	Cursor string
 	Limit  int
+
+	About []table.Name // only these kinds, and the changes of such records; nil: all
+	Since time.Time    // only what was written since
+}
+
+func (q EntryQuery) fits(e FileEntry) bool {
+	isAbout := q.About == nil || slices.Contains(q.About, cmp.Or(e.Of, e.Kind))
+	return isAbout && (q.ID == "" || e.ID == q.ID) && !e.Written.Before(q.Since)
 }
 
 // Entries returns the entries of a case that by may mark as entered in error, newest first.
@@ -263,6 +292,9 @@ func (cs *Cases) Entries(ctx context.Context, by casework.Actor, id casework.Cas
 		}
 		tables = []table.Name{q.Kind}
 	}
+	if q.About != nil {
+		tables = slices.DeleteFunc(tables, func(t table.Name) bool { return t != table.Changes && !slices.Contains(q.About, t) })
+	}
 	key := func(e FileEntry) listing.Key { return newestFirst(e.Written, e.ID+string(e.Kind)) }
 	return pageOf(q.Cursor, q.Limit, key, func() (list []FileEntry, err error) {
 		err = cs.cfg.ForReading().ReadVia(ctx, by, casework.ReadCase, ofEntries, func(r *casework.Reader) error {
@@ -272,9 +304,12 @@ func (cs *Cases) Entries(ctx context.Context, by casework.Actor, id casework.Cas
 			}
 			list, err = u.entries(tables...)
 			list = slices.DeleteFunc(list, func(e FileEntry) bool {
-				return q.ID != "" && e.ID != q.ID || u.mayRetract(e) != nil || u.checkLetterIsVoid(e) != nil
+				return !q.fits(e) || u.mayRetract(e) != nil || u.checkLetterIsVoid(e) != nil
 			})
-			return err
+			if err != nil || q.ID == "" || len(list) == 0 {
+				return err
+			}
+			return versions{u.caseTx}.noteObstacle(&list[0])
 		})
 		return list, err
 	})

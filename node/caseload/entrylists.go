@@ -42,6 +42,9 @@ func noteEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	corrected := casework.Corrections(notes)
 	return entriesOf(f, t, func(n casework.Note, e *FileEntry) bool {
 		e.Text, e.Movable, e.visibility.Specific = n.Text, corrected[n.ID] == "", n.Confidential
+		if n.Kind == incidentNote {
+			e.Of = table.CareIncidents
+		}
 		for _, id := range earlierVersions(notes, n) {
 			e.rows = append(e.rows, revocation.RefOf(t, string(id)))
 		}
@@ -59,6 +62,9 @@ func documentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 func consentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	return entriesOf(f, t, func(c casework.Consent, e *FileEntry) bool {
 		e.Text = joinFilled(", ", c.Purpose, string(c.Recipient))
+		if c.Refused {
+			e.Change = ChangeRefusal
+		}
 		return c.Purpose != retractedLabel || c.Withdrawn.IsZero()
 	})
 }
@@ -194,8 +200,11 @@ func recordEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
 	for _, rows := range all.All() {
 		for _, r := range rows {
 			e := rowStamp{Written: r.Written, By: r.By, Balai: r.Balai, Handoff: r.Handoff}.entry(revocation.RefOf(t, string(r.ID)))
-			e.Text, e.visibility = recordText(r.Data), recordVisibility(r)
+			e.Text, e.visibility, e.Changed = recordText(r.Data), recordVisibility(r), showsChange(r.Data)
 			mark, _ := r.Data.(danger.Entry)
+			if mark.Handled != nil {
+				e.Of = table.CareIncidents
+			}
 			_, asksToReadNote := slices.BinarySearch(notes, e.ID)
 			if mark.Reported == "" && !asksToReadNote { // these two go with their note
 				list = append(list, e)

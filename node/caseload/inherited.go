@@ -13,10 +13,10 @@ import (
 // Responsibility brings the right to finish: the balai that has a case ends the records that came
 // with it, and changes no word that another balai wrote. care.Lasting says how.
 
-// endRecord is updateRecord for a change that ends r, or the goal of a plan, whoever wrote r.
-func endRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T, goal care.ID) error {
+// endRecord is changeRecord for a change that ends r, or the goal of a plan, whoever wrote r.
+func endRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T], version uint64, data T, goal care.ID) error {
 	if r.Balai == f.cfg.Balai {
-		return updateRecord(f, t, r, version, data)
+		return changeRecord(f, kind, t, r, version, data)
 	}
 	ended, onlyEnds := r.Ended(data, care.End{Balai: f.cfg.Balai, At: f.now, Goal: goal})
 	switch {
@@ -27,7 +27,7 @@ func endRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64
 	}
 	*r = ended
 	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
-	return saveRecord(f, t, *r)
+	return keepRecord(f, kind, t, r.ID, func() error { return saveRecord(f, t, *r) })
 }
 
 // changeInherited writes data for r, which another balai wrote.
@@ -38,7 +38,7 @@ func (s *recordSheet[T]) changeInherited(f *caseTx, r *care.Record[T], version u
 		r.Balai = f.cfg.Balai
 		return updateRecord(f, s.table, r, version, data)
 	case s.current == nil:
-		return endRecord(f, s.table, r, version, data, "")
+		return endRecord(f, ChangeEdit, s.table, r, version, data, "")
 	case r.Version != version:
 		return casework.Stale(r.Data, data)
 	}

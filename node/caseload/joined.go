@@ -32,7 +32,8 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 	case !j.Cases[1].Among(all):
 		others, err := casework.CasesWithSecret(tx, j.Cases[1])
 		a, b := j.Cases[0], j.Cases[1]
-		return errors.Join(err, f.dropAsksBetween(all, others), cs.dropInheritedIdentity(tx, a.ID, b), cs.dropInheritedIdentity(tx, b.ID, a))
+		err = errors.Join(err, f.dropAsksBetween(all, others), cs.dropInheritedIdentity(tx, a.ID, b), cs.dropInheritedIdentity(tx, b.ID, a))
+		return cmp.Or(err, giveBedsBack(cs, tx, slices.Concat(all, others)))
 	case j.Apart || f.c.Died != "": // a third record may still join them
 		return nil
 	}
@@ -66,14 +67,40 @@ func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
 		return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(a.c.Number, b.c.Number))
 	})
 	return room.Doubles(tx, list, func(s sleeper) casework.Case { return s.c }, func(_, _ sleeper) bool { return true }, func(s, kept sleeper) error {
-		if err := s.endStay(kept.from, "pindah kamar"); err != nil {
-			return err
-		}
-		if err := leadtasks.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps); err != nil {
+		err := versions{s.caseTx}.keep(changeJoining, allRowsOf(table.Stays, table.Tasks), func() error {
+			if err := s.endStay(kept.from, "pindah kamar"); err != nil {
+				return err
+			}
+			return leadtasks.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps)
+		})
+		if err != nil {
 			return err
 		}
 		return s.recordAsNode(ofStay)
 	})
+}
+
+// giveBedsBack restores the stays that leaveOneBed ended, for records that were parted. One that is still joined to
+// a third with a bed waits until that is parted too.
+func giveBedsBack(cs *Cases, tx casework.Tx, cases []casework.Case) error {
+	for _, c := range cases {
+		f, err := cs.loadCase(tx, c.ID, "")
+		if err != nil {
+			return err
+		}
+		v := versions{f}
+		if err := v.checkNoOtherBed(); errors.Is(err, errHasOtherBed) {
+			continue
+		}
+		restored, err := v.restoreState(changeJoining, "")
+		if err == nil && restored {
+			err = f.recordAsNode(ofStay)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // askWhichGoesOn asks in the newer of two open cases, or in the one that is more secret.
@@ -132,7 +159,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 	case err != nil || len(housed) == 0:
 		return err
 	case slices.ContainsFunc(housed, func(c casework.Case) bool { return f.file().Knows(f.c, c) }):
-		return casework.Conflict.Because("this person has a bed already, in another of their cases")
+		return errHasOtherBed
 	}
 	return raise(f, room.Joined{Cases: [2]casework.Case{f.c, housed[0]}})
 }

@@ -114,7 +114,7 @@ func (cs *Cases) EnterGoal(tx casework.Tx, by casework.Actor, id casework.CaseID
 			return err
 		}
 		if own {
-			return updateRecord(f, table.Plans, &draft, draft.Version, plan)
+			return overwriteRecord(f, table.Plans, &draft, draft.Version, plan)
 		}
 		return saveRecord(f, table.Plans, newRecord(f, plan))
 	})
@@ -140,7 +140,7 @@ func (cs *Cases) WithdrawGoal(tx casework.Tx, by casework.Actor, id casework.Cas
 		plan.Goals = slices.DeleteFunc(slices.Clone(plan.Goals), entered)
 		if !slices.Equal(plan.Goals, approved.Goals) || plan.Conference != approved.Conference ||
 			plan.WithPerson != approved.WithPerson || plan.WithFamily != approved.WithFamily {
-			return updateRecord(f, table.Plans, view.Draft, view.Draft.Version, plan)
+			return overwriteRecord(f, table.Plans, view.Draft, view.Draft.Version, plan)
 		}
 		if err := tx.Delete(table.Plans, string(id), string(view.Draft.ID)); err != nil {
 			return err

@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/casework"
@@ -37,8 +36,8 @@ func (cs *Cases) takesRecords(c casework.Case) error {
 	return cs.checkInCareOrClosed(c)
 }
 
-// TakeBackClosure says that a case was closed by mistake. The closure counts nowhere, and the case is at its earlier
-// stage. The person has their bed again, unless somebody else has had it since. The errors are those of Reopen.
+// TakeBackClosure says that a case was closed by mistake. The closure counts nowhere, and stage, stay and tasks are as
+// they were. If the bed is no longer free, or an earlier release stored the closure, the lead gets a task. The errors are those of Reopen.
 func (cs *Cases) TakeBackClosure(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, why string,
 ) (casework.Case, error) {
@@ -48,63 +47,70 @@ func (cs *Cases) TakeBackClosure(
 	return cs.change(ctx, by, ofReopening, id, version, cs.reopenable, func(f *caseTx) error { return f.takeBackClosure(why) })
 }
 
+// takeBackClosure is itself a change, unless a death goes with it: that is recorded again on its own page.
 func (f *caseTx) takeBackClosure(why string) error {
-	closed := f.c
-	stage, err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true })
+	v := versions{f}
+	closures, err := v.ofKind(ChangeClosure)
 	if err != nil {
 		return err
 	}
-	f.c.Stage = stage
+	reopening := KeptChange{Kind: ChangeReopening}
+	if len(closures) > 0 {
+		reopening.Reverses = &closures[0]
+	}
+	reopen := func() error { return restoreOpenCase(f, reopening.Reverses, why) }
+	if f.c.Died != "" || f.by == "" {
+		return reopen()
+	}
+	return v.keepAs(reopening, settlementRows, reopen)
+}
+
+// restoreOpenCase takes a closure back. That is nil if an earlier release stored it.
+func restoreOpenCase(f *caseTx, closure *KeptChange, why string) error {
+	if err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true }); err != nil {
+		return err
+	}
+	if closure != nil {
+		f.c.Stage = closure.Before.Stage
+	}
 	if err := cmp.Or(f.openAgain(casework.Step{Cancelled: true, Words: why}), f.save(false)); err != nil {
 		return err
 	}
-	return f.resumeStay(func(s care.Stay) bool {
-		return s.Until == max(f.day(closed.Ended), s.From) || closed.RegisteredInError() && s.Until == s.From
-	})
+	if known, err := (versions{f}).restoreState(ChangeClosure, why); known || err != nil {
+		return err
+	}
+	return versions{f}.sayUnknown()
 }
 
-// resumeStay lets the person's last stay go on if a mistake ended it, and its beds have been free since.
-func (f *caseTx) resumeStay(endedByMistake func(care.Stay) bool) error {
-	stays, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
-	stays = slices.DeleteFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai != f.cfg.Balai })
-	_, housed := care.CurrentStay(stays, f.cfg.Balai)
-	if err != nil || len(stays) == 0 || housed || !f.c.InCare() || f.c.Died != "" {
+// closeAgain takes a reopening back, so that the record of termination need not be typed again.
+func closeAgain(f *caseTx, reopening KeptChange, why string) error {
+	v := versions{f}
+	if err := cmp.Or(f.editable(f.c), v.checkReversible(reopening), v.delete(reopening)); err != nil {
 		return err
 	}
-	last := slices.MaxFunc(stays, func(a, b care.Record[care.Stay]) int { return cmp.Compare(a.Version, b.Version) })
-	if !endedByMistake(last.Data) {
-		return nil
+	if f.c.Died != "" {
+		return errDied
 	}
-	last.Data.Until, last.Data.Left = "", ""
-	err = f.checkStayCanResume(last)
-	if errors.Is(err, casework.Invalid) || errors.Is(err, casework.Conflict) || errors.Is(err, casework.NotFound) {
-		return nil // the case goes on without a bed
-	}
-	if err != nil {
-		return err
-	}
-	last.Version++
-	return cmp.Or(f.takeBeds(last), saveRecord(f, table.Stays, last))
-}
-
-func (f *caseTx) checkStayCanResume(stay care.Record[care.Stay]) error {
-	person, err := personFileOf(f.tx, f.c)
-	if err != nil {
-		return err
-	}
-	if slices.ContainsFunc(person.Known(), func(c casework.Case) bool { return c.ID != f.c.ID && c.InCare() }) {
-		return casework.Conflict // the other case may have a bed, and staff have yet to choose which goes on
-	}
-	for _, id := range stay.Data.Beds() {
-		_, bed, err := houseOfBed(f.tx, id)
+	f.whyAidChanges = why
+	for _, row := range reopening.Rows {
+		var err error
+		if row.isNew() {
+			err = f.tx.Delete(row.Table, string(f.c.ID), row.ID)
+		} else {
+			err = v.restoreRow(row)
+		}
 		if err != nil {
 			return err
 		}
-		if err := checkBedIsFree(f.tx, bed); err != nil {
+	}
+	before := reopening.Before
+	f.c.State, f.c.Stage, f.c.Ended, f.c.Reason = casework.Closed, before.Stage, before.Ended, before.Reason
+	if reopening.Reverses != nil {
+		if err := v.add(*reopening.Reverses); err != nil {
 			return err
 		}
 	}
-	return checkNights(f.tx, stay, "from")
+	return f.writeHistory(retractedLabel + ": kasus dibuka kembali")
 }
 
 // CorrectClosure gives a closed case another of casework.Endings. It stays closed, on the same day. A death is
@@ -152,9 +158,11 @@ func (f *caseTx) correctDischarge(reason string) error {
 func (cs *Cases) TakeBackRegistration(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, why string,
 ) (c casework.Case, err error) {
-	err = cs.write(ctx, by, casework.Assign, ofMistakenRegistration, id, func(f *caseTx) (err error) {
-		c, err = f.changeAtVersion(version, cs.editableOrClosed, func(f *caseTx) error { return f.takeBackRegistration(why) })
-		return err
+	err = cs.write(ctx, by, casework.Assign, ofMistakenRegistration, id, func(f *caseTx) error {
+		return keepClosure(f, closureRows, func() (err error) {
+			c, err = f.changeAtVersion(version, cs.editableOrClosed, func(f *caseTx) error { return f.takeBackRegistration(why) })
+			return err
+		})
 	})
 	return stored.UnlessFailed(c, err)
 }

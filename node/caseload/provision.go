@@ -25,7 +25,7 @@ func (cs *Cases) SaveProvision(tx casework.Tx, by casework.UserID, r *care.Recor
 		return err
 	}
 	if r.Balai == cs.cfg.Balai {
-		return updateRecord(f, table.Provisions, r, r.Version, r.Data)
+		return overwriteRecord(f, table.Provisions, r, r.Version, r.Data)
 	}
 	r.Data.Continues = r.ID
 	*r = newRecord(f, r.Data)

@@ -41,21 +41,23 @@ func asRefusal(c casework.Consent) casework.Consent {
 func addRefusal(ctx context.Context, cs *Cases, by casework.Actor, refusal casework.Consent) (casework.Consent, error) {
 	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, refusal.Case, func(f *caseTx) error {
-		if err := f.withdrawals().EndConsent(&refusal, refusal.At); err != nil {
+		if err := keepConsents(f, ChangeRefusal, func() error { return fileRefusal(f, &refusal) }); err != nil {
 			return err
-		}
-		ended, err := f.withdrawals().FollowAnswer(refusal)
-		if err != nil {
-			return err
-		}
-		if ended == 0 {
-			if err := askWhomRefusalMeans(f, refusal); err != nil {
-				return err
-			}
 		}
 		return f.save(true)
 	})
 	return stored.UnlessFailed(refusal, err)
+}
+
+func fileRefusal(f *caseTx, refusal *casework.Consent) error {
+	if err := f.withdrawals().EndConsent(refusal, refusal.At); err != nil {
+		return err
+	}
+	ended, err := f.withdrawals().FollowAnswer(*refusal)
+	if err != nil || ended > 0 {
+		return err
+	}
+	return askWhomRefusalMeans(f, *refusal)
 }
 
 // askWhomRefusalMeans gives the lead a task if a typed name fits no consent, while the file may still go to somebody.

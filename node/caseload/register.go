@@ -197,7 +197,10 @@ func (cs *Cases) settleWithInformation(tx casework.Tx, by casework.Actor, opened
 			return err
 		}
 		r := newRecord(f, given.Record())
-		if err := errors.Join(put(tx, table.Discharges, f.c.ID, string(r.ID), r), f.end(casework.EndedHere), f.save(true)); err != nil {
+		err = keepClosure(f, closureRows, func() error {
+			return errors.Join(put(tx, table.Discharges, f.c.ID, string(r.ID), r), f.end(casework.EndedHere), f.save(true))
+		})
+		if err != nil {
 			return err
 		}
 		opened[i].Case = f.c

@@ -36,8 +36,9 @@ type removal struct {
 
 	held      []heldRow
 	claims    []casework.Claim
-	withdrawn []casework.Consent  // that stood until now
-	signs     []revocation.RowRef // under which signs that are gone may have travelled with another case of the person
+	withdrawn []casework.Consent   // that stood until now
+	restored  []casework.ConsentID // that a change in error had ended
+	signs     []revocation.RowRef  // under which signs that are gone may have travelled with another case of the person
 }
 
 func (f *caseTx) takeOut(of revocation.Retraction) (*removal, error) {
@@ -55,7 +56,7 @@ func (f *caseTx) takeOut(of revocation.Retraction) (*removal, error) {
 	if len(r.held) == 0 {
 		return r, nil
 	}
-	return r, cmp.Or(r.signsOfAnswers(sheets), f.reindexNumbers(numbers))
+	return r, cmp.Or(r.signsOfAnswers(sheets), r.keptVersions(), f.reindexNumbers(numbers))
 }
 
 // reusesIDs are the tables in which the node derives ids, so that a later, correct row can get the id of a retracted one.

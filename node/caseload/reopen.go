@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -26,8 +27,7 @@ func (cs *Cases) OtherOpenCases(ctx context.Context, by casework.Actor, id casew
 
 // reopen cancels the closure, and leaves stage and bed as they are.
 func (f *caseTx) reopen() error {
-	_, err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true })
-	if err != nil {
+	if err := cmp.Or(f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true }), versions{f}.drop(ChangeClosure)); err != nil {
 		return err
 	}
 	return f.openAgain(casework.Step{Cancelled: true})
@@ -35,8 +35,7 @@ func (f *caseTx) reopen() error {
 
 // readmit opens the case for a person who left and came back. The closing step keeps why they left.
 func (f *caseTx) readmit() error {
-	_, err := f.changeClosingStep(func(s *casework.Step) { s.Words = f.c.Reason })
-	if err != nil {
+	if err := cmp.Or(f.changeClosingStep(func(s *casework.Step) { s.Words = f.c.Reason }), versions{f}.drop(ChangeClosure)); err != nil {
 		return err
 	}
 	f.at = f.eventTime() // the report knows a return by its named day, also if that is today
@@ -49,17 +48,16 @@ func (f *caseTx) openAgain(s casework.Step) error {
 	return f.step(s)
 }
 
-// changeClosingStep changes the last step that closed the case, and returns the stage before it.
-func (f *caseTx) changeClosingStep(change func(*casework.Step)) (before casework.Stage, _ error) {
+// changeClosingStep changes the last step that closed the case.
+func (f *caseTx) changeClosingStep(change func(*casework.Step)) error {
 	rows, err := f.timeline().DatedSteps()
-	for i, row := range slices.Backward(rows) {
-		if row.What != casework.WasClosed {
-			continue
+	for _, row := range slices.Backward(rows) {
+		if row.What == casework.WasClosed {
+			change(&row.Step)
+			return put(f.tx, table.Steps, f.c.ID, row.ID, row)
 		}
-		change(&row.Step)
-		return rows[max(i-1, 0)].Stage, put(f.tx, table.Steps, f.c.ID, row.ID, row)
 	}
-	return f.c.Stage, err
+	return err
 }
 
 // noticeOtherCases is for a case that has just been opened or reopened. It takes a death from the other cases of the

@@ -24,6 +24,7 @@ import (
 //
 //   - entries.go lists the entries of a file, and says who may retract each.
 //   - removal.go moves its rows into table.RetractedRows.
+//   - versions.go makes a change of a record an entry, by keeping the version that it replaced.
 //   - retractmove.go puts a note or a document into the right case.
 //   - retractquotes.go finds the signed letters that quote the entry.
 //   - retractreview.go has the supervisor's review, the undo, and the destruction after 30 days.
@@ -68,10 +69,20 @@ type RetractionRow struct {
 
 	MoveKnown bool      `json:"moveKnown,omitempty"` // false in a row of an earlier release, which did not set Moved
 	Exposure  *Exposure `json:"exposure,omitempty"`
+
+	Change       ChangeKind `json:"change,omitempty"`       // of an entry that is one
+	KeptVersions bool       `json:"keptVersions,omitempty"` // false in a row of an earlier release: see lossFinder
+	Lost         bool       `json:"lost,omitempty"`         // more than the slip may have gone with it
 }
 
 func (row RetractionRow) put(tx casework.Tx) error {
 	return put(tx, table.Retractions, row.Case, row.ID, row)
+}
+
+// needsReview is false for a change that removed nothing, and for one that two people took back.
+func (row RetractionRow) needsReview() bool {
+	removesEntry := slices.ContainsFunc(row.Rows, func(r revocation.RowRef) bool { return r.Table == table.Notes })
+	return row.Change == "" || removesEntry
 }
 
 func (row RetractionRow) fact(c casework.Case) room.Retracted {
@@ -96,6 +107,7 @@ func (in NewRetraction) check() error {
 }
 
 // Retract marks an entry as entered in error, for its author or a supervisor, in any state of the case.
+// Of a change, the version that it replaced comes back. An entry with NeedsSecond is only asked for by the first call.
 // A second call changes nothing. The error is Invalid with the fields, NotFound, Forbidden or Conflict.
 func (cs *Cases) Retract(ctx context.Context, by casework.Actor, id casework.CaseID, in NewRetraction) (out Retraction, err error) {
 	move, err := cs.prepareMove(ctx, by, id, in)
@@ -121,17 +133,64 @@ func (cs *Cases) Retract(ctx context.Context, by casework.Actor, id casework.Cas
 		if err := move.carryOut(r, u, entry); err != nil {
 			return err
 		}
-		row, err := u.retract(entry, in)
-		if err != nil {
-			return err
-		}
-		out, err = u.show(row)
+		out, err = u.takeBack(entry, in)
 		return err
 	})
 	if err == nil && out.Moved {
 		cs.dropOriginal(move)
 	}
 	return stored.UnlessFailed(out, err)
+}
+
+// takeBack retracts an entry that the user may retract, or notes that they ask for it.
+func (u entryUser) takeBack(e FileEntry, in NewRetraction) (Retraction, error) {
+	out := Retraction{
+		ID: e.ID, Kind: e.Kind, Change: e.Change, Written: e.Written, Reason: in.Reason, At: u.now, By: u.by, Balai: u.cfg.Balai,
+		State: "retracted",
+	}
+	if e.isOfCase() {
+		return out, u.takeBackState(e, strings.TrimSpace(in.Why), in.Reason)
+	}
+	if e.kept.ID != "" {
+		if err := (versions{u.caseTx}).checkReversible(e.kept); err != nil {
+			return out, err
+		}
+	}
+	if e.NeedsSecond {
+		if agreed, err := u.agreeOrAsk(e); !agreed {
+			out.State = stateAsked
+			return out, err
+		}
+	}
+	if e.Change == ChangeRefusal {
+		e.rows = append(e.rows, revocation.RefOf(table.Changes, e.kept.ID))
+	}
+	u.whyAidChanges = in.Why
+	row, err := u.retract(e, in)
+	if err != nil {
+		return out, err
+	}
+	return u.show(row)
+}
+
+// takeBackState needs no row of Retractions: the history has its own lines for these, and other balai their own notices.
+func (u entryUser) takeBackState(e FileEntry, why, reason string) error {
+	if err := u.gate.Check(u.tx, u.actor, casework.WriteCase, &u.c); err != nil {
+		return err
+	}
+	switch e.Change {
+	case ChangeReopening:
+		return closeAgain(u.caseTx, e.kept, why)
+	case ChangeDeath:
+		if err := u.checkInCareOrClosed(u.c); err != nil {
+			return err
+		}
+		return takeBackDeath(u.caseTx, cmp.Or(why, reasonWords[reason]))
+	}
+	if err := u.reopenable(u.c); err != nil {
+		return err
+	}
+	return u.takeBackClosure(why)
 }
 
 // entry finds an entry, and checks that the user may retract it.
@@ -174,14 +233,15 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: e.rows, Claim: e.Claim, Reason: in.Reason,
 		By: f.by, Balai: f.cfg.Balai, At: f.now, Moved: strings.TrimSpace(in.MoveTo) != "",
 	}}
-	row.MoveKnown = true
-	if slices.Contains(reusesIDs, e.Kind) { // the author's clock may have been ahead
+	row.MoveKnown, row.KeptVersions, row.Change = true, true, e.Change
+	if slices.Contains(reusesIDs, e.Kind) || slices.Contains(reusesIDs, e.Of) { // the author's clock may have been ahead
 		row.At = later(f.now, e.Written)
 	}
 	if err := casework.Faulty(row.Check()...); err != nil {
 		return row, err
 	}
-	err := f.correcting(func() error { return f.applyRetraction(&row, room.Retracted{Notify: true, InOffer: e.InOffer}) })
+	hasCopies := e.Kind != table.Changes || len(e.rows) > 1 // a restored version travels like any other
+	err := f.correcting(func() error { return f.applyRetraction(&row, room.Retracted{Notify: hasCopies, InOffer: e.InOffer}) })
 	return row, err
 }
 
@@ -199,7 +259,7 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 	if fact.Phrases, err = r.findQuotes(row, fact.Phrases); err != nil {
 		return err
 	}
-	row.ToReview = row.ToReview && !fact.Shared
+	row.ToReview = row.ToReview && !fact.Shared && row.needsReview()
 	if fact.Notify {
 		row.Rows = union(row.Rows, r.signs)
 		row.Rows = row.Rows[:min(len(row.Rows), revocation.MaxRetractedRows)]
@@ -213,6 +273,7 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 		}
 	}
 	fact.Retraction, fact.Origin, fact.Case, fact.Claims = row.Retraction, row.Origin, f.c, r.claims
+	fact.Consents = r.restored
 	return cmp.Or(err, raise(f, fact))
 }
 

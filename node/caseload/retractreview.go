@@ -20,6 +20,7 @@ type Retraction struct {
 	ID      string             `json:"id"`
 	Kind    table.Name         `json:"kind" doc:"Of the entry"`
 	Claim   casework.ClaimKind `json:"claim,omitempty"`
+	Change  ChangeKind         `json:"change,omitempty" doc:"As in listEntries"`
 	Written time.Time          `json:"written" doc:"When the entry was written"`
 	Reason  string             `json:"reason" doc:"wrong-person, wrong-content or duplicate"`
 	Why     string             `json:"why,omitempty" doc:"Only for those who could read the entry"`
@@ -27,13 +28,14 @@ type Retraction struct {
 	By      casework.UserID    `json:"by,omitempty"`
 	Balai   casework.BalaiCode `json:"balai"`
 
-	State     string          `json:"state" enum:"to review,undo asked,retracted,undone,destroyed"`
+	State     string          `json:"state" enum:"to review,undo asked,retracted,undone,destroyed,asked,declined" doc:"asked: it waits for a second person, and nothing has changed yet"`
 	Until     time.Time       `json:"until" doc:"It can be undone until then"`
 	UndoAsked casework.UserID `json:"undoAsked,omitempty" doc:"The first of the two people who undo it"`
 	Reviewer  casework.UserID `json:"reviewer,omitempty"`
 	MayAgree  bool            `json:"mayAgree,omitempty"`
 	MayUndo   bool            `json:"mayUndo,omitempty"`
 
+	Lost     bool            `json:"lost,omitempty" doc:"An earlier release may have taken out a true stay or plan with it, or left a true consent ended"`
 	Moved    bool            `json:"moved,omitempty" doc:"The entry is in another case now. To undo that, move it back from there"`
 	Letters  []QuotingLetter `json:"letters,omitempty" doc:"The signed letters that quote the entry"`
 	Exposure *Exposure       `json:"exposure,omitempty" doc:"A possible leak through a move by an earlier release"`
@@ -66,7 +68,8 @@ func (u entryUser) show(row RetractionRow) (Retraction, error) {
 		At: row.At, By: row.By, Balai: row.Balai, State: row.state(), Until: row.Until, UndoAsked: row.UndoAsked, Reviewer: row.Reviewer,
 		MayAgree: waits && u.mayAgree(row) == nil,
 		MayUndo:  row.InForce() && row.UndoAsked != u.by && u.mayUndo(row) == nil,
-		Moved:    row.Moved, Letters: letters, Exposure: u.exposure(row),
+		Change:   row.Change, Lost: row.Lost && waits,
+		Moved: row.Moved, Letters: letters, Exposure: u.exposure(row),
 	}
 	if u.c.State != casework.HandedOver && (u.isAuthor(row.By, row.Balai) || u.sees(row.Visibility)) {
 		out.Why = row.Why
@@ -126,6 +129,8 @@ func (u entryUser) mayUndo(row RetractionRow) error {
 		return errNeedsSecond
 	case row.Moved:
 		return casework.Conflict.Because("this entry was moved to another case; move it back from there")
+	case row.Change.endsConsents():
+		return casework.Conflict.Because("if the person did say no, record that again")
 	case row.Destroyed || u.now.After(row.Until) && !isOnLegalHold(u.tx, u.c.ID):
 		return casework.Conflict.Because("the 30 days for undoing this are over; enter it again")
 	}
@@ -145,13 +150,18 @@ type RetractionReview struct {
 }
 
 // ReviewRetraction agrees to a retraction or undoes it. An undo takes two people, of whom the second is a
-// supervisor or the head. The error is NotFound, Forbidden, or Conflict after 30 days.
+// supervisor or the head. The id of a retraction that is only asked for declines it.
+// The error is NotFound, Forbidden, or Conflict after 30 days.
 func (cs *Cases) ReviewRetraction(
 	ctx context.Context, by casework.Actor, id casework.CaseID, retraction string, in RetractionReview,
 ) (out Retraction, err error) {
 	err = cs.cfg.WriteVia(ctx, by, casework.Assign, ofRetractionReview, func(r *casework.Reader) error {
 		u, err := cs.openEntries(r, by, id, actsToRetract)
 		if err != nil {
+			return err
+		}
+		if declined, err := u.declineRequest(retraction); declined || err != nil {
+			out = Retraction{ID: retraction, Kind: table.Changes, At: u.now, By: u.by, Balai: u.cfg.Balai, State: "declined"}
 			return err
 		}
 		rows, err := u.knownRetractions()

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
 	"serasi/node/internal/withdrawals"
 )
 
@@ -34,4 +35,9 @@ func (f *caseTx) holdsData(balai casework.BalaiCode) (told, holds bool, err erro
 	told = under && slices.ContainsFunc(theirs, func(h referral.Handoff) bool { return h.ID == f.c.Handoff })
 	holds = slices.ContainsFunc(theirs, func(h referral.Handoff) bool { return h.Stage != "queued" && h.Stage != "" })
 	return told, holds, nil
+}
+
+// keepConsents runs a change that ends consents, and keeps them as they were.
+func keepConsents(f *caseTx, kind ChangeKind, end func() error) error {
+	return versions{f}.keep(kind, allRowsOf(table.Consents, table.Circle, table.Tasks), end)
 }

@@ -413,8 +413,8 @@ func (c Consent) Outline() Consent {
 	}
 }
 
-// IsVoid reports whether c is a consent that was entered in error. It has ended, but the person has withdrawn nothing.
-func (c Consent) IsVoid() bool { return c.InError && !c.Refused }
+// IsVoid reports whether c is a consent or refusal that was entered in error. It has ended, but the person has said no to nothing.
+func (c Consent) IsVoid() bool { return c.InError }
 
 // HasLapsed reports whether c was given for a child, and has ended at t because the person is an adult.
 func (c Consent) HasLapsed(t time.Time) bool { return !c.Lapses.IsZero() && !c.Lapses.After(t) }

@@ -1861,6 +1861,12 @@ func (c *Client) GetShift(ctx context.Context, id string, q GetShiftQuery) (Hous
 	return call[HouseShift](ctx, c, Request{Method: "GET", Path: "/api/v1/houses/" + segment(id) + "/shift", Query: values(q)})
 }
 
+// DisputeArrival calls POST /api/v1/houses/{id}/still-here.
+// Say that a resident is still here, although another balai has recorded their arrival.
+func (c *Client) DisputeArrival(ctx context.Context, id string, in StillHere) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/houses/" + segment(id) + "/still-here", Body: in}, nil)
+}
+
 // EditHouse calls PUT /api/v1/houses/{row}.
 // Change a house; beds without an id are new, beds left out are gone.
 func (c *Client) EditHouse(ctx context.Context, row string, version uint64, in HousePlan) (House, error) {

@@ -2731,15 +2731,23 @@ type FigureCheck struct {
 
 // FileEntry is the schema FileEntry of the OpenAPI document.
 type FileEntry struct {
-	ID      string    `json:"id"`   // For a note, a document or a record: its own id
-	Kind    string    `json:"kind"` // Its table, such as documents, notes, persons (a claim), allergies or form answers
-	Claim   string    `json:"claim,omitempty"`
-	Text    string    `json:"text,omitempty"` // Enough to recognise it; absent after a handover
-	Written time.Time `json:"written"`
-	By      string    `json:"by,omitempty"`
-	Balai   string    `json:"balai,omitempty"`
-	Movable bool      `json:"movable,omitempty"` // It can be moved to the right case
-	InOffer bool      `json:"inOffer,omitempty"` // Marking it withdraws the offer of the case, unless that is accepted
+	ID             string    `json:"id"`   // For a note, a document or a record: its own id
+	Kind           string    `json:"kind"` // Its table, such as documents, notes, persons (a claim), allergies or form answers
+	Claim          string    `json:"claim,omitempty"`
+	Text           string    `json:"text,omitempty"` // Enough to recognise it; absent after a handover
+	Written        time.Time `json:"written"`
+	By             string    `json:"by,omitempty"`
+	Balai          string    `json:"balai,omitempty"`
+	Movable        bool      `json:"movable,omitempty"`        // It can be moved to the right case
+	InOffer        bool      `json:"inOffer,omitempty"`        // Marking it withdraws the offer of the case, unless that is accepted
+	Change         string    `json:"change,omitempty"`         // Of a change: edit, absence, return, bed, stay end, approval, goal result, task done, withdrawal, refusal, ban, closure, reopening or death
+	Of             string    `json:"of,omitempty"`             // The kind that it is about: of a change, its record; of a note or a risk entry, an incident
+	Changed        bool      `json:"changed,omitempty"`        // A record that was changed later. Marking it takes out all of it, not the change
+	EarlierUnknown bool      `json:"earlierUnknown,omitempty"` // What the change replaced is not kept, so it cannot come back
+	NeedsSecond    bool      `json:"needsSecond,omitempty"`    // Two people must mark it, one of them a supervisor or the head
+	AskedBy        string    `json:"askedBy,omitempty"`        // The first of the two
+	Obstacle       string    `json:"obstacle,omitempty"`       // Why it cannot be taken back now. Only if you ask for one entry
+	First          string    `json:"first,omitempty"`          // The entry that must be taken back first. Only if you ask for one entry
 }
 
 // FileFormat is the schema FileFormat of the OpenAPI document.
@@ -3196,10 +3204,12 @@ type Handoff struct {
 	Documents    *DocumentProgress `json:"documents,omitempty"`   // Absent if no documents follow the record singly
 	Outage       Outage            `json:"outage,omitzero"`       // Why it cannot go on now, and whom to phone
 	Checking     bool              `json:"checking,omitempty"`    // The node was restored or has just started, so the stage may be out of date
+	NoDeparture  bool              `json:"noDeparture,omitempty"` // Of an accepted transfer: the sender has recorded no departure, or has taken it back
 	Notes        []HandoffNote     `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
 	MayNote      []string          `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
 	Planned      time.Time         `json:"planned,omitzero"`      // When the person is to set out
 	Arrived      time.Time         `json:"arrived,omitzero"`      // When the person arrived; custody moves only with receive
+	Disputed     time.Time         `json:"disputed,omitzero"`     // At the sender: since when the destination is being told that the person is still here
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
@@ -3219,7 +3229,7 @@ type HandoffGroup struct {
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
 type HandoffNote struct {
-	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled
+	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart
 	When     time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 	Escort   string    `json:"escort,omitempty"` // planned: who travels with the person
 	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
@@ -4183,6 +4193,7 @@ type ListCoursesQuery struct {
 // ListDayDoubtsQuery is the query of [Client.ListDayDoubts].
 type ListDayDoubtsQuery struct {
 	Day string `url:"day"` // 2006-01-02
+	Of  string `url:"of"`  // end: it is the day of a death, or the last of a stay or a case
 }
 
 // ListDevicesCSVQuery is the query of [Client.ListDevicesCSV].
@@ -4213,6 +4224,7 @@ type ListEntriesQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
 	Kind   string `url:"kind"` // Only the entries of this kind
+	ID     string `url:"id"`   // Only this entry, with what stands against taking it back
 }
 
 // ListErrandsQuery is the query of [Client.ListErrands].
@@ -4997,7 +5009,7 @@ type NewGrant struct {
 // NewHandoffNote is the schema NewHandoffNote of the OpenAPI document.
 type NewHandoffNote struct {
 	Escort string    `json:"escort,omitempty"` // planned: who travels with the person
-	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled
+	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart
 	Text   string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
 	When   time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 }
@@ -6754,6 +6766,14 @@ type ReportSignature struct {
 	Reason string    `json:"reason,omitempty"` // Why this correction was signed
 }
 
+// ReportedArrival is the schema ReportedArrival of the OpenAPI document.
+type ReportedArrival struct {
+	Handoff  string    `json:"handoff"`
+	Balai    string    `json:"balai"`
+	At       time.Time `json:"at"`
+	Disputed time.Time `json:"disputed,omitzero"` // Since when that balai is being told that the person is still here
+}
+
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
 type ReportedIncident struct {
 	ID         string           `json:"id"`
@@ -6799,14 +6819,15 @@ type RequestPassing struct {
 
 // Resident is the schema Resident of the OpenAPI document.
 type Resident struct {
-	Person    Assisted           `json:"person"`
-	Room      string             `json:"room,omitempty"`
-	Bed       string             `json:"bed"`
-	ReadsFile bool               `json:"readsFile,omitempty"` // You may open the whole case
-	Portrait  bool               `json:"portrait,omitempty"`  // getPortrait has a picture
-	OwnSheet  bool               `json:"ownSheet,omitempty"`  // In dose charts, and with paper: never print this person with others
-	Medicines *ResidentMedicines `json:"medicines,omitempty"` // Only for the nurses, the lead, and carers who give doses
-	Notes     []BriefNote        `json:"notes,omitempty"`     // Those written in the last 24 hours that you may read, oldest first
+	Person          Assisted           `json:"person"`
+	Room            string             `json:"room,omitempty"`
+	Bed             string             `json:"bed"`
+	ReadsFile       bool               `json:"readsFile,omitempty"`       // You may open the whole case
+	Portrait        bool               `json:"portrait,omitempty"`        // getPortrait has a picture
+	OwnSheet        bool               `json:"ownSheet,omitempty"`        // In dose charts, and with paper: never print this person with others
+	Medicines       *ResidentMedicines `json:"medicines,omitempty"`       // Only for the nurses, the lead, and carers who give doses
+	Notes           []BriefNote        `json:"notes,omitempty"`           // Those written in the last 24 hours that you may read, oldest first
+	ReportedArrival *ReportedArrival   `json:"reportedArrival,omitempty"` // Ask whether the person is still here: see disputeArrival
 }
 
 // ResidentMedicines is the schema ResidentMedicines of the OpenAPI document.
@@ -6858,18 +6879,20 @@ type Retraction struct {
 	ID        string          `json:"id"`
 	Kind      string          `json:"kind"` // Of the entry
 	Claim     string          `json:"claim,omitempty"`
-	Written   time.Time       `json:"written"`       // When the entry was written
-	Reason    string          `json:"reason"`        // wrong-person, wrong-content or duplicate
-	Why       string          `json:"why,omitempty"` // Only for those who could read the entry
+	Change    string          `json:"change,omitempty"` // As in listEntries
+	Written   time.Time       `json:"written"`          // When the entry was written
+	Reason    string          `json:"reason"`           // wrong-person, wrong-content or duplicate
+	Why       string          `json:"why,omitempty"`    // Only for those who could read the entry
 	At        time.Time       `json:"at"`
 	By        string          `json:"by,omitempty"`
 	Balai     string          `json:"balai"`
-	State     string          `json:"state"`
+	State     string          `json:"state"`               // asked: it waits for a second person, and nothing has changed yet
 	Until     time.Time       `json:"until"`               // It can be undone until then
 	UndoAsked string          `json:"undoAsked,omitempty"` // The first of the two people who undo it
 	Reviewer  string          `json:"reviewer,omitempty"`
 	MayAgree  bool            `json:"mayAgree,omitempty"`
 	MayUndo   bool            `json:"mayUndo,omitempty"`
+	Lost      bool            `json:"lost,omitempty"`     // An earlier release may have taken out a true stay or plan with it, or left a true consent ended
 	Moved     bool            `json:"moved,omitempty"`    // The entry is in another case now. To undo that, move it back from there
 	Letters   []QuotingLetter `json:"letters,omitempty"`  // The signed letters that quote the entry
 	Exposure  *Exposure       `json:"exposure,omitempty"` // A possible leak through a move by an earlier release
@@ -7540,6 +7563,11 @@ type Step struct {
 	Clock     bool      `json:"clock,omitempty"`     // At is of a clock that was off: see whether the day is right
 	Arrived   time.Time `json:"arrived,omitzero"`    // Of a handover: when the person came, if that was recorded before it
 	Cancelled bool      `json:"cancelled,omitempty"` // A mistaken closure, or the reopening that took it back. Neither happened to the person
+}
+
+// StillHere is the schema StillHere of the OpenAPI document.
+type StillHere struct {
+	Case string `json:"case"`
 }
 
 // Stub is the schema Stub of the OpenAPI document.

@@ -77,6 +77,11 @@ func (svc *Service) applyEvent(tx casework.Tx, s pulledEvent) error {
 	if err := svc.storeMessage(tx, rec, s, own, mine); err != nil {
 		return err
 	}
+	if s.Act == ledger.Withdraw && rec.WasSentInError() {
+		if err := record.UncountOffer(tx, rec, svc.cfg.Zone); err != nil {
+			return err
+		}
+	}
 	if err := svc.applyToCase(tx, &rec, s); err != nil {
 		if !record.IsRefusal(err) {
 			return err
@@ -204,6 +209,7 @@ func (svc *Service) copyLedgerState(rec *record.Record, s pulledEvent) {
 		if s.Act == ledger.Depart && rec.Departed.IsZero() { // else the sender has said when
 			rec.Departed = s.Time.Time()
 		}
+		rec.HideVoidDeparture()
 		if s.step.Reason != 0 {
 			rec.Reason = steps.ReasonWord(s.Act, s.step.Reason)
 		}

@@ -121,6 +121,9 @@ type Config struct {
 	Older func(casework.BalaiCode) bool
 	// ReadsRecords reports whether a member fetches documents singly, and whether that is known; nil means that none does.
 	ReadsRecords func(casework.BalaiCode) (reads, known bool)
+	// FollowsTakingBack reports whether a member's release knows the notes that take a departure or an arrival back, and
+	// whether that is known; nil means that it is not.
+	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
 	// Relayed reports whether calls to a member go through a relay; nil means that none do.
 	Relayed func(casework.BalaiCode) bool
 	// Outage says why nothing reaches a balai now, and BalaiName what it is called. Neither waits; both may be nil.
@@ -193,6 +196,9 @@ func (c Config) withDefaults() Config {
 	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
 	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
+	if c.FollowsTakingBack == nil {
+		c.FollowsTakingBack = func(casework.BalaiCode) (bool, bool) { return false, false }
+	}
 	if c.ReadsRecords == nil {
 		c.ReadsRecords = func(casework.BalaiCode) (bool, bool) { return false, true }
 	}

@@ -39,6 +39,8 @@
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
 //
+// Until the handover, a note takes a departure or an arrival back: see journey.go in package record.
+//
 // If a transfer ends in any other way, applyAtSource thaws the case. A service referral
 // uses the same outbox and pull, but freezes no case and sends no file.
 //

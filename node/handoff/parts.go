@@ -69,7 +69,7 @@ func (svc *Service) connect() {
 	})
 	svc.notes = notes.New(notes.Config{
 		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
-		Disclosure: svc.disclosure, Permissions: svc.permissions,
+		Disclosure: svc.disclosure, Permissions: svc.permissions, FollowsTakingBack: cfg.FollowsTakingBack,
 	})
 	svc.documents = documents.New(documents.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Peers: cfg.Peers, Courier: cfg.Courier, Relayed: cfg.Relayed,
@@ -97,7 +97,7 @@ func (svc *Service) connect() {
 	})
 	svc.steps = steps.New(steps.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Letters: cfg.Letters, Records: svc.records, Replica: svc.replica, Outbox: svc.outbox,
-		Families: svc.families,
+		Families: svc.families, SendDeparture: svc.notes.SendDeparture,
 	})
 	svc.views = views.New(views.Config{
 		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,

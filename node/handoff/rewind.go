@@ -275,6 +275,7 @@ func (svc *Service) resolveStray(tx casework.Tx, s stray) error {
 	switch {
 	case s.known:
 		rec.Stage, rec.Head, rec.Deadline = s.h.Stage.String(), s.h.Head, record.WallTime(s.h.Deadline)
+		rec.HideVoidDeparture()
 		rec.Trouble = record.InWords(casework.Conflict.Because("the last step of this handoff was lost when the federation was recovered: settle it with the other balai by phone"))
 	case rec.Stage == ledger.Received.String():
 		rec.Trouble = record.InWords(casework.Conflict.Because("the federation does not know that this case has moved, since it was recovered: settle it with the other balai by phone"))

@@ -102,6 +102,7 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	offer.Lines = offer.Lines && !c.closed()
 	c.port.SetOffer(offer)
 	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers(), ReadsRecords: true}
+	way.FollowsTakingBack = true
 	way.KeepsHolders = true
 	way.PartTime = c.rooms.Plan().IsPartTime()
 	if err := gossip.StateWay(way); err != nil {
@@ -116,6 +117,18 @@ func (m *Member) ReadsRecords(code casework.BalaiCode) (reads, known bool) {
 		return false, false
 	}
 	return c.gossip.Load().ReadsRecords(string(code))
+}
+
+// FollowsTakingBack returns the function that tells whether a member follows a departure or an arrival that is taken back,
+// and whether it was heard to say so or not.
+func FollowsTakingBack(m *Member) func(casework.BalaiCode) (follows, known bool) {
+	return func(code casework.BalaiCode) (bool, bool) {
+		c := m.Connection()
+		if c == nil || c.gossip.Load() == nil {
+			return false, false
+		}
+		return c.gossip.Load().FollowsTakingBack(string(code))
+	}
 }
 
 // IsRelayed reports whether calls to a member go through a relay.

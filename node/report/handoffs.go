@@ -26,17 +26,17 @@ type handoffFacts struct {
 	To                       casework.BalaiCode
 	Stage                    string
 	Created, Answered, Ended time.Time
-	Merger                   bool
+	Merger, InError          bool
 }
 
 func factsOfHandoff(h referral.Handoff) *handoffFacts {
-	return &handoffFacts{h.ID, h.Case, h.Box, h.To, h.Stage, h.Created, h.Ticks.Answered, h.Ended, h.Merger}
+	return &handoffFacts{h.ID, h.Case, h.Box, h.To, h.Stage, h.Created, h.Ticks.Answered, h.Ended, h.Merger, h.WasSentInError()}
 }
 
 // handoffsIn returns the handoffs that matter to a month, by id.
 func (svc *Service) handoffsIn(tx casework.Tx, p period) ([]*handoffFacts, error) {
 	list, err := svc.handoffs.Select(tx, table.Handoffs, factsOfHandoff, func(h *handoffFacts) bool {
-		return !h.Merger && h.Created.Before(p.until) && (h.Ended.IsZero() || !h.Ended.Before(p.from))
+		return !h.Merger && !h.InError && h.Created.Before(p.until) && (h.Ended.IsZero() || !h.Ended.Before(p.from))
 	})
 	slices.SortFunc(list, func(a, b *handoffFacts) int { return cmp.Compare(a.ID, b.ID) })
 	return list, err

@@ -16,6 +16,8 @@ type Retracted struct {
 	Claims  []casework.Claim // that were taken out
 	Phrases []string         // of the entry, by which a text that quotes it is found
 
+	Consents []casework.ConsentID // that hold again, because their withdrawal was entered in error
+
 	Notify  bool // this balai is the first to know, so it notifies the holders of the case
 	InOffer bool // staff here retracted it, and it is in the sealed file of the transfer that is under way
 	Shared  bool // it was retracted in another case of the person, whose entries this one shows

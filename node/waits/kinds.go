@@ -65,6 +65,7 @@ var kinds = map[string]Kind{
 	DangerComes:      toWarn,
 	DangerUnheard:    toWarn,
 	RecordUnheard:    toWarn,
+	NoDeparture:      toWarn,
 
 	// Work in a case.
 	WorkSentBack:      {Harm: HarmCare},
@@ -184,6 +185,8 @@ var kinds = map[string]Kind{
 	CourseResult:      {Harm: HarmRoutine},
 
 	// Data protection.
+	RetractionToConfirm:     {Harm: HarmRights},
+	RecordLost:              {Harm: HarmCare},
 	RetractionToUndo:        {Harm: HarmRights},
 	RetractionToReview:      {Harm: HarmRights},
 	ToReplaceLetter:         {Harm: HarmRights, LeadsOn: true},

@@ -17,7 +17,7 @@ const (
 // are owed to somebody else. All others fall silent, also those of a room that is added later.
 var outliveADeath = []table.Name{table.TracingMatters, table.FieldCards,
 	table.Handoffs, table.Outsides, table.Nominees, table.LetterCards, table.PartnerReferralCards, table.RequestCards,
-	table.Requests, table.BreakGlass, table.Notices, table.Erasures, table.Drafts, table.Wishes, table.Retractions,
+	table.Requests, table.BreakGlass, table.Notices, table.Erasures, table.Drafts, table.Wishes, table.Retractions, table.Changes,
 }
 
 // silenceIfDead keeps the entry, so that it is read again if the death is taken back.

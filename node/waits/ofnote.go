@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"cmp"
 	"time"
 
 	"serasi/node/casework"
@@ -14,11 +15,16 @@ const NoteUnheard = "note unheard"
 // and that the older node of the other balai drops.
 const RecordUnheard = "record unheard"
 
+// NoDeparture is the kind of errand for an arrival or a handover that the destination has recorded, although nobody here
+// has recorded a departure. It may be a slip about somebody who is still here, and now gets no doses.
+const NoDeparture = "no departure"
+
 // notedHandoff is a row of Handoffs.
 type notedHandoff struct {
 	referral.Handoff
 	Unheard  time.Time `json:"unheard"`
 	Withheld time.Time `json:"withheld"`
+	Departed time.Time `json:"departed"`
 }
 
 // ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
@@ -33,6 +39,11 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	if err == nil && !h.Withheld.IsZero() {
 		var more []Wait
 		more, err = r.ofWithheld(t, h)
+		list = append(list, more...)
+	}
+	if err == nil && h.lacksDeparture() {
+		var more []Wait
+		more, err = r.ofMissingDeparture(t, h)
 		list = append(list, more...)
 	}
 	if err != nil || h.Unheard.IsZero() {
@@ -60,4 +71,29 @@ func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
 	}
 	e := Errand{Kind: RecordUnheard, Handoff: h.ID, Balai: h.To, Since: h.Withheld, Due: h.Withheld.Add(within)}
 	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead), Until: h.Withheld.Add(week)}}, err
+}
+
+// lacksDeparture leaves out the handover of somebody who needs no bed, for whom staff record no journey.
+func (h notedHandoff) lacksDeparture() bool {
+	if h.Box != referral.Out || h.Kind != referral.Transfer || h.Merger || !h.Departed.IsZero() {
+		return false
+	}
+	return h.Ended.IsZero() && !h.Arrived.IsZero() || h.Stage == "received" && h.Residential
+}
+
+// ofMissingDeparture asks the lead and the chiefs at once. After a handover it stays for a week.
+func (r *reader) ofMissingDeparture(t *entry, h notedHandoff) ([]Wait, error) {
+	c, err := r.about(t, h.Case)
+	if c == nil {
+		return nil, err
+	}
+	since := cmp.Or(h.Arrived, h.Ended)
+	w := Wait{
+		Errand: Errand{Kind: NoDeparture, Handoff: h.ID, Balai: h.To, Number: c.Number, Since: since, Due: since, Urgency: casework.Within24h},
+		For:    For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.ReadCase},
+	}
+	if !h.Ended.IsZero() {
+		w.For.May, w.Until = casework.FollowUp, h.Ended.Add(week)
+	}
+	return []Wait{w}, err
 }

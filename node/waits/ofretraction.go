@@ -1,6 +1,8 @@
 package waits
 
 import (
+	"time"
+
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -10,6 +12,9 @@ import (
 const (
 	RetractionToReview = "retraction review"
 	RetractionToUndo   = "retraction undo" // one person has asked to bring it back
+
+	RetractionToConfirm = "retraction confirm" // one person has asked to take a refusal or a withdrawal back
+	RecordLost          = "record lost"        // an earlier release may have taken out more than a slip
 )
 
 // ofRetraction asks the supervisor, and after a week the head too. Where no other supervisor
@@ -32,6 +37,9 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 		return nil, err
 	}
 	supervisors := Staff{}
+	if row.Lost {
+		e.Kind, e.Due = RecordLost, time.Time{}
+	}
 	if row.UndoAsked != "" {
 		e.Kind = RetractionToUndo
 	} else if (c.Unit != "" || oneUnit) && !c.NeedsGrant() {
@@ -41,9 +49,33 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 			}
 		}
 	}
+	if e.Kind == RecordLost {
+		return []Wait{{Errand: e, For: For{Roles: chiefs, May: casework.Assign, Not: not}}}, nil
+	}
 	list := supervisors.escalate(e, casework.Assign, casework.Supervisor, chiefs, row.At.Add(week))
 	for i := range list {
 		list[i].For.Not = not
 	}
 	return list, err
+}
+
+// ofKeptChange asks for the second person who takes a change back.
+func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]Wait, error) {
+	asked := change.Asked
+	if asked == nil {
+		return nil, nil
+	}
+	c, err := r.about(t, change.Case)
+	if c == nil {
+		return nil, err
+	}
+	e := Errand{
+		Kind: RetractionToConfirm, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?entri=" + asked.Entry,
+		Since: asked.At, Due: asked.At.Add(within),
+	}
+	who := For{Roles: chiefs, May: casework.Assign, Not: asked.By}
+	if asked.Supervises && change.By != "" { // a small balai may have no other chief
+		who.Users, who.May = r.staff.active(change.By), casework.ReadCase
+	}
+	return []Wait{{Errand: e, For: who}}, err
 }

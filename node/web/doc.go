@@ -7,6 +7,7 @@
 // one; what several show is under internal. To add a page, with package partners as the model:
 //
 //  1. Add its route to the area's [Router], with the REST calls that do the same and its right.
+//     A form also says in waysback.txt how it is taken back.
 //  2. Write the handler as a method of the area's type visit, which embeds [Visit]. A returned
 //     error becomes an error page. If the use case wants the password again, the server asks for
 //     it and repeats the request.

@@ -9,15 +9,24 @@ const flashKey = "flash"
 
 // Flash keeps a notice for the next page that the visitor sees.
 func (v *Visit) Flash(told string) {
-	if told != "" && v.cookie != "" && !inBackground(v.Request) {
-		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, told), "a notice could not be kept")
+	if told != "" {
+		keepFlash(v, told+savedMark(v))
+	}
+}
+
+func keepFlash(v *Visit, notice string) {
+	if v.cookie != "" && !inBackground(v.Request) {
+		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, notice), "a notice could not be kept")
 	}
 }
 
 // AddToFlash appends a sentence to the notice that a form has left.
-func AddToFlash(v *Visit, told string) { v.Flash(strings.TrimSpace(v.takeFlash() + " " + told)) }
+func AddToFlash(v *Visit, told string) {
+	earlier, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
+	keepFlash(v, strings.TrimSpace(earlier+" "+told)+savedSeparator+mark)
+}
 
-// takeFlash returns the notice for the top of this page.
+// takeFlash returns the notice for the top of this page. It may end with a savedMark.
 func (v *Visit) takeFlash() string {
 	if inBackground(v.Request) {
 		return ""

@@ -59,6 +59,7 @@ type Visit struct {
 	alert    string    // what must be known at once about the Subject
 	framed   *CaseFile // the case of this page, once it is read
 	casePart string    // see ShowInCase
+	began    time.Time // what the request writes is not older
 	drawnAt  time.Time // all lines of a page count from this one moment
 
 	// NameCase sets these for AgeWords.
@@ -90,7 +91,7 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 		ctx, cancel = context.WithTimeout(ctx, span)
 		defer cancel()
 	}
-	v.Response, v.Request, v.display = w, r, v.site.displayOf(r)
+	v.Response, v.Request, v.display, v.began = w, r, v.site.displayOf(r), v.site.cfg.Clock()
 	v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
 	ctx = words.WithBalaiNames(ctx, v.site.cfg.Names)
 	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
@@ -254,7 +255,8 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 		if !v.Practice { // the script would touch what this browser keeps for the real balai
 			p.Account = string(v.By.User)
 		}
-		p.Flash = v.takeFlash()
+		told, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
+		p.Flash, p.Saved, p.Slip = told, savedLinks(v, mark), slipLink(v, p)
 		if p.State == "" { // else the page is about the federation, and has more to say
 			p.NoMajority = majorityNotice(v)
 		}

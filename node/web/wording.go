@@ -107,6 +107,15 @@ func (v *Visit) HandoffSubject(h referral.Handoff) string {
 	return format.JoinNonEmpty(h.Summary.Initials, v.BandWords(h.Summary.AgeBand), v.Code("sex", h.Summary.Sex), h.Summary.Number)
 }
 
+// NamedHandoffSubject is HandoffSubject for a page about one handoff. It has the name if the case is here, which at the
+// destination is from the acceptance on, and the visitor may open it.
+func NamedHandoffSubject(v *Visit, h referral.Handoff) string {
+	if h.Case == "" || h.Secret || !v.May(casework.ReadCase) {
+		return v.HandoffSubject(h)
+	}
+	return cmp.Or(subjectOf(v, h.Case), v.HandoffSubject(h))
+}
+
 func (v *Visit) BandWords(band string) string {
 	return v.TOf("handoff.years", "band", band)
 }

@@ -48,6 +48,8 @@ func (s *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 		switch {
 		case r.Kind == room.Correction && fact.InForce():
 			err = cmp.Or(err, s.dropRetractedClaims(tx, r, fact.Retraction))
+		case r.Kind == room.Withdrawal && slices.Contains(fact.Consents, r.Consent): // who has been told stays told
+			err = cmp.Or(err, s.dropAll(tx, []row{r}))
 		case r.Retraction == nil || r.Retraction.ID != fact.ID:
 		case r.Kind == kind:
 			same = &r

@@ -83,10 +83,13 @@ type Handoff struct {
 	Outage    Outage            `json:"outage,omitzero" doc:"Why it cannot go on now, and whom to phone"`
 	Checking  bool              `json:"checking,omitempty" doc:"The node was restored or has just started, so the stage may be out of date"`
 
+	NoDeparture bool `json:"noDeparture,omitempty" doc:"Of an accepted transfer: the sender has recorded no departure, or has taken it back"`
+
 	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`
 	MayNote      []NoteKind    `json:"mayNote,omitempty" doc:"Kinds of notes that you may write now"`
 	Planned      time.Time     `json:"planned,omitzero" doc:"When the person is to set out"`
 	Arrived      time.Time     `json:"arrived,omitzero" doc:"When the person arrived; custody moves only with receive"`
+	Disputed     time.Time     `json:"disputed,omitzero" doc:"At the sender: since when the destination is being told that the person is still here"`
 	Stopped      time.Time     `json:"stopped,omitzero" doc:"Since when a restriction or a withdrawn consent stands against it"`
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
@@ -140,6 +143,9 @@ func (h Handoff) CameToNothing() bool {
 	ends := []string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}
 	return h.Box == Out && (slices.Contains(ends, h.Stage) || h.Stage == "withdrawn" && !h.Stopped.IsZero())
 }
+
+// WasSentInError reports whether the sender withdrew h as a mistake. It counts in no report.
+func (h Handoff) WasSentInError() bool { return h.Stage == "withdrawn" && h.Reason == "salah kirim" }
 
 // A Remark is text that went sealed along with an act: a question, conditions,
 // advice with a refusal, the handover record.
@@ -239,6 +245,12 @@ type Stored struct {
 	Follow   string    `json:"follow,omitempty"`  // addenda of the other end: wanted, here
 
 	Sender SenderStatus `json:"sender,omitzero"` // what is known of the other end's changes
+}
+
+// ArrivedWithoutDeparture reports whether the destination says that the person has come, while the transfer is open
+// and nobody has recorded that they left.
+func (s Stored) ArrivedWithoutDeparture() bool {
+	return s.Kind == Transfer && s.Ended.IsZero() && !s.Arrived.IsZero() && s.Departed.IsZero()
 }
 
 // AddendaWanted is Stored.Follow until the other end's last entries are here.

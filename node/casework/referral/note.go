@@ -16,13 +16,31 @@ const (
 	NoteArrived    NoteKind = "arrived"    // the person is at the destination, before the handover record
 	NoteDiffers    NoteKind = "differs"    // paper and program disagree
 	NoteReconciled NoteKind = "reconciled" // a head has settled that, for their own balai
+
+	NoteNotArrived  NoteKind = "not-arrived"  // the destination takes the arrival back
+	NoteNotDeparted NoteKind = "not-departed" // the source takes the departure back
+	NoteStillHere   NoteKind = "still-here"   // the source has the person, whose arrival the destination has recorded
+	NoteDeparted    NoteKind = "departed"     // the step "depart", after a departure was taken back
 )
 
 // NoteKinds lists the kinds of notes.
-var NoteKinds = []NoteKind{NotePlanned, NoteArrived, NoteDiffers, NoteReconciled}
+var NoteKinds = []NoteKind{
+	NotePlanned, NoteArrived, NoteDiffers, NoteReconciled, NoteNotArrived, NoteNotDeparted, NoteStillHere, NoteDeparted,
+}
 
 // OfJourney reports whether k tells of the journey, and so has a time.
-func (k NoteKind) OfJourney() bool { return k == NotePlanned || k == NoteArrived }
+func (k NoteKind) OfJourney() bool { return k == NotePlanned || k == NoteArrived || k == NoteDeparted }
+
+// TakesBack reports whether k says that a departure or an arrival was recorded in error.
+func (k NoteKind) TakesBack() bool { return k == NoteNotArrived || k.DisputesArrival() }
+
+// DisputesArrival reports whether the source says with k that the person has not left.
+func (k NoteKind) DisputesArrival() bool { return k == NoteNotDeparted || k == NoteStillHere }
+
+// TellsWhereabouts reports whether k changes at which balai the person counts as being.
+func (k NoteKind) TellsWhereabouts() bool {
+	return k == NoteArrived || k == NoteDeparted || k.TakesBack()
+}
 
 // MaxText is the longest text of such a note. The condition on arrival must fit into the handover record.
 func (k NoteKind) MaxText() int {
@@ -34,7 +52,7 @@ func (k NoteKind) MaxText() int {
 
 // A NewHandoffNote is what a balai tells the other end of a handoff outside the ledger.
 type NewHandoffNote struct {
-	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled"`
+	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart"`
 	When   time.Time `json:"when,omitzero" doc:"planned: the departure. arrived: the arrival; without it: now"`
 	Escort string    `json:"escort,omitempty" doc:"planned: who travels with the person"`
 	Text   string    `json:"text,omitempty" doc:"planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds"`
@@ -57,7 +75,7 @@ func (n NewHandoffNote) Check() []casework.Fault {
 	} else if n.Escort != "" {
 		f.Addf("escort", "does not go with %s", n.Kind)
 	}
-	f.Prose("text", n.Text, n.Kind.MaxText(), n.Kind != NotePlanned)
+	f.Prose("text", n.Text, n.Kind.MaxText(), n.Kind == NoteArrived || n.Kind == NoteDiffers || n.Kind == NoteReconciled)
 	return f
 }
 

@@ -114,6 +114,7 @@ var _ = fates(
 	stay("the signed list stays, and its office moves as a recipient of the person's data", Proposals, Nominees),
 	stay("nobody has saved or approved them", Drafts, Prepared, PreparedIndex, ImportRows),
 	stay("they were entered in error", RetractedRows),
+	stay("only the balai that made a change takes it back", Changes),
 	stay("they belong to the reports of this balai, and its last backup keeps them", AidChanges),
 	stay("a question to other balai ends when its case moves",
 		Inquiries, InquiryIndex, HeardInquiries, TracingQuestions, TracingNotices, TracingContacts, TracingMatters, TracingHeard),

@@ -7,4 +7,7 @@ var (
 	// What a retraction took out of the file, under its id. Only an undo reads it.
 	RetractedRows = ofCase("retracted rows", "[]caseload.heldRow", "it was entered in error",
 		aboutCase, keptFor(30), withFiles, revokesNothing)
+	// The versions that a change replaced. Those of a closure, a death or a joining stay as long as that holds.
+	Changes = ofCase("changes", "caseload.KeptChange", "only the balai that made a change takes it back",
+		aboutCase, keptFor(90), revokesNothing)
 )

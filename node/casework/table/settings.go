@@ -61,6 +61,7 @@ var _ = settings(
 // Upgrades of stored rows that are done.
 var _ = settings(
 	Setting{ID: "bed nights", Row: "bool"},
+	Setting{ID: "lost records", Row: "bool"},
 	Setting{ID: "alerts from words", Row: "bool"},
 	Setting{ID: "former numbers from notes", Row: "bool"},
 	Setting{ID: "old facts raised", Row: "bool"},

@@ -43,6 +43,8 @@ type Resident struct {
 	OwnSheet  bool                 `json:"ownSheet,omitempty" doc:"In dose charts, and with paper: never print this person with others"`
 	Medicines *ResidentMedicines   `json:"medicines,omitempty" doc:"Only for the nurses, the lead, and carers who give doses"`
 	Notes     []caseload.BriefNote `json:"notes,omitempty" doc:"Those written in the last 24 hours that you may read, oldest first"`
+
+	Arrival *ReportedArrival `json:"reportedArrival,omitempty" doc:"Ask whether the person is still here: see disputeArrival"`
 }
 
 // An occupant is an opened case with its bed.
@@ -148,12 +150,13 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	picture, err2 := portraitDocument(r.tx, o.ID())
 	chart, given, err3 := r.medicines(o, min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
 	events, err4 := r.incidents(o, to.Since)
-	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+	arrival, err5 := r.reportedArrival(o)
+	if err := cmp.Or(err1, err2, err3, err4, err5); err != nil {
 		return err
 	}
 	person.Away = o.stay.Data.NowAway()
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
-	row.OwnSheet = q.Paper && r.ownSheet(o)
+	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), arrival
 	events = append(events, arrivals(*o.stay, to.Since)...)
 	if chart != nil {
 		midnight := casework.DayOf(now).Plus(1).In(r.base.Zone)

@@ -97,10 +97,10 @@ func (r request) changeState(house care.House, change RollCallChange, day casewo
 	if err := setState(&o.stay.Data, change.State, day, r.base.Now()); err != nil {
 		return err
 	}
-	if err := o.SaveStay(o.stay); err != nil || change.State != Missing {
-		return err
+	if change.State != Missing {
+		return o.SaveStay(o.stay, nil)
 	}
-	return o.ReportIncident(caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
+	return o.SaveStay(o.stay, &caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
 }
 
 // setState leaves the hour of an earlier day unknown.

@@ -23,6 +23,7 @@ const (
 	ofNotes      = "notes"
 	ofAttendance = "attendance"
 	ofPortrait   = "portrait"
+	ofStillHere  = "handoff note"
 )
 
 // PaperDays is for how many days back a list on paper can be entered.
@@ -35,11 +36,14 @@ const maxPeople = 500
 type Service struct {
 	base     room.Base
 	cases    *caseload.Cases
+	dispute  func(casework.Tx, casework.HandoffID) error
 	oldNotes oldNotes
 }
 
-// New returns the service.
-func New(base room.Base, cases *caseload.Cases) *Service { return &Service{base: base, cases: cases} }
+// New returns the service. dispute tells the other end of a transfer that its person is still here.
+func New(base room.Base, cases *caseload.Cases, dispute func(casework.Tx, casework.HandoffID) error) *Service {
+	return &Service{base: base, cases: cases, dispute: dispute}
+}
 
 // Answers returns the handlers of domain events.
 func (*Service) Answers() room.Answers {

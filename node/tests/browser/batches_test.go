@@ -77,7 +77,7 @@ func TestAidToFortyPeopleTakesTwelveClicks(t *testing.T) {
 	p.wantClicks(12)
 
 	p.visit("/bersama/" + id)
-	p.click("Batalkan semuanya")
+	p.click("Tandai salah input")
 	p.awaitBatch(c, id, "Dibatalkan di 40 dari 40 kasus")
 }
 

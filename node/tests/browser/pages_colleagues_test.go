@@ -155,7 +155,7 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Ca
 
 	worker.click("Catat konseling")
 	worker.see("Berjalan 12 meter")
-	worker.click("Batalkan catatan ini")
+	worker.click("Tandai salah input")
 	var month report.Report
 	b.Must("head", "GET", "/reports/"+string(today[:7]), nil, &month)
 	if f, _ := casework.First(month.Figures, func(f report.Figure) bool { return f.Code == "k4" }); f.Value != 1 {

@@ -44,7 +44,7 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 
 	p.click("perbaiki catatan ini")
 	p.fill("why", "Tertukar dengan tetangganya")
-	p.click("Tarik catatan kematian")
+	p.click("Tandai salah input")
 	p.see("Catatan kematiannya sudah ditarik", "Periksa tempat tidur")
 	c.Check()
 }

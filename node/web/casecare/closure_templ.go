@@ -331,7 +331,7 @@ func reopenBody(v *visit, f *ui.Form, c casework.Case, others []caseload.CaseLin
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.SendForm(f, v.T("reopen.title")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.SendForm(f, v.T("retract.save")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -119,7 +119,7 @@ func (v *visit) doseOutcomes(d doseView) []ui.Option {
 		options = append(options, ui.Option{Value: care.DoseCancelled, Label: v.T("dose.cancel")})
 	}
 	if _, settled := d.slot.Settled(); settled {
-		options = append(options, ui.Option{Value: care.DoseSlip, Label: v.T("dose.slip")})
+		options = append(options, ui.Option{Value: care.DoseSlip, Label: v.T("retract.title")})
 	}
 	return options
 }

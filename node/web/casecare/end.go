@@ -99,6 +99,9 @@ func (v *visit) endCase() error {
 	}
 	d, err := careparts.Read[care.Discharge](f, endInputs)
 	if err == nil {
+		err = v.askIfSureOfEnd(f)
+	}
+	if err == nil {
 		_, err = v.care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)
 	}
 	return v.FinishEdit(f, web.FaultsAt(err, "papers", "papers"), v.endPage, v.CasePath(endingPlace), v.T("care.ending.done"))

@@ -441,7 +441,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, s := range fresh {
-							undo := ui.PostTo(careparts.OwnPath(v.Visit, "sesi", string(s.ID), "batal"), v.T("session.undo"))
+							undo := ui.PostTo(careparts.OwnPath(v.Visit, "sesi", string(s.ID), "batal"), v.T("retract.save"))
 							templ_7745c5c3_Err = ui.Line(format.Capitalize(s.Activity), ui.LineProps{Note: v.Day(s.Day), Act: undo.About(s.Activity + ", " + v.Day(s.Day))}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
@@ -455,7 +455,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(v.T("session.slip"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Fold(v.T("retract.title"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -4,6 +4,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web"
+	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/ui"
 )
 
@@ -33,7 +34,7 @@ func (v *visit) saveDeath() (err error) {
 	if form.Values.Has("why") {
 		next, said = v.CasePath(), v.T("death.undone")
 		_, err = v.cases.TakeBackDeath(v.Ctx, v.By, v.CaseID(), form.Trim("why"))
-	} else {
+	} else if err = caseparts.AskIfSureOfDay(v.Visit, form, v.cases.Care().EndDoubts); err == nil {
 		_, err = v.cases.RecordDeath(v.Ctx, v.By, v.CaseID(), caseload.DeathReport{Day: casework.Day(form.Date("day")), Note: form.Trim("note")})
 	}
 	return v.Finish(form, err, v.showDeath, next, said)

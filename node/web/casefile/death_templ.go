@@ -156,7 +156,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.SendForm(form, v.T("death.undo.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.SendForm(form, v.T("retract.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -207,6 +207,10 @@ func deathForm(v *visit, form *ui.Form, button string) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			templ_7745c5c3_Err = ui.Field(form, "note", v.T("death.note"), ui.FieldProps{Optional: true, Hint: v.T("death.note.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.Confirm(form, "sure", v.T("care.f.sure")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -1,7 +1,10 @@
 package casefile
 
 import (
+	"cmp"
+	"strconv"
 	"strings"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
@@ -44,19 +47,64 @@ func (v *visit) retractClaim(f web.CaseFile, c casework.Claim) ui.Act {
 	return ui.GoTo(links[0].Href, links[0].Label).About(v.Code("claim", string(c.Kind)))
 }
 
+// entriesOfTabs are the kinds of entry that each tab of a case shows.
+var entriesOfTabs = map[string][]table.Name{
+	"ringkasan": {table.Notes, table.Dangers, table.Protections, table.Steps, table.Tasks, table.Discharges},
+	"rencana":   {table.Plans, table.Conferences, table.Tasks, table.FormSheets, table.FormAnswers, table.Discharges, table.Visits},
+	"layanan": {
+		table.Services, table.Stays, table.Provisions, table.Programmes, table.Medicines, table.Rounds, table.Allergies,
+		table.CareIncidents, table.Dangers, table.Notes,
+	},
+	"orang":   {table.Circle, table.Members, table.TracingWishes, table.Consents},
+	"privasi": {table.Consents, table.Circle},
+	"asrama":  {table.Stays},
+}
+
+func (v *visit) entryQuery() caseload.EntryQuery {
+	query := caseload.EntryQuery{ID: v.Query("entri"), Cursor: v.Query("dari"), Limit: web.PerPage, About: entriesOfTabs[v.Query("bagian")]}
+	if since, err := strconv.ParseInt(v.Query("sejak"), 10, 64); err == nil {
+		query.Since = time.Unix(0, since)
+	}
+	return query
+}
+
+// justWritten picks what a form has written from the entries since then. A change takes what it made along, and
+// signs of danger, tasks and remarks go with the entry that caused them.
+func (v *visit) justWritten(since []caseload.FileEntry) (caseload.FileEntry, bool) {
+	isChange := func(e caseload.FileEntry) bool { return e.Change != "" }
+	isCause := func(e caseload.FileEntry) bool {
+		return e.Kind != table.Dangers && e.Kind != table.Tasks && e.Kind != table.Steps
+	}
+	own := sliceutil.Filter(since, func(e caseload.FileEntry) bool { return e.By == v.By.User || e.By == "" && isChange(e) })
+	for _, candidates := range [][]caseload.FileEntry{sliceutil.Filter(own, isChange), sliceutil.Filter(own, isCause), own} {
+		if len(candidates) > 0 {
+			return candidates[0], len(candidates) == 1
+		}
+	}
+	return caseload.FileEntry{}, false
+}
+
 // showRetractions shows the form for one entry, one retraction to review, or else both lists.
 func (v *visit) showRetractions(form *ui.Form) error {
-	query := caseload.EntryQuery{ID: v.Query("entri"), Cursor: v.Query("dari"), Limit: web.PerPage}
+	query := v.entryQuery()
 	entries, err := v.cases.Entries(v.Ctx, v.By, v.CaseID(), query)
 	if err != nil {
 		return err
 	}
+	if e, isOne := v.justWritten(entries.Items); isOne && !query.Since.IsZero() {
+		return v.Redirect(v.retractPath(e.ID))
+	}
 	var f web.CaseFile // a colleague of another profession cannot read the case
 	f.Names, _ = v.ColleaguesByID()
+	web.NamePerson(v.Visit, v.CaseID())
 	page := ui.PageProps{Title: v.T("retract.title"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
+		form.Set("reason", revocation.WrongContent)
 		return v.Show(page, retractBody(v, form, f, entries.Items[0]))
+	}
+	if query.About != nil || !query.Since.IsZero() {
+		return v.Show(page, retractionsBody(v, f, nil, entries))
 	}
 	marked, err := v.cases.Retractions(v.Ctx, v.By, v.CaseID())
 	if err != nil {
@@ -82,10 +130,15 @@ func (v *visit) retract() error {
 			return v.Show(ui.PageProps{Title: v.T("retract.title"), Form: form}, confirmMoveBody(v, form, target))
 		}
 	}
-	_, err := v.cases.Retract(v.Ctx, v.By, v.CaseID(), in)
+	r, err := v.cases.Retract(v.Ctx, v.By, v.CaseID(), in)
 	said := v.T("retract.done")
-	if in.MoveTo != "" {
+	switch {
+	case in.MoveTo != "":
 		said = v.T("retract.moved")
+	case r.State == "asked":
+		said = v.T("retract.state.asked")
+	case r.Change != "":
+		said = v.T("retract.done.change")
 	}
 	return v.Finish(form, err, v.showRetractions, v.CasePath("salah-input"), said)
 }
@@ -111,12 +164,43 @@ func (v *visit) quotingLinks(r caseload.Retraction) []ui.NavItem {
 	})
 }
 
-func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind) string {
+func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind, change caseload.ChangeKind) string {
+	if change != "" {
+		return v.Code("retract.change", string(change))
+	}
 	return parts.EntryKind(v.Visit, kind, claim)
 }
 
+// retractLead says what marking an entry does.
+func (v *visit) retractLead(e caseload.FileEntry) string {
+	switch {
+	case e.NeedsSecond:
+		return v.T("retract.lead.second")
+	case e.Change == caseload.ChangeDeath:
+		return v.T("death.undo.lead")
+	case e.Change != "":
+		return v.T("retract.lead.change")
+	}
+	return v.T("retract.lead")
+}
+
+// retractCaution warns of what goes or stays beyond the slip, or is "".
+func (v *visit) retractCaution(e caseload.FileEntry) string {
+	switch {
+	case e.Changed && e.EarlierUnknown:
+		return v.T("retract.whole.unknown")
+	case e.Changed:
+		return v.T("retract.whole")
+	}
+	return v.WordsIf(e.EarlierUnknown, "retract.unknown")
+}
+
+func (v *visit) declineForm(e caseload.FileEntry) *ui.Form {
+	return v.reviewForm(caseload.Retraction{ID: e.ID})
+}
+
 func (v *visit) entryLine(f web.CaseFile, e caseload.FileEntry, act ui.Act) ui.LineProps {
-	if i := strings.LastIndex(e.Text, ", "); e.Kind == table.Consents && i >= 0 { // it ends with the recipient
+	if i := strings.LastIndex(e.Text, ", "); cmp.Or(e.Of, e.Kind) == table.Consents && i >= 0 { // it ends with the recipient
 		e.Text = e.Text[:i] + v.WithBalaiNames(e.Text[i:])
 	}
 	return ui.LineProps{What: e.Text, When: words.Time(v.Ctx, e.Written), WhenNote: caseparts.Author(v.Visit, f, e.By, e.Balai), Act: act}

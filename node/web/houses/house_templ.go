@@ -378,7 +378,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = residentList(v, h.Residents, false, func(r shift.Resident) templ.Component { return rollCallRow(f, r, options) }).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = residentList(v, h.Residents, false, func(r shift.Resident) templ.Component { return rollCallRow(v, f, r, options) }).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -393,7 +393,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 }
 
 //go:noinline
-func rollCallRow(f *ui.Form, r shift.Resident, options []ui.Option) templ.Component {
+func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -417,6 +417,12 @@ func rollCallRow(f *ui.Form, r shift.Resident, options []ui.Option) templ.Compon
 		templ_7745c5c3_Err = ui.RosterChoice(f, stateField(r.Person.Case), r.Person.Name, options).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
+		}
+		if r.Person.Away != nil {
+			templ_7745c5c3_Err = ui.Buttons(ui.GoTo(paths.Case(r.Person.Case, "salah-input")+"?bagian=asrama", v.T("retract.title")).About(r.Person.Name)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		return nil
 	})

@@ -171,7 +171,7 @@ func (v *visit) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act 
 	if written.Before(v.Now().Add(-takeBackWithin)) {
 		return ui.Act{}
 	}
-	return v.postRound(r, round, "/batal", v.T("house.give.wrong"), "written", written.Format(time.RFC3339Nano))
+	return v.postRound(r, round, "/batal", v.T("retract.title"), "written", written.Format(time.RFC3339Nano))
 }
 
 // A refusal is why a tap was not saved. It stands in the person's row.
@@ -299,4 +299,19 @@ func (v *visit) takeBackRound() error {
 	in := medicines.WrongRound{Day: casework.Day(f.Value("day")), Time: f.Value("time")}
 	in.Written, _ = time.Parse(time.RFC3339Nano, f.Value("written")) // anything else takes nothing back
 	return v.Pressed(medicines.Over(v.cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(), v.T("dose.saved.slip"))
+}
+
+// arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
+func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
+	yes := ui.PostTo(paths.House(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
+	acts := []ui.Act{yes.About(r.Person.Name).Filled()}
+	if r.ReadsFile && v.May(casework.PrepareOffer) {
+		acts = append(acts, ui.GoTo("/rujukan/"+string(r.Arrival.Handoff)+"/berangkat", v.T("arrival.ask.left")).About(r.Person.Name))
+	}
+	return acts
+}
+
+func (v *visit) disputeArrival() error {
+	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
+	return v.Pressed(err, v.backToRow(), v.T("handoff.note.done"))
 }

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/web"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -161,7 +162,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
-	v.Subject, v.MenuPath = v.HandoffSubject(h), listOf(h)
+	v.Subject, v.MenuPath = web.NamedHandoffSubject(v.Visit, h), listOf(h)
 	lead := words.Dotted(v.T("handoff.with", "balai", v.BalaiName(otherBalai(h))), parts.BedWords(v.Visit, h.Kind, h.Residential))
 	return v.Show(ui.PageProps{Title: v.T("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
@@ -208,6 +209,11 @@ func (v *visit) step() error {
 }
 
 func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error) {
+	if s.Act == "receive" {
+		if err := askIfSureOfArrival(f, h); err != nil {
+			return err
+		}
+	}
 	switch {
 	case s.Act == "onward":
 		return v.onward(f, h, s)

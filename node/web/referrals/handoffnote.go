@@ -18,6 +18,10 @@ var noteSlugs = map[referral.NoteKind]string{
 	referral.NoteArrived:    "tiba",
 	referral.NoteDiffers:    "berbeda",
 	referral.NoteReconciled: "cocokkan",
+
+	referral.NoteNotArrived:  "salah-tiba",
+	referral.NoteNotDeparted: "salah-berangkat",
+	referral.NoteStillHere:   "masih-di-sini",
 }
 
 // shownStage is the stage of h, or what a note has added to it.
@@ -66,7 +70,10 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 	}
 	if err != nil {
 		err = casework.Faulty(in.Check()...)
-	} else {
+	} else if kind == referral.NoteArrived {
+		err = askIfSureOfArrival(f, h)
+	}
+	if err == nil {
 		_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
 	}
 	if errors.Is(err, casework.Conflict) {
@@ -80,8 +87,44 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 		f.At(v.T("handoff.note.when."+string(n.Kind)), n.When)
 	}
 	f.Add(v.T("handoff.note.escort"), n.Escort)
-	f.Add(v.T("handoff.note.text."+string(n.Kind)), n.Text)
+	f.Add(v.noteTextLabel(n.Kind), n.Text)
 	return f
+}
+
+func (v *visit) noteTextLabel(kind referral.NoteKind) string {
+	if kind.TakesBack() || kind == referral.NoteDeparted {
+		return v.T("handoff.note.remark")
+	}
+	return v.T("handoff.note.text." + string(kind))
+}
+
+// lacksDeparture reports whether an arrival may be about the wrong referral. Staff record no journey of somebody who needs
+// no bed, and an arrival that stands was asked about before.
+func lacksDeparture(h referral.Handoff) bool {
+	return h.NoDeparture && h.Residential && h.Arrived.IsZero()
+}
+
+// askIfSureOfArrival returns a fault at the field "sure" for an arrival or a handover without a departure, until that is ticked.
+func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
+	if !lacksDeparture(h) || f.Value("sure") != "" {
+		return nil
+	}
+	return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
+}
+
+// takeBackActs stand beside the departure and the arrival that the page shows.
+func (v *visit) takeBackActs(h handoffView) (acts []ui.Act) {
+	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived} {
+		if h.mayNote(kind) {
+			acts = append(acts, v.noteAct(h, kind))
+		}
+	}
+	return acts
+}
+
+// isFinal reports whether the other balai is told of a step that nobody can take back.
+func (s stepLink) isFinal() bool {
+	return !s.Prepare && (s.Act == "receive" || s.Act == "withdraw" || s.Act == "cancel")
 }
 
 // undeliveredNote returns the newest note of this balai, if the other balai did not get it.

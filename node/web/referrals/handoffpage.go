@@ -64,7 +64,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
 		heading = v.T("answer.heading", "balai", v.BalaiName(h.From))
 	}
-	if h.Box == referral.Out && h.Case != "" && h.Ended.IsZero() { // the other balai reads initials; here the person has a name
+	if h.Case != "" && h.Ended.IsZero() { // the destination has the case, and so the name, from the acceptance on
 		v.AboutCase(h.Case)
 	}
 	return v.Show(ui.PageProps{Title: v.T("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
@@ -182,7 +182,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	for _, s := range steps {
 		others = append(others, v.stepAct(h, s))
 	}
-	return next, others
+	return next, append(others, v.takeBackActs(h)...)
 }
 
 // standing says in one sentence how a handoff stands.

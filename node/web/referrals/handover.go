@@ -2,6 +2,7 @@ package referrals
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"serasi/node/casework/referral"
@@ -31,7 +32,7 @@ func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
 
 // departureRecord is the sender's part of the handover record, from the departure or else from its plan. It may be nil.
 func departureRecord(h referral.Handoff) map[string]string {
-	for _, r := range h.Talk {
+	for _, r := range slices.Backward(h.Talk) { // an earlier one was taken back
 		if r.Act == "depart" {
 			return r.Form
 		}

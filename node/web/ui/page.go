@@ -38,6 +38,9 @@ type PageProps struct {
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
 
+	Saved []NavItem // stand in the Flash: the person whom a form was about, and its way back
+	Slip  NavItem   // the way back for what the page shows
+
 	NoMajority string // which voters are missing, while some are
 
 	Replaced bool   // the balai has another server now

@@ -15,6 +15,14 @@ var phrasesOfFacts = [][2]string{
 		"Tell the balai to which this person was handed over that they have died",
 	},
 	{
+		"Isi berkas sebelum entri yang salah input tidak tersimpan. Periksa tahap, tempat tidur, dan tugasnya",
+		"The state before the entry in error is unknown. Check stage, bed and tasks",
+	},
+	{
+		"Tempat tidurnya yang dulu tidak dapat dikembalikan. Periksa di mana PM tidur",
+		"The earlier bed could not be given back. Check where the person sleeps",
+	},
+	{
 		"Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya",
 		"The death was taken back. Check bed, proposals, appointments and referrals",
 	},

@@ -267,11 +267,13 @@ func (svc *Service) takeJourney(rec *record.Record, j journey) {
 		}
 		return t.UTC()
 	}
-	isFirst := rec.Departed.IsZero() || j.Departed.Before(rec.Departed)
+	// What a note has taken back, only a later note records again: this set may be older.
+	isFirst := !rec.Journey.NotDeparted && (rec.Departed.IsZero() || j.Departed.Before(rec.Departed) && rec.Journey.DepartureTold.IsZero())
+	isUnknown := rec.Arrived.IsZero() && !rec.Journey.NotArrived
 	if rec.Box == referral.In && isFirst && j.Departed.After(rec.Created.Add(-24*time.Hour)) {
 		rec.Departed = plausible(j.Departed)
 	}
-	if rec.Box == referral.Out && !rec.HasEnded() && rec.Arrived.IsZero() && j.Arrived.After(rec.Created) {
+	if rec.Box == referral.Out && !rec.HasEnded() && isUnknown && j.Arrived.After(rec.Created) {
 		rec.Arrived = plausible(j.Arrived)
 	}
 	rec.Sender.Ended = j.Ended

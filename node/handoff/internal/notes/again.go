@@ -163,6 +163,9 @@ func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m 
 		}
 	}
 	all := referral.Handoff{Notes: p.Notes}
-	rec.Planned, rec.Arrived = all.LastNote(referral.NotePlanned).When, all.LastNote(referral.NoteArrived).When
+	rec.Planned = all.LastNote(referral.NotePlanned).When
+	if !rec.Journey.NotArrived {
+		rec.Arrived = all.LastNote(referral.NoteArrived).When
+	}
 	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
 }

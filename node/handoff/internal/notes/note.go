@@ -21,13 +21,13 @@ const (
 
 var ErrNoteNotNow = casework.Conflict.Because("this note is not possible now: look at the handoff again")
 
-// releaseNote asks whether a note may leave. An arrival, like the handover, is told to the balai that
-// still answers for the person, whatever they have said since.
+// releaseNote asks whether a note may leave. Where the person is, like the handover, is told to the other
+// balai whatever they have said since.
 func (svc *Service) releaseNote(tx casework.Tx, rec record.Record, kind referral.NoteKind) (standing.Release, error) {
 	switch {
 	case rec.Case == "":
 		return standing.WithoutCase(), nil
-	case kind == referral.NoteArrived:
+	case kind.TellsWhereabouts():
 		return svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.Other())
 	}
 	return standing.MayLeave(tx, rec.Case, standing.Balai(rec.Other(), ""), svc.cfg.Records.Now())
@@ -38,6 +38,9 @@ func (svc *Service) PossibleNotes(tx casework.Tx, by casework.Actor, rec record.
 	by.StepUp = true // one more proof is asked for when the note is written
 	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
 		if !rec.KeepsNotes(p) || !rec.MayAuthor(svc.cfg.Balai, k) || !rec.NoteFitsStage(k) {
+			return true
+		}
+		if k.TakesBack() && checkNoHandover(tx, rec) != nil {
 			return true
 		}
 		_, refused := svc.releaseNote(tx, rec, k)
@@ -65,17 +68,29 @@ func (svc *Service) CheckOwnNote(rec record.Record, n referral.HandoffNote) erro
 }
 
 func (svc *Service) SendNote(tx casework.Tx, rec record.Record, n referral.HandoffNote) error {
+	if err := svc.checkTakesBack(tx, rec, n.Kind); err != nil {
+		return err
+	}
+	return svc.send(tx, rec, n, nil)
+}
+
+// send stores and queues a note. departure is nil unless the note is one.
+func (svc *Service) send(tx casework.Tx, rec record.Record, n referral.HandoffNote, departure *record.Message) error {
 	release, err := svc.releaseNote(tx, rec, n.Kind)
 	if err != nil {
 		return err
 	}
+	stampJourney(rec, &n)
 	n.Delivery = referral.NotePending
 	id := svc.cfg.NewID()
 	index, err := svc.storeNote(tx, rec, n, id)
 	if err != nil {
 		return err
 	}
-	m := noteLetter(rec, index, record.NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: id})
+	if err := storeDeparture(tx, rec, n, departure); err != nil {
+		return err
+	}
+	m := noteLetter(rec, index, record.NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: id, Departure: departure})
 	if err = svc.post.Send(tx, release, m); errors.Is(err, casework.Invalid) {
 		return svc.recordDelivery(tx, m, courier.Gone)
 	}
@@ -126,9 +141,8 @@ func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.Hand
 	switch n.When = n.When.UTC(); {
 	case n.Kind == referral.NotePlanned:
 		rec.Planned = n.When
-	case n.Kind == referral.NoteArrived:
-		rec.Arrived = n.When
-		if err := record.BeginCare(tx, rec, svc.cfg.Records.Now()); err != nil {
+	case n.Kind.TellsWhereabouts():
+		if err := svc.followJourney(tx, &rec, n); err != nil {
 			return 0, err
 		}
 	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
@@ -173,6 +187,12 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m recor
 	}
 	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: from, At: m.At.UTC()}
 	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
+		return err
+	}
+	if err := storeDeparture(tx, rec, note, m.Departure); err != nil {
+		return err
+	}
+	if err := svc.yieldToDispute(tx, rec.ID); err != nil {
 		return err
 	}
 	return svc.cfg.Records.Audit(tx, casework.PrepareAnswer, "handoff note", rec)

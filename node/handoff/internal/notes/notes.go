@@ -4,6 +4,7 @@ package notes
 import (
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/disclosure"
 	"serasi/node/handoff/internal/permission"
@@ -17,6 +18,8 @@ type Config struct {
 	room.Base
 	Courier    *courier.Courier
 	KeepSealed time.Duration
+
+	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
 
 	Records     *record.Store
 	Replica     *replica.Ledger

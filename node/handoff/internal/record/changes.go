@@ -61,6 +61,6 @@ func SetDeparture(tx casework.Tx, id casework.HandoffID, at time.Time) error {
 	if err != nil || rec.Stage != ledger.Accepted.String() {
 		return err
 	}
-	rec.Departed = at
+	rec.Departed, rec.Disputed = at, time.Time{}
 	return Put(tx, rec)
 }

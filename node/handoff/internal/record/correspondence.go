@@ -27,6 +27,8 @@ type NoteMessage struct {
 	Handoff casework.HandoffID `json:"handoff"`
 	At      time.Time          `json:"at"`
 	ID      string             `json:"id,omitempty"` // earlier releases give none
+
+	Departure *Message `json:"departure,omitempty"` // the record that goes with referral.NoteDeparted
 }
 
 // NoteID is empty for a note that an earlier release wrote or stored.
@@ -68,7 +70,7 @@ func (p Correspondence) HasWithoutID(by casework.BalaiCode, m NoteMessage) bool 
 
 func (p Correspondence) NoteMessage(rec Record, index int) NoteMessage {
 	n := p.Notes[index]
-	return NoteMessage{n.NewHandoffNote, rec.ID, n.At, p.NoteID(index)}
+	return NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: p.NoteID(index)}
 }
 
 // Correspondence is a row of Correspondence: what people wrote and may read at this end.

@@ -106,6 +106,8 @@ type Record struct {
 	Withheld time.Time `json:"withheld,omitzero"` // source: when the lead was asked to phone about entries that do not arrive
 	Settled  bool      `json:"settled,omitempty"` // the other end has confirmed all changes up to the end
 
+	Journey Journey `json:"journey,omitzero"`
+
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
 	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then
 	HiddenAt   []casework.BalaiCode `json:"hiddenAt,omitempty"`   // who was told to hide the case

@@ -64,7 +64,7 @@ func (r Record) NoteGate(kind referral.NoteKind) casework.Action {
 		return casework.Answer
 	case kind == referral.NoteReconciled:
 		return casework.Offer
-	case kind == referral.NoteArrived || r.Case == "":
+	case kind == referral.NoteArrived || kind == referral.NoteNotArrived || r.Case == "":
 		return casework.PrepareAnswer
 	}
 	return casework.PrepareOffer
@@ -73,9 +73,9 @@ func (r Record) NoteGate(kind referral.NoteKind) casework.Action {
 // MayAuthor reports whether a kind of note on r can come from a balai.
 func (r Record) MayAuthor(balai casework.BalaiCode, kind referral.NoteKind) bool {
 	switch kind {
-	case referral.NotePlanned:
+	case referral.NotePlanned, referral.NoteDeparted, referral.NoteNotDeparted, referral.NoteStillHere:
 		return r.Kind == referral.Transfer && balai == r.From
-	case referral.NoteArrived:
+	case referral.NoteArrived, referral.NoteNotArrived:
 		return r.Kind == referral.Transfer && balai == r.To
 	}
 	return balai == r.From || balai == r.To
@@ -91,6 +91,10 @@ func (r Record) NoteFitsStage(kind referral.NoteKind) bool {
 		return stage == ledger.Accepted || stage == ledger.Departed || stage == ledger.Cancelling
 	case referral.NoteReconciled:
 		return !r.Unreconciled.IsZero()
+	case referral.NoteNotArrived, referral.NoteNotDeparted, referral.NoteStillHere:
+		return r.mayTakeBack(kind)
+	case referral.NoteDeparted: // only the step writes it
+		return false
 	}
 	return r.Stage != StageQueued && r.Stage != StageRejected
 }
@@ -104,6 +108,7 @@ func (r Record) KeepsNotes(p Correspondence) bool {
 // ClearNoteTimes removes what notes have left in the row, which outlives them.
 func (r *Record) ClearNoteTimes() {
 	r.Planned, r.Arrived, r.Unreconciled, r.Unheard = time.Time{}, time.Time{}, time.Time{}, time.Time{}
+	r.Disputed, r.Journey.ArrivalTold, r.Journey.DepartureTold = time.Time{}, time.Time{}, time.Time{}
 }
 
 // SendsDocumentsSingly reports whether documents follow the packet that r has offered.

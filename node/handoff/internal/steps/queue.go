@@ -72,6 +72,8 @@ func (svc *Service) QueueActWith(
 		Prev: rec.Head, By: by.User, Staff: outbox.StaffPseudonym(rec.Salt, by.User), Held: rec.Held,
 	}
 	switch {
+	case a == ledger.Depart && rec.DepartsByNote():
+		return svc.departAgain(tx, by, rec, in, together)
 	case busy && waiting.LedgerAct() == a && waiting.State == outbox.Undecided && outbox.TakesBack(a): // to say it again decides it
 		waiting.State = outbox.Pending
 		tx.After(svc.cfg.Outbox.Kick)
@@ -122,6 +124,18 @@ func (svc *Service) QueueActWith(
 	return svc.cfg.Outbox.PutMessage(tx, row, w)
 }
 
+func (svc *Service) departAgain(tx casework.Tx, by casework.Actor, rec record.Record, in referral.Said,
+	together families.PlannedActs) error {
+	if err := casework.Faulty(in.Check(ledger.Depart.String(), rec.Handoff)...); err != nil {
+		return err
+	}
+	w, err := svc.messageOf(tx, by, rec, ledger.Depart, in, together)
+	if err != nil {
+		return err
+	}
+	return svc.cfg.SendDeparture(tx, rec, w)
+}
+
 // noteDeparture keeps the time of a departure at once, because the step may wait days for a majority.
 func (svc *Service) noteDeparture(tx casework.Tx, id casework.HandoffID, a ledger.Act) error {
 	if a != ledger.Depart {
@@ -139,7 +153,7 @@ func (svc *Service) noteArrival(tx casework.Tx, id casework.HandoffID, day casew
 	}
 	now := svc.cfg.Records.Now()
 	if rec.Arrived.IsZero() {
-		rec.Arrived = now
+		rec.Arrived, rec.Journey.NotArrived = now, false
 	}
 	if day != "" && day < casework.DayOf(rec.Arrived.In(svc.cfg.Zone)) {
 		rec.Arrived = day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
@@ -223,7 +237,10 @@ func (svc *Service) withdrawQueued(tx casework.Tx, rec record.Record, row outbox
 		case r.Offer != nil && r.IsStored():
 			row.Prev = r.Proposal().Hash()
 		case r.Offer != nil && !svc.cfg.Replica.Restored.Load(): // else see DropTakenBack
-			return svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent")
+			if (referral.Handoff{Stage: ledger.Withdrawn.String(), Reason: in.Reason}).WasSentInError() {
+				err = record.UncountOffer(tx, rec, svc.cfg.Zone)
+			}
+			return errors.Join(err, svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent"))
 		}
 	}
 	if row.Step, err = stepOf(in, ledger.Withdraw, rec, record.Message{}); err != nil {

@@ -21,6 +21,9 @@ type Config struct {
 	Cases   Cases
 	Letters func() outbox.Letters
 
+	// SendDeparture tells of a departure that the ledger cannot take, because it has one that was taken back.
+	SendDeparture func(casework.Tx, record.Record, record.Message) error
+
 	Records  *record.Store
 	Replica  *replica.Ledger
 	Outbox   *outbox.Queue

@@ -1,0 +1,92 @@
+package caseload
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// Up to release 0.6, taking back a change of a stay or a plan removed the whole record, and taking back a refusal left
+// the consents ended. lossFinder has the supervisor look at each such retraction, once after the upgrade.
+type lossFinder struct{ *Cases }
+
+const lossesFoundRow = "lost records" // in Settings
+
+func (l lossFinder) run(ctx context.Context) error {
+	done, err := stored.In(l.cfg.Plain, func(tx casework.Tx) (bool, error) {
+		return stored.Row[bool](tx, table.Settings, casework.NodeOwner, lossesFoundRow)
+	})
+	if done || err != nil {
+		return err
+	}
+	return l.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		rows, err := stored.Where(tx, table.Retractions, func(row RetractionRow) bool {
+			return row.InForce() && row.Balai == l.cfg.Balai && row.Change == "" && !row.KeptVersions && !row.Until.IsZero()
+		})
+		if err != nil {
+			return err
+		}
+		for _, row := range rows {
+			if err := markIfLost(tx, row); err != nil {
+				return err
+			}
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, lossesFoundRow, true)
+	})
+}
+
+func markIfLost(tx casework.Tx, row RetractionRow) error {
+	c, err := casework.CaseOf(tx, row.Case)
+	if errors.Is(err, casework.NotFound) {
+		return nil
+	}
+	if err != nil || c.State == casework.HandedOver || c.RegisteredInError() {
+		return err
+	}
+	switch row.Rows[0].Table {
+	case table.Stays:
+		row.Lost, err = heldChanged[care.Stay](tx, row)
+	case table.Plans:
+		row.Lost, err = heldChanged[care.Plan](tx, row)
+	case table.Consents:
+		row.Lost, err = endedTrueConsent(tx, row)
+	}
+	if err != nil || !row.Lost {
+		return err
+	}
+	row.ToReview = true
+	return row.put(tx)
+}
+
+// heldChanged reports whether a retracted record had been changed. Once its content is destroyed, it may have been.
+func heldChanged[T care.Checked](tx casework.Tx, row RetractionRow) (bool, error) {
+	held, err := stored.Row[[]heldRow](tx, table.RetractedRows, row.Case, row.ID)
+	if err != nil || row.Destroyed || len(held) == 0 {
+		return row.Destroyed, err
+	}
+	var record care.Record[T]
+	err = json.Unmarshal(held[0].Row, &record)
+	return showsChange(record.Data), err
+}
+
+// endedTrueConsent reports whether a retracted refusal had ended a consent, for which none was recorded since.
+func endedTrueConsent(tx casework.Tx, row RetractionRow) (bool, error) {
+	consents, err := stored.Rows[casework.Consent](tx, table.Consents, row.Case)
+	refusal, _ := casework.First(consents, func(c casework.Consent) bool { return c.Refused && string(c.ID) == row.Rows[0].Key })
+	for _, ended := range consents {
+		if refusal.ID == "" || ended.Refused || ended.InError || !ended.Withdrawn.Equal(refusal.Withdrawn) {
+			continue
+		}
+		replaces := func(c casework.Consent) bool { return c.Withdrawn.IsZero() && ended.Concerns(c) }
+		if !slices.ContainsFunc(consents, replaces) {
+			return true, err
+		}
+	}
+	return false, err
+}

@@ -1,0 +1,60 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+)
+
+// A ReportedArrival says that another balai has recorded the arrival of a resident whose departure nobody recorded here.
+// Their doses are offered there, and not here.
+type ReportedArrival struct {
+	Handoff  casework.HandoffID `json:"handoff"`
+	Balai    casework.BalaiCode `json:"balai"`
+	At       time.Time          `json:"at"`
+	Disputed time.Time          `json:"disputed,omitzero" doc:"Since when that balai is being told that the person is still here"`
+}
+
+// reportedArrival returns nil for almost everybody.
+func (r request) reportedArrival(o occupant) (*ReportedArrival, error) {
+	c := o.Case()
+	if c.State != casework.OnOffer {
+		return nil, nil
+	}
+	h, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	if !h.ArrivedWithoutDeparture() {
+		return nil, err
+	}
+	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed}, err
+}
+
+// A StillHere names the resident whom staff have with them.
+type StillHere struct {
+	Case casework.CaseID `json:"case"`
+}
+
+// DisputeArrival tells the other balai that a resident has not left. Their doses are offered here again once it has answered.
+// A second call changes nothing. The error is Invalid with the fields, NotFound, Forbidden, or Conflict beside an earlier release.
+func (s *Service) DisputeArrival(ctx context.Context, by casework.Actor, id care.ID, in StillHere) error {
+	return s.write(ctx, by, ofStillHere, func(r request) error {
+		house, err := r.house(id)
+		if err != nil {
+			return err
+		}
+		o, err := r.occupant(house, in.Case)
+		if o == nil || err != nil {
+			return cmp.Or(err, notListed("case"))
+		}
+		arrival, err := r.reportedArrival(*o)
+		if arrival == nil || !arrival.Disputed.IsZero() {
+			return err
+		}
+		return s.dispute(r.tx, arrival.Handoff)
+	})
+}

@@ -1,0 +1,98 @@
+package web
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
+)
+
+// The notice after a form names the person whose case it changed, and leads to the way back. A session keeps no name,
+// so the notice holds the id of the case, and the next page reads the name.
+
+// savedSeparator divides the words of a notice from what savedMark adds.
+const savedSeparator = "\x1f"
+
+// savedMark is "" unless the visitor has sent a form about one case.
+func savedMark(v *Visit) string {
+	method, route, _ := strings.Cut(v.route, " ")
+	isOfCase := strings.HasPrefix(route, "/kasus/{id}") || strings.HasPrefix(route, "/dampingan/{id}") || route == "/wisma/{row}/obat/{id}"
+	if method != http.MethodPost || !isOfCase || !casework.IsID(string(v.CaseID())) {
+		return ""
+	}
+	var since int64
+	if waysBack()[FormPath(route)].Way == ByEntry {
+		since = v.began.UnixNano()
+	}
+	return fmt.Sprint(savedSeparator, v.CaseID(), " ", since)
+}
+
+// savedLinks reads what savedMark wrote.
+func savedLinks(v *Visit, mark string) (links []ui.NavItem) {
+	var id casework.CaseID
+	var since int64
+	if _, err := fmt.Sscan(mark, &id, &since); err != nil {
+		return nil
+	}
+	isThisCase := id == v.CaseID() && v.Subject != ""
+	if !isThisCase && since == 0 { // the form may have ended the visitor's access
+		return nil
+	}
+	subject, href := v.Subject, paths.Brief(id)
+	if !isThisCase {
+		subject = subjectOf(v, id)
+	}
+	if v.May(casework.ReadCase) {
+		href = paths.Case(id, "")
+	}
+	if name, _, _ := strings.Cut(subject, " · "); name != "" {
+		links = append(links, ui.NavItem{Href: href, Label: name})
+	}
+	if since != 0 {
+		links = append(links, ui.NavItem{Href: fmt.Sprint(paths.Case(id, "salah-input"), "?sejak=", since), Label: v.T("retract.title")})
+	}
+	return links
+}
+
+// subjectOf returns name and number of a case, or "" if the visitor may not know them.
+func subjectOf(v *Visit, id casework.CaseID) string {
+	if v.May(casework.ReadCase) {
+		o, err := v.site.cfg.Cases.Get(v.Ctx, v.By, id)
+		if err == nil {
+			return cmp.Or(o.Initials, o.Person.Name()) + " · " + o.Case.Number
+		}
+	}
+	if v.May(access.Assist) {
+		b, err := v.site.cfg.Cases.Assistance().Brief(v.Ctx, v.By, id, v.Lang, "")
+		if err == nil {
+			return b.Name + " · " + b.Number
+		}
+	}
+	return ""
+}
+
+// NamePerson has a page that stands outside the frame of its case say whose that is, also to a carer.
+func NamePerson(v *Visit, id casework.CaseID) {
+	if !v.May(casework.ReadCase) {
+		v.Subject = subjectOf(v, id)
+	}
+}
+
+// slipLink leads from a page of a case to the entries of its tab. The tab of papers has the link to all entries.
+func slipLink(v *Visit, p ui.PageProps) ui.NavItem {
+	_, route, _ := strings.Cut(v.route, " ")
+	page, isOfCase := pageUnderCase(route)
+	showsResults := v.isTab() || page == "obat" || page == "kejadian"
+	if !isOfCase || p.Frame == nil || v.framed == nil || !showsResults || tabOf(page) == "berkas" {
+		return ui.NavItem{}
+	}
+	if f := *v.framed; f.Initials != "" || !f.Can(casework.AddToCase) && !f.Can(casework.Assign) {
+		return ui.NavItem{}
+	}
+	return ui.NavItem{Href: v.CasePath("salah-input") + "?bagian=" + cmp.Or(tabOf(page), "ringkasan"), Label: v.T("retract.title")}
+}
