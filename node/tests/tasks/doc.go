@@ -1,6 +1,8 @@
 // Package tasks checks that the button of every kind of task ends it. Its test plays the stories in
 // testdata on whole nodes, over HTTP.
 //
+// The stories in testdata/slips check that doing and undoing equals nothing: see slips_test.go.
+//
 // Each file has its own federation of SRK and MGL. The lines before the first "== title" prepare it. A story is
 // played twice. If it uses $case, it is also played after a handover and for a person who has come back.
 //
@@ -16,7 +18,7 @@
 // Empty required fields get the first possible answer. In a value, + stands for a space. These steps raise tasks:
 //
 //	head@MGL: POST /path {json} -> name=field.0.id state==open   a REST call; keeps $name, waits for a state
-//	head: POST /path@/other                                      with the version that /other has, or @1
+//	head: POST /path@/other                                      with the version that /other has, or @1, @2
 //	worker: page /path a=b                                       posts a form
 //	store {"table":…,"owner":…,"id":…,"set":{…}}                 changes a row, as a fault or an older release would
 //	once STEP, again STEP                                        not the second time; only then

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -117,8 +118,8 @@ func (w *world) call(u *user, method, args string) (err error) {
 	path, versioned, isEdit := strings.Cut(path, "@")
 	var answer any
 	var version string
-	if versioned == "1" {
-		version = `"1"`
+	if _, err := strconv.Atoi(versioned); err == nil {
+		version = strconv.Quote(versioned)
 	} else if isEdit {
 		if version, err = u.call("GET", cmp.Or(versioned, path), "", "", new(any)); err != nil {
 			return err
