@@ -122,7 +122,7 @@ func (g *Gossip) NoCases(id string) bool {
 }
 
 // FollowsTakingBack reports what a member states in Way.FollowsTakingBack, and whether its statement is known here.
-func (g *Gossip) FollowsTakingBack(id string) (follows, known bool) {
+func FollowsTakingBack(g *Gossip, id string) (follows, known bool) {
 	w, known := g.wayOf(id)
 	return w.FollowsTakingBack, known
 }

@@ -28,6 +28,7 @@ func everyShiftCall(w *world, do doer) {
 	home, staff := base+"/houses/"+string(house.ID), base+"/workplaces/"+string(house.ID)+"/staff"
 	do(w, "budi", "POST", at+"/rounds", `{"time":"00:00","doses":[{"medicine":"`+medicine.ID+`","step":1,"outcome":"taken"}]}`, 204)
 	do(w, "budi", "POST", home+"/roll-call", `{"changes":[{"case":"`+id+`","state":"izin"}]}`, 204)
+	do(w, "budi", "POST", home+"/still-here", `{"case":"`+id+`"}`, 204)
 	do(w, "budi", "POST", home+"/notes", `{"notes":[{"case":"`+id+`","text":"Pulang dua hari"}]}`, 204)
 	do(w, "budi", "POST", at+"/timeline/search", `{"q":"pulang"}`, 200)
 	do(w, "budi", "POST", base+"/group-sessions", `{"activity":"Senam","component":"K4a","present":["`+id+`"]}`, 204)

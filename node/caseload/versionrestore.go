@@ -154,6 +154,10 @@ func (r *removal) change(id string) error {
 	if err != nil || change.ID == "" {
 		return err
 	}
+	isRepeated := r.by != r.of.By || !r.now.Equal(r.of.At)
+	if isRepeated && change.Kind.endsConsents() { // the person may have said no in the time that a restore has lost
+		return nil
+	}
 	if err := v.checkReversible(change); isRefusal(err) {
 		return nil
 	} else if err != nil {

@@ -154,11 +154,22 @@ func (v versions) keepAs(change KeptChange, watched []rowKey, do func() error) e
 		return err
 	}
 	change.Rows = differences(before, after)
-	if len(change.Rows) == 0 && !change.Kind.isState() {
-		return nil
+	if len(change.Rows) == 0 {
+		if isNews, err := v.isNewState(change.Kind); !isNews {
+			return err
+		}
 	}
 	change.By, change.Balai, change.Written, change.Handoff = f.by, f.cfg.Balai, f.now, f.outgoingTransfer()
 	return v.add(change)
+}
+
+// isNewState reports whether a change that replaced no row is worth keeping, as proof that there was nothing to replace.
+func (v versions) isNewState(kind ChangeKind) (bool, error) {
+	if !kind.isState() {
+		return false, nil
+	}
+	earlier, err := v.ofKind(kind)
+	return err == nil && len(earlier) == 0, err
 }
 
 func (v versions) read(watched []rowKey) (map[rowKey]json.RawMessage, error) {

@@ -8,6 +8,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/room"
@@ -286,4 +287,20 @@ func TestAnEndBeforeWhatIsRecordedIsDoubted(t *testing.T) {
 			t.Errorf("%s: %v", day, doubts)
 		}
 	}
+}
+
+func TestARestoreRepeatsNoReturnOfAConsent(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	c := opened(t, d).ID
+	consent := surely(d.AddConsent(ctx, worker, c, toBeServed))
+	surely(d.WithdrawConsent(ctx, worker, c, consent.ID))
+	lost := revocation.Retraction{
+		Format: revocation.RetractionFormat, ID: id[string]("e"), Reason: revocation.WrongPerson, By: worker.User, Balai: "SRK", At: d.now(),
+		Rows: []revocation.RowRef{{Table: table.Changes, Key: d.entryOf(c, caseload.ChangeWithdrawal).ID}},
+	}
+	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
+		_, err := d.TakeRetraction(tx, c, lost)
+		return err
+	}))
+	equal(t, d.isWithdrawn(consent), true)
 }

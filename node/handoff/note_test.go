@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/courier"
+	"serasi/node/handoff"
 	"serasi/node/nodetest/wait"
 	"serasi/node/room"
 )
@@ -183,6 +184,26 @@ func FuzzHandoffNote(f *testing.F) {
 		n.When = n.When.UTC()
 		if stored, err := json.Marshal(n); err != nil || len(stored) > courier.MaxBody {
 			t.Errorf("%d bytes, %v", len(stored), err)
+		}
+	})
+}
+
+func TestAJourneyIsNotTakenBackBesideAnEarlierRelease(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, h := offeredTransfer(t)
+		srk.takes(h)
+		mgl.sees(h, "accepted")
+		srk.wantError(srk.sendNote(h, arrivalNote), nil)
+		notArrived := referral.NewHandoffNote{Kind: referral.NoteNotArrived}
+		for _, follows := range []bool{false, true} {
+			srk.pauseWith(func(cfg *handoff.Config) {
+				cfg.FollowsTakingBack = func(casework.BalaiCode) (bool, bool) { return follows, true }
+			})
+			if err := srk.sendNote(h, notArrived); follows {
+				srk.wantError(err, nil)
+			} else {
+				srk.wantText(err, "MGL runs an earlier release")
+			}
 		}
 	})
 }

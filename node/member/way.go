@@ -127,7 +127,7 @@ func FollowsTakingBack(m *Member) func(casework.BalaiCode) (follows, known bool)
 		if c == nil || c.gossip.Load() == nil {
 			return false, false
 		}
-		return c.gossip.Load().FollowsTakingBack(string(code))
+		return federation.FollowsTakingBack(c.gossip.Load(), string(code))
 	}
 }
 

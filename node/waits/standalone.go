@@ -46,7 +46,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.Wishes: {read: rowsBy((*reader).ofWish)},
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
-	table.Changes:     {underCases: true, read: rowsBy((*reader).ofKeptChange)},
+	table.Changes:     {underCases: true, read: rowsBy(ofKeptChange)},
 
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},

@@ -43,6 +43,11 @@ type StillHere struct {
 // A second call changes nothing. The error is Invalid with the fields, NotFound, Forbidden, or Conflict beside an earlier release.
 func (s *Service) DisputeArrival(ctx context.Context, by casework.Actor, id care.ID, in StillHere) error {
 	return s.write(ctx, by, ofStillHere, func(r request) error {
+		var faults casework.Checker
+		faults.NeedID("case", string(in.Case))
+		if len(faults) > 0 {
+			return casework.Faulty(faults...)
+		}
 		house, err := r.house(id)
 		if err != nil {
 			return err

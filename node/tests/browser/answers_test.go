@@ -237,6 +237,9 @@ func (p *tab) takeIn(id casework.HandoffID) {
 			p.fill("form."+k, "seperti dalam surat")
 		}
 	}
+	if p.says("belum mencatat keberangkatan") {
+		p.pick("sure", "1")
+	}
 	p.submit()
 	p.proveAgain()
 	p.b.WaitStage(id, "received")

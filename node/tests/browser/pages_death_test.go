@@ -34,6 +34,8 @@ func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
 		p.fill("day."+part, yesterday.Format(layout))
 	}
 	p.submit()
+	p.pick("sure", "1") // the case was opened today
+	p.submit()
 	p.see("Meninggal dunia pada", "Tutup kasus")
 	p.shootBoth("sesudah-kematian")
 	p.visit("/")

@@ -81,7 +81,7 @@ var staySteps = []stayStep{
 		return v.care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
 	})},
 	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
-		if err := v.askIfSureOfEnd(v.Form()); err != nil {
+		if err := askIfSureOfEnd(v, v.Form()); err != nil {
 			return nil, err
 		}
 		return v.care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)

@@ -302,7 +302,7 @@ func (v *visit) takeBackRound() error {
 }
 
 // arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
-func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
+func arrivalActs(v *visit, r shift.Resident) []ui.Act {
 	yes := ui.PostTo(paths.House(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
 	acts := []ui.Act{yes.About(r.Person.Name).Filled()}
 	if r.ReadsFile && v.May(casework.PrepareOffer) {
@@ -311,7 +311,7 @@ func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 	return acts
 }
 
-func (v *visit) disputeArrival() error {
+func disputeArrival(v *visit) error {
 	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
 	return v.Pressed(err, v.backToRow(), v.T("handoff.note.done"))
 }

@@ -87,11 +87,11 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 		f.At(v.T("handoff.note.when."+string(n.Kind)), n.When)
 	}
 	f.Add(v.T("handoff.note.escort"), n.Escort)
-	f.Add(v.noteTextLabel(n.Kind), n.Text)
+	f.Add(noteTextLabel(v, n.Kind), n.Text)
 	return f
 }
 
-func (v *visit) noteTextLabel(kind referral.NoteKind) string {
+func noteTextLabel(v *visit, kind referral.NoteKind) string {
 	if kind.TakesBack() || kind == referral.NoteDeparted {
 		return v.T("handoff.note.remark")
 	}
@@ -113,7 +113,7 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 }
 
 // takeBackActs stand beside the departure and the arrival that the page shows.
-func (v *visit) takeBackActs(h handoffView) (acts []ui.Act) {
+func takeBackActs(v *visit, h handoffView) (acts []ui.Act) {
 	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived} {
 		if h.mayNote(kind) {
 			acts = append(acts, v.noteAct(h, kind))

@@ -182,7 +182,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	for _, s := range steps {
 		others = append(others, v.stepAct(h, s))
 	}
-	return next, append(others, v.takeBackActs(h)...)
+	return next, append(others, takeBackActs(v, h)...)
 }
 
 // standing says in one sentence how a handoff stands.
