@@ -88,7 +88,10 @@ func (f *caseTx) undoDeath() error {
 		}
 	}
 	known, err := versions{f}.restoreState(ChangeDeath, "")
-	if err := cmp.Or(err, f.dropTasksAboutDeath()); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := f.dropTasksAboutDeath(); err != nil {
 		return err
 	}
 	if err := f.strikeDeathFromRecords(); err != nil {

@@ -31,7 +31,10 @@ func (cs *Cases) answerHandover(tx casework.Tx, h room.Handover) error {
 	if err := f.askToPassOn(f.c, askToPassOnThere); err != nil {
 		return err
 	}
-	return errors.Join(versions{f}.drop(), f.endReview())
+	if err := (versions{f}).drop(); err != nil {
+		return err
+	}
+	return f.endReview()
 }
 
 // answerClosedCase has no bed to free: vacate has done that.

@@ -30,10 +30,7 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 	case err != nil:
 		return err
 	case !j.Cases[1].Among(all):
-		others, err := casework.CasesWithSecret(tx, j.Cases[1])
-		a, b := j.Cases[0], j.Cases[1]
-		err = errors.Join(err, f.dropAsksBetween(all, others), cs.dropInheritedIdentity(tx, a.ID, b), cs.dropInheritedIdentity(tx, b.ID, a))
-		return cmp.Or(err, giveBedsBack(cs, tx, slices.Concat(all, others)))
+		return answerParted(f, all, j)
 	case j.Apart || f.c.Died != "": // a third record may still join them
 		return nil
 	}
@@ -43,6 +40,25 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 		}
 	}
 	return errors.Join(err, cs.leaveOneBed(tx, all), f.askWhichGoesOn(all, j.Reopened))
+}
+
+// answerParted is for two records that are no longer one person. these are the cases on the side of f.
+func answerParted(f *caseTx, these []casework.Case, j room.Joined) error {
+	a, b := j.Cases[0], j.Cases[1]
+	those, err := casework.CasesWithSecret(f.tx, b)
+	if err != nil {
+		return err
+	}
+	if err := f.dropAsksBetween(these, those); err != nil {
+		return err
+	}
+	if err := f.dropInheritedIdentity(f.tx, a.ID, b); err != nil {
+		return err
+	}
+	if err := f.dropInheritedIdentity(f.tx, b.ID, a); err != nil {
+		return err
+	}
+	return giveBedsBack(f.Cases, f.tx, slices.Concat(these, those))
 }
 
 // leaveOneBed keeps the bed that was taken last.

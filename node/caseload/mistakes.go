@@ -85,7 +85,10 @@ func restoreOpenCase(f *caseTx, closure *KeptChange, why string) error {
 // closeAgain takes a reopening back, so that the record of termination need not be typed again.
 func closeAgain(f *caseTx, reopening KeptChange, why string) error {
 	v := versions{f}
-	if err := cmp.Or(f.editable(f.c), v.checkReversible(reopening), v.delete(reopening)); err != nil {
+	if err := cmp.Or(f.editable(f.c), v.checkReversible(reopening)); err != nil {
+		return err
+	}
+	if err := v.delete(reopening); err != nil {
 		return err
 	}
 	if f.c.Died != "" {

@@ -198,7 +198,13 @@ func (cs *Cases) settleWithInformation(tx casework.Tx, by casework.Actor, opened
 		}
 		r := newRecord(f, given.Record())
 		err = keepClosure(f, closureRows, func() error {
-			return errors.Join(put(tx, table.Discharges, f.c.ID, string(r.ID), r), f.end(casework.EndedHere), f.save(true))
+			if err := put(tx, table.Discharges, f.c.ID, string(r.ID), r); err != nil {
+				return err
+			}
+			if err := f.end(casework.EndedHere); err != nil {
+				return err
+			}
+			return f.save(true)
 		})
 		if err != nil {
 			return err

@@ -56,7 +56,13 @@ func (f *caseTx) takeOut(of revocation.Retraction) (*removal, error) {
 	if len(r.held) == 0 {
 		return r, nil
 	}
-	return r, cmp.Or(r.signsOfAnswers(sheets), r.keptVersions(), f.reindexNumbers(numbers))
+	if err := r.signsOfAnswers(sheets); err != nil {
+		return r, err
+	}
+	if err := r.keptVersions(); err != nil {
+		return r, err
+	}
+	return r, f.reindexNumbers(numbers)
 }
 
 // reusesIDs are the tables in which the node derives ids, so that a later, correct row can get the id of a retracted one.

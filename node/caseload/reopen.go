@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -27,7 +26,10 @@ func (cs *Cases) OtherOpenCases(ctx context.Context, by casework.Actor, id casew
 
 // reopen cancels the closure, and leaves stage and bed as they are.
 func (f *caseTx) reopen() error {
-	if err := cmp.Or(f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true }), versions{f}.drop(ChangeClosure)); err != nil {
+	if err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true }); err != nil {
+		return err
+	}
+	if err := (versions{f}).drop(ChangeClosure); err != nil {
 		return err
 	}
 	return f.openAgain(casework.Step{Cancelled: true})
@@ -35,7 +37,10 @@ func (f *caseTx) reopen() error {
 
 // readmit opens the case for a person who left and came back. The closing step keeps why they left.
 func (f *caseTx) readmit() error {
-	if err := cmp.Or(f.changeClosingStep(func(s *casework.Step) { s.Words = f.c.Reason }), versions{f}.drop(ChangeClosure)); err != nil {
+	if err := f.changeClosingStep(func(s *casework.Step) { s.Words = f.c.Reason }); err != nil {
+		return err
+	}
+	if err := (versions{f}).drop(ChangeClosure); err != nil {
 		return err
 	}
 	f.at = f.eventTime() // the report knows a return by its named day, also if that is today

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"time"
 
 	"serasi/node/casework"
@@ -48,7 +47,9 @@ func (u entryUser) declineRequest(id string) (found bool, _ error) {
 	if !found {
 		return false, err
 	}
-	_, _, err = u.entry(id)
+	if _, _, err := u.entry(id); err != nil {
+		return true, err
+	}
 	change.Asked = nil
-	return true, cmp.Or(err, versions{u.caseTx}.put(change))
+	return true, versions{u.caseTx}.put(change)
 }

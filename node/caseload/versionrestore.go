@@ -67,7 +67,10 @@ func (v versions) restoreStay(stay stayRecord) error {
 	} else if isHere && now.Data.Until == "" {
 		err = f.freeBeds(now.Data)
 	}
-	return cmp.Or(err, put(f.tx, table.Stays, f.c.ID, string(stay.ID), stay))
+	if err != nil {
+		return err
+	}
+	return put(f.tx, table.Stays, f.c.ID, string(stay.ID), stay)
 }
 
 func (v versions) restoreService(service serviceRecord) error {
@@ -164,7 +167,13 @@ func (r *removal) change(id string) error {
 		return err
 	}
 	reversal, err := v.reversalOf(change)
-	if err := cmp.Or(err, r.hold(table.Changes, id, reversal), v.delete(change)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := r.hold(table.Changes, id, reversal); err != nil {
+		return err
+	}
+	if err := v.delete(change); err != nil {
 		return err
 	}
 	for _, row := range slices.Backward(change.Rows) { // a new stay goes before the old one takes its bed again

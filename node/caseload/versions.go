@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -280,10 +279,15 @@ func (s changeSweeper) sweep(ctx context.Context) error {
 	due, err := stored.In(s.cfg.Store.View, func(tx casework.Tx) ([]KeptChange, error) {
 		return stored.Where(tx, table.Changes, func(c KeptChange) bool { return c.isOverdue(now) })
 	})
-	for some := range slices.Chunk(due, 200) {
-		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return destroyChanges(tx, some) }))
+	if err != nil {
+		return err
 	}
-	return err
+	for some := range slices.Chunk(due, 200) {
+		if err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return destroyChanges(tx, some) }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func destroyChanges(tx casework.Tx, changes []KeptChange) error {

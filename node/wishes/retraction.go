@@ -42,14 +42,17 @@ func (s *Service) answerRetracted(tx casework.Tx, fact room.Retracted) error {
 	if err != nil {
 		return err
 	}
+	wasInError := func(r row) bool { return r.Kind == room.Withdrawal && slices.Contains(fact.Consents, r.Consent) }
+	withdrawals := slices.DeleteFunc(slices.Clone(earlier), func(r row) bool { return !wasInError(r) })
+	if err := s.dropAll(tx, withdrawals); err != nil { // who has been told stays told
+		return err
+	}
 	kind, o := kindOfRetraction(fact.Retraction), occasion{c: fact.Case, entry: fact.Origin}
 	var same *row
 	for _, r := range earlier {
 		switch {
 		case r.Kind == room.Correction && fact.InForce():
 			err = cmp.Or(err, s.dropRetractedClaims(tx, r, fact.Retraction))
-		case r.Kind == room.Withdrawal && slices.Contains(fact.Consents, r.Consent): // who has been told stays told
-			err = cmp.Or(err, s.dropAll(tx, []row{r}))
 		case r.Retraction == nil || r.Retraction.ID != fact.ID:
 		case r.Kind == kind:
 			same = &r

@@ -238,9 +238,11 @@ func (svc *Service) withdrawQueued(tx casework.Tx, rec record.Record, row outbox
 			row.Prev = r.Proposal().Hash()
 		case r.Offer != nil && !svc.cfg.Replica.Restored.Load(): // else see DropTakenBack
 			if (referral.Handoff{Stage: ledger.Withdrawn.String(), Reason: in.Reason}).WasSentInError() {
-				err = record.UncountOffer(tx, rec, svc.cfg.Zone)
+				if err := record.UncountOffer(tx, rec, svc.cfg.Zone); err != nil {
+					return err
+				}
 			}
-			return errors.Join(err, svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent"))
+			return svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent")
 		}
 	}
 	if row.Step, err = stepOf(in, ledger.Withdraw, rec, record.Message{}); err != nil {
