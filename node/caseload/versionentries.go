@@ -256,6 +256,10 @@ var (
 
 // checkReversible returns a Conflict unless the rows of a change can be put back as they were.
 func (v versions) checkReversible(change KeptChange) error {
+	isInTransfer := v.f.c.State == casework.OnOffer || v.f.c.State == casework.Arriving
+	if change.Kind.endsConsents() && isInTransfer { // the other balai may have the no, and its copy would end the consents again
+		return v.f.c.Editable()
+	}
 	if change.Kind != changeReversal {
 		first, err := v.builtOn(change)
 		if err != nil || first != "" {

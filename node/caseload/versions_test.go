@@ -304,3 +304,13 @@ func TestARestoreRepeatsNoReturnOfAConsent(t *testing.T) {
 	}))
 	equal(t, d.isWithdrawn(consent), true)
 }
+
+func TestANoIsNotTakenBackDuringATransfer(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	c := opened(t, d, named("Lestari")).ID
+	consent := surely(d.AddConsent(ctx, worker, c, toBeServed))
+	offered(t, d, c, id[casework.HandoffID]("d"), "MGL")
+	surely(d.WithdrawConsent(ctx, worker, c, consent.ID))
+	_, err := d.Retract(ctx, worker, c, inError(d.entryOf(c, caseload.ChangeWithdrawal).ID))
+	kind(t, err, casework.Frozen)
+}
