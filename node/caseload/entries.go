@@ -277,7 +277,8 @@ type EntryQuery struct {
 
 func (q EntryQuery) fits(e FileEntry) bool {
 	isAbout := q.About == nil || slices.Contains(q.About, cmp.Or(e.Of, e.Kind))
-	return isAbout && (q.ID == "" || e.ID == q.ID) && !e.Written.Before(q.Since)
+	isNamed := q.ID == "" || e.ID == q.ID
+	return isAbout && isNamed && !e.Written.Before(q.Since)
 }
 
 // Entries returns the entries of a case that by may mark as entered in error, newest first.

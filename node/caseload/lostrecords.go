@@ -27,7 +27,9 @@ func (l lossFinder) run(ctx context.Context) error {
 	}
 	return l.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rows, err := stored.Where(tx, table.Retractions, func(row RetractionRow) bool {
-			return row.InForce() && row.Balai == l.cfg.Balai && row.Change == "" && !row.KeptVersions && !row.Until.IsZero()
+			isOfEarlierRelease := row.Change == "" && !row.KeptVersions
+			removedRowsHere := row.Balai == l.cfg.Balai && !row.Until.IsZero()
+			return row.InForce() && isOfEarlierRelease && removedRowsHere
 		})
 		if err != nil {
 			return err
@@ -79,8 +81,12 @@ func heldChanged[T care.Checked](tx casework.Tx, row RetractionRow) (bool, error
 func endedTrueConsent(tx casework.Tx, row RetractionRow) (bool, error) {
 	consents, err := stored.Rows[casework.Consent](tx, table.Consents, row.Case)
 	refusal, _ := casework.First(consents, func(c casework.Consent) bool { return c.Refused && string(c.ID) == row.Rows[0].Key })
+	if refusal.ID == "" {
+		return false, err
+	}
 	for _, ended := range consents {
-		if refusal.ID == "" || ended.Refused || ended.InError || !ended.Withdrawn.Equal(refusal.Withdrawn) {
+		isTrueConsent := !ended.Refused && !ended.InError
+		if !isTrueConsent || !ended.Withdrawn.Equal(refusal.Withdrawn) {
 			continue
 		}
 		replaces := func(c casework.Consent) bool { return c.Withdrawn.IsZero() && ended.Concerns(c) }

@@ -24,7 +24,9 @@ func changeEntries(f *caseTx, _ table.Name) (list []FileEntry, _ error) {
 	}
 	records := map[table.Name][]FileEntry{}
 	for _, change := range changes {
-		if change.Kind.isState() || change.Kind == ChangeRefusal || change.Kind == ChangeReopening && f.c.State != casework.Open {
+		isListedElsewhere := change.Kind.isState() || change.Kind == ChangeRefusal
+		isOutdated := change.Kind == ChangeReopening && f.c.State != casework.Open
+		if isListedElsewhere || isOutdated {
 			continue
 		}
 		e := entryOfChange(change)
@@ -44,7 +46,8 @@ func entryOfChange(c KeptChange) FileEntry {
 	e := rowStamp{Written: c.Written, By: c.By, Balai: c.Balai, Handoff: c.Handoff}.entry(revocation.RefOf(table.Changes, c.ID))
 	e.Change, e.Of, e.kept = c.Kind, table.Discharges, c
 	for _, row := range c.Rows {
-		if row.isNew() && (row.Table == table.Notes || row.Table == table.Stays || c.Kind == ChangeTaskDone) {
+		isEntry := row.Table == table.Notes || row.Table == table.Stays || c.Kind == ChangeTaskDone
+		if row.isNew() && isEntry {
 			e.rows = append(e.rows, revocation.RefOf(row.Table, row.ID))
 		}
 	}
@@ -147,7 +150,8 @@ func (e *FileEntry) addChanges(changes []KeptChange) {
 	e.Changed = e.Changed || len(changes) > 0
 	e.hasOthers = e.hasOthers || e.EarlierUnknown
 	for _, change := range changes {
-		e.hasOthers = e.hasOthers || change.By != "" && change.By != e.By || change.rewroteColleague(e.ID)
+		isOfColleague := change.By != "" && change.By != e.By
+		e.hasOthers = e.hasOthers || isOfColleague || change.rewroteColleague(e.ID)
 	}
 }
 

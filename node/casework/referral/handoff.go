@@ -250,7 +250,8 @@ type Stored struct {
 // ArrivedWithoutDeparture reports whether the destination says that the person has come, while the transfer is open
 // and nobody has recorded that they left.
 func (s Stored) ArrivedWithoutDeparture() bool {
-	return s.Kind == Transfer && s.Ended.IsZero() && !s.Arrived.IsZero() && s.Departed.IsZero()
+	isOpenTransfer := s.Kind == Transfer && s.Ended.IsZero()
+	return isOpenTransfer && !s.Arrived.IsZero() && s.Departed.IsZero()
 }
 
 // AddendaWanted is Stored.Follow until the other end's last entries are here.

@@ -152,7 +152,8 @@ func (s Standing) consentTo(to Recipient, now time.Time) Obstacle {
 		return c.Scope == casework.ForSharing && to.IsNamedIn(c) || c.RefusesAll()
 	}
 	ended := slices.DeleteFunc(slices.Concat(s.consents, s.elsewhere), func(c casework.Consent) bool {
-		return !about(c) || c.Withdrawn.IsZero() || c.Refused && c.InError // a consent in error still stops what rested on it
+		isVoidRefusal := c.Refused && c.InError // a consent in error still stops what rested on it
+		return !about(c) || c.Withdrawn.IsZero() || isVoidRefusal
 	})
 	// A consent may name the recipient by its code and a withdrawal by its name, which Consents cannot see.
 	standing := slices.DeleteFunc(s.Consents(), func(c casework.Consent) bool {
