@@ -43,7 +43,7 @@ type Way struct {
 	PartTime     bool // it is switched off regularly
 	KeepsHolders bool // in a merger it takes over joined records, and the list of who got a person's data
 
-	FollowsTakingBack bool // it follows a departure or an arrival that is taken back
+	FollowsTakingBack bool // it follows a departure or an arrival that is taken back, and takes late entries with their protection
 }
 
 func (w Way) encode() []byte {

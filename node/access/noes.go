@@ -69,7 +69,7 @@ func (p *Privacy) repeatInCase(tx casework.Tx, n revocation.Effect, cases CaseNo
 		if len(c.Groups()) >= groups {
 			return nil
 		}
-		return cases.Hide(tx, c.ID)
+		return hideAgain(tx, c.ID, groups, cases)
 	case table.Consents:
 		return cases.RepeatWithdrawal(tx, c.ID, casework.ConsentID(n.ID))
 	case table.Limits:
@@ -86,6 +86,20 @@ func (p *Privacy) repeatInCase(tx casework.Tx, n revocation.Effect, cases CaseNo
 		return nil
 	}
 	return errors.Join(err, p.trail.Record(tx, line))
+}
+
+// hideAgain puts a case into all groups, because a revocation says only in how many it was. During a transfer the
+// other balai can tell which, so that number is kept.
+func hideAgain(tx casework.Tx, id casework.CaseID, groups int, cases CaseNoes) error {
+	if err := cases.Hide(tx, id); err != nil {
+		return err
+	}
+	c, err := casework.CaseOf(tx, id)
+	if err != nil || c.State != casework.OnOffer && c.State != casework.Arriving {
+		return err
+	}
+	c.LostGroups = groups
+	return tx.Put(table.Cases, string(id), string(id), c)
 }
 
 func (p *Privacy) repeatEnd(tx casework.Tx, n revocation.Effect) (err error) {

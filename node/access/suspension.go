@@ -85,7 +85,19 @@ func (t Trail) Suspend(tx casework.Tx, cause string, known time.Time) (codes []s
 			}
 		}
 	}
+	if err := putRow(tx, table.Settings, cameBackRow, s.Since); err != nil {
+		return nil, err
+	}
 	return t.beginReview(tx, s, "suspend access")
+}
+
+// cameBackRow is the row of Settings with the time of the last suspension. It outlives the review.
+const cameBackRow = "came back"
+
+// CameBackAt returns when this node last came back from a backup or a copy; zero if it never did.
+func CameBackAt(tx casework.Tx) (at time.Time, err error) {
+	_, err = tx.Get(table.Settings, casework.NodeOwner, cameBackRow, &at)
+	return at, err
 }
 
 // LastAt returns when the last line was written; zero if there is none that can be read.

@@ -18,7 +18,7 @@ func (a handoffCalls) groupRoutes() {
 		"Answer for several people, all or none; 202, a repeat changes nothing", step(referral.PhaseAnswer))
 	r.post("/groups/{id}/plan", "planGroup", casework.PrepareOffer, accepted).does(
 		"Announce the journey of several people with when, form.handedBy and text; 202", step(referral.PhasePlan))
-	r.post("/groups/{id}/departure", "departGroup", casework.Offer, accepted).does(
+	r.post("/groups/{id}/departure", "departGroup", casework.PrepareOffer, accepted).does(
 		"Record that several people have set out, all or none; 202", step(referral.PhaseDeparture))
 	r.post("/groups/{id}/arrival", "receiveGroup", casework.Arrive, accepted).does(
 		"Record the handover of several people, all or none; 202, custody moves for each by itself", step(referral.PhaseArrival))

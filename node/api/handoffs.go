@@ -43,7 +43,8 @@ func (a handoffCalls) handoffRoutes() {
 	r.get("/handoffs", "listHandoffs", casework.PrepareAnswer).does("Handoffs, newest first", withParams(a.listHandoffs))
 	r.get("/handoffs/{id}", "getHandoff", casework.ReadCase, or(casework.FollowUp, casework.PrepareAnswer)).does(
 		"One handoff: stage, ticks, what was said, and the acts you may take now", passID(handoffs.Get))
-	r.post("/handoffs/{id}/{act}", "actOnHandoff", casework.Offer, or(casework.Answer, casework.Arrive), accepted, handoffURL).does(
+	r.post("/handoffs/{id}/{act}", "actOnHandoff", casework.Offer, or(casework.Answer, casework.Arrive, casework.PrepareOffer), accepted,
+		handoffURL).does(
 		"Take a step; 202, it takes effect when the ledger has it",
 		withParams(func(c call, in actIn) (referral.Handoff, error) {
 			h, err := handoffs.Act(c, c.by, c.handoffID(), in.Act, orZero(in.Body))
@@ -82,7 +83,7 @@ func (a handoffCalls) handoffRoutes() {
 	r.post("/outbox/try", "tryOutbox", casework.ReadStatus).does(
 		"Try now what waits for its next try: commands to the ledger, and packets on their way here",
 		noInput(func(c call) (noContent, error) { return done(handoffs.TryNow(c, c.by)) }))
-	r.post("/outbox/{command}/decide", "decide", casework.Offer, or(casework.Answer, casework.Arrive)).does(
+	r.post("/outbox/{command}/decide", "decide", casework.Offer, or(casework.Answer, casework.Arrive, casework.PrepareOffer)).does(
 		"Send or drop a command that waited in the backup this node came from",
 		withBody(func(c call, b decideInBody) (noContent, error) {
 			return done(handoffs.Decide(c, c.by, c.id(), b.Send))

@@ -19,8 +19,12 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	if err != nil {
 		return err
 	}
-	m := &merger{caseTx: f, from: from, blobs: blobs}
+	m, err := newMerger(f, from, blobs)
+	if err != nil {
+		return err
+	}
 	for _, part := range []func() error{
+		func() error { return m.recallSecrecy(a.ToldGroups) },
 		func() error { return m.secrecy(a.NewGroups) },
 		func() error { return m.person(casework.Person{Claims: a.Claims}, false) },
 		func() error { return m.lateNotes(a.ownNotes()) },
@@ -69,7 +73,10 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if l.Stage != linkNone && l.Stage != linkArriving {
 		return f.c, nil // it was here and has moved on
 	}
-	m := &merger{caseTx: f, from: a.From, blobs: a.Blobs}
+	m, err := newMerger(f, a.From, a.Blobs)
+	if err != nil {
+		return f.c, err
+	}
 	if err := m.bundle(b, fresh); err != nil {
 		return f.c, err
 	}

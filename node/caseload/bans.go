@@ -64,6 +64,19 @@ func (p personFile) bannedNames() (list []ContactBan, _ error) {
 	return list, cmp.Or(err1, err2)
 }
 
+// BarredNames returns who must not contact the person of c, each with their relation.
+func BarredNames(tx casework.Tx, c casework.Case) (names []string, _ error) {
+	p, err := personFileOf(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	bans, err := p.bannedNames()
+	for _, b := range bans {
+		names = append(names, Contact{Name: b.Name, Relation: b.Relation}.String())
+	}
+	return names, err
+}
+
 // withInheritedBans bars those whom another case of the person bars, and adds them if they are not listed.
 func (p personFile) withInheritedBans(people []Around) ([]Around, error) {
 	bans, err := p.inheritedBans()

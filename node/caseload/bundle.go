@@ -94,6 +94,8 @@ type Addenda struct {
 	// Package handoff sets these from what the other balai says, and only if they are news here.
 	NewGroups []casework.Secrecy `json:"-"`
 	NewDeath  *casework.Day      `json:"-"` // an empty day takes a death back
+
+	ToldGroups []casework.Secrecy `json:"-"` // those that the other end of an open transfer has from this balai
 }
 
 // Empty reports whether there is nothing to send.

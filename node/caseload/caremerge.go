@@ -1,23 +1,35 @@
 package caseload
 
 import (
+	"slices"
+
+	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/danger"
+	"serasi/node/casework/table"
 )
 
 // care adds the records that came with a case. A stay elsewhere takes no bed here.
 func (m *merger) care(c care.Care) error {
 	for kind, list := range c.AtAnotherBalai().All() {
 		for _, r := range list {
-			r.Case, r.Balai = m.c.ID, m.origin(r.Balai)
+			r.Case, r.Balai = m.c.ID, m.originOfRecord(kind, r.Balai)
 			have, found, err := kind.Stored(m.tx, m.c.ID, r.ID)
 			if err != nil {
 				return err
 			}
 			if found {
 				var changed bool
-				if r, changed = m.joinCopies(kind, have, r); !changed {
+				if r, changed = m.joinKeepingBan(kind, have, r); !changed {
 					continue
 				}
+			}
+			r, counts, err := m.withoutOwnSigns(r)
+			if err != nil {
+				return err
+			}
+			if !counts {
+				continue
 			}
 			if s, ok := r.Data.(care.Someone); ok {
 				if err := indexNumbers(m.tx, m.c.ID, s); err != nil {
@@ -31,6 +43,54 @@ func (m *merger) care(c care.Care) error {
 		}
 	}
 	return nil
+}
+
+// originOfRecord never takes a stay for ours. It comes without its bed, which staff must give again.
+func (m *merger) originOfRecord(kind care.Kind, said casework.BalaiCode) casework.BalaiCode {
+	if kind.Table == table.Stays && said == m.cfg.Balai {
+		return m.from
+	}
+	return m.origin(said)
+}
+
+// joinKeepingBan is joinCopies, after which somebody whom either balai has barred is barred. Only a later version lifts that.
+func (m *merger) joinKeepingBan(kind care.Kind, have, came care.Record[care.Checked]) (_ care.Record[care.Checked], changed bool) {
+	joined, changed := m.joinCopies(kind, have, came)
+	theirs, _ := came.Data.(care.Someone)
+	kept, _ := joined.Data.(care.Someone)
+	if !theirs.Barred || kept.Barred || came.Version < joined.Version {
+		return joined, changed
+	}
+	kept.Barred = true
+	joined.Data, joined.Version, joined.Handoff = kept, came.Version, came.Handoff
+	return joined, true
+}
+
+// withoutOwnSigns keeps the balai before from lowering a mark that was raised here since the case came. counts is
+// false for a lowering of which nothing is left.
+func (m *merger) withoutOwnSigns(r care.Record[care.Checked]) (_ care.Record[care.Checked], counts bool, _ error) {
+	entry, _ := r.Data.(danger.Entry)
+	isFromBefore := m.from == m.was.From && m.from != m.was.To && m.was.State != casework.HandedOver
+	if entry.Lowered == nil || !isFromBefore || r.Balai == m.cfg.Balai {
+		return r, true, nil
+	}
+	came, err := lastArrival(m.tx, m.c, m.cfg.Balai)
+	if err != nil {
+		return r, false, err
+	}
+	var file DangerFile
+	if err := file.read(m.tx, episodeSigns{of: m.c}); err != nil {
+		return r, false, err
+	}
+	lowering := *entry.Lowered
+	lowering.Signs = slices.DeleteFunc(slices.Clone(lowering.Signs), func(id string) bool {
+		return slices.ContainsFunc(file.episodes[0].signs, func(s danger.Sign) bool {
+			return s.ID == id && s.Balai == m.cfg.Balai && !s.Since.Before(came)
+		})
+	})
+	entry.Lowered = &lowering
+	r.Data = entry
+	return r, len(lowering.Signs) > 0, nil
 }
 
 // mayChange reports whether the sender may replace a record that is here. It may if it wrote both.

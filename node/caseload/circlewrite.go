@@ -28,7 +28,7 @@ func (cs *Cases) AddSomeone(ctx context.Context, by casework.Actor, id casework.
 		faults.Addf("name", "is missing")
 	}
 	in.Removed = false
-	return cs.changeCircle(ctx, by, ofCircle, id, func(f *caseTx, circle Circle) (care.ID, error) {
+	return cs.changeCircle(ctx, by, changeOfDetails(in), id, func(f *caseTx, circle Circle) (care.ID, error) {
 		listed := slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })
 		if slices.ContainsFunc(listed, func(a Around) bool { return room.SameName(a.Name, in.Name) }) {
 			faults.Addf("name", "is on the list already; change that line, or add what tells the two apart")
@@ -48,7 +48,7 @@ func (cs *Cases) AddSomeone(ctx context.Context, by casework.Actor, id casework.
 func (cs *Cases) ChangeSomeone(
 	ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, in care.SomeoneDetails,
 ) (Around, error) {
-	return cs.changeAround(ctx, by, ofCircle, id, row, func(f *caseTx, a Around) error {
+	return cs.changeAround(ctx, by, changeOfDetails(in), id, row, func(f *caseTx, a Around) error {
 		if a.Version != version {
 			return casework.Stale(a.SomeoneDetails, in)
 		}
@@ -126,7 +126,7 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by casework.Actor, id casewor
 	faults.OneOf("answer", in.Answer, NewsAnswers...)
 	faults.OneOf("givenBy", in.GivenBy, NewsGivers...)
 	faults.OneOf("how", in.How, AllWays...)
-	return cs.changeAround(ctx, by, ofConsents, id, row, func(f *caseTx, a Around) (err error) {
+	return cs.changeAround(ctx, by, circleChange{what: ofConsents}, id, row, func(f *caseTx, a Around) (err error) {
 		s := &a.row.Data
 		switch s.Answered, s.Refusal = f.now, nil; {
 		case faults != nil:
@@ -188,13 +188,31 @@ func (f *caseTx) withdrawAll(consents []casework.Consent) error {
 	return nil
 }
 
+// A circleChange says what a change of the people around the person is about.
+type circleChange struct {
+	what string // for the audit trail
+	bars bool
+}
+
+func changeOfDetails(in care.SomeoneDetails) circleChange {
+	return circleChange{what: ofCircle, bars: in.Barred && !in.Removed}
+}
+
+// check lets a balai bar somebody as soon as the person is there. All else waits for the handover.
+func (k circleChange) check(c casework.Case) error {
+	if k.bars && c.AwaitsHandover() {
+		return nil
+	}
+	return checkResponsible(c)
+}
+
 // changeCircle runs a change, and returns how the one whom it names stands afterwards.
 func (cs *Cases) changeCircle(
-	ctx context.Context, by casework.Actor, what string, id casework.CaseID, change func(*caseTx, Circle) (care.ID, error),
+	ctx context.Context, by casework.Actor, kind circleChange, id casework.CaseID, change func(*caseTx, Circle) (care.ID, error),
 ) (out Around, err error) {
-	err = cs.write(ctx, by, casework.WriteCase, what, id, func(f *caseTx) error {
+	err = cs.write(ctx, by, casework.WriteCase, kind.what, id, func(f *caseTx) error {
 		circle, err := cs.circleFor(f.tx, by, f.c, casework.Indonesian)
-		if err := cmp.Or(err, checkResponsible(f.c)); err != nil {
+		if err := cmp.Or(err, kind.check(f.c)); err != nil {
 			return err
 		}
 		row, err := change(f, circle)
@@ -209,9 +227,9 @@ func (cs *Cases) changeCircle(
 }
 
 func (cs *Cases) changeAround(
-	ctx context.Context, by casework.Actor, what string, id casework.CaseID, row care.ID, change func(*caseTx, Around) error,
+	ctx context.Context, by casework.Actor, kind circleChange, id casework.CaseID, row care.ID, change func(*caseTx, Around) error,
 ) (Around, error) {
-	return cs.changeCircle(ctx, by, what, id, func(f *caseTx, circle Circle) (care.ID, error) {
+	return cs.changeCircle(ctx, by, kind, id, func(f *caseTx, circle Circle) (care.ID, error) {
 		a, err := circle.find(row)
 		if err != nil {
 			return "", err

@@ -40,6 +40,8 @@ type DangerView struct {
 	FollowUps []RiskFollowedUp `json:"followUps,omitempty" doc:"What was done after the case was closed, newest first"`
 }
 
+var errLoweredThere = casework.Conflict.Because("the person has left for another balai, and only that one can lower the mark now; phone it")
+
 var errNoMark = casework.NotFound.Because("this person has no mark of danger that you may know of")
 
 // Danger returns the mark of the person of a case, to whoever reads the case, helps with it, or is on
@@ -140,7 +142,11 @@ func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m 
 	if !m.Stands() || hasEnded(file.Case) {
 		return m, nil
 	}
-	m.MayLower = cs.checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), casework.Assign, &file.Case) == nil
+	hasLeft, err := hasSetOut(tx, file.Case)
+	if err != nil {
+		return m, err
+	}
+	m.MayLower = !hasLeft && cs.checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), casework.Assign, &file.Case) == nil
 	m.Told, err = cs.toldOf(tx, file, m)
 	m.Unread = file.KnownTo(by.User, m.Signs).IsZero() && slices.ContainsFunc(m.Told, func(t danger.Told) bool { return t.User == by.User })
 	return m, err
@@ -262,6 +268,9 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 	err = cs.cfg.WriteCase(ctx, by, casework.Assign, ofDangerLowered, id, func(r *casework.Reader, c casework.Case) error {
 		if err := cmp.Or(cs.checkInCare(c), casework.Faulty(l.Check()...)); err != nil {
 			return err
+		}
+		if hasLeft, err := hasSetOut(r, c); err != nil || hasLeft {
+			return cmp.Or(err, errLoweredThere)
 		}
 		file, err := DangersOf(r, c, cs.cfg.Balai)
 		if err != nil {

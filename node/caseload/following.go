@@ -56,6 +56,14 @@ func (b *Bundle) addInherited(p personFile) error {
 	return b.addBans(p)
 }
 
+// WithProtectionEntry returns a with one more entry.
+func (a Addenda) WithProtectionEntry(r care.Record[care.ProtectionEntry]) (Addenda, error) {
+	with := Bundle{Care: a.Care}
+	err := addRecord(&with, table.Protections, r)
+	a.Care = with.Care
+	return a, err
+}
+
 // Vital returns the part of a that follows a person on the road, whatever they have withdrawn or restricted.
 func (a Addenda) Vital() Addenda {
 	isOfOtherTable := func(r revocation.Retraction) bool { return len(r.Rows) == 0 || !care.KindOf(r.Rows[0].Table).Vital }
@@ -71,6 +79,15 @@ func (m *merger) secrecy(groups []casework.Secrecy) error {
 	slices.Sort(all)
 	m.c.Secrecy, m.added = all, true
 	m.c = m.c.WithSecrecy(m.c)
+	return m.record(m.tx, casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy, m.c)
+}
+
+// recallSecrecy gives a restored case the groups that it had, if the other balai was told of all of them.
+func (m *merger) recallSecrecy(told []casework.Secrecy) error {
+	if lost := m.c.GroupsBeforeRestore(); lost == 0 || len(told) < lost {
+		return nil
+	}
+	m.c.Secrecy, m.c.LostGroups, m.added = slices.Sorted(slices.Values(told)), 0, true
 	return m.record(m.tx, casework.Actor{Via: "node"}, casework.GrantSecrecy, ofSecrecy, m.c)
 }
 
@@ -108,6 +125,15 @@ func secrecyFollows(tx casework.Tx, c casework.Case, p casework.Patch) (bool, er
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
 	return SecrecyFollowsAt(h.Stage), err
+}
+
+// hasSetOut reports whether the person of a case on offer has departed, or is known to have arrived.
+func hasSetOut(tx casework.Tx, c casework.Case) (bool, error) {
+	if c.State != casework.OnOffer {
+		return false, nil
+	}
+	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	return !h.Departed.IsZero() || !h.Arrived.IsZero(), err
 }
 
 // SecrecyFollowsAt reports whether a secrecy group can be added to a case whose transfer is at this stage.

@@ -65,6 +65,8 @@ type PersonRecords struct {
 	Rows      casework.Tx     // also gives their tables about the person
 	Allergies PersonAllergies
 
+	DeathNoted time.Time // when one of Cases first recorded a death; zero if none did
+
 	// Checked has every allergy that was ever recorded, also in confidential cases. It must never be shown.
 	Checked  []medchart.Allergy
 	HiddenIn map[care.ID]casework.CaseID // the confidential case of some of them
@@ -81,6 +83,9 @@ func PersonRecordsOf(tx casework.Tx, c casework.Case) (PersonRecords, error) {
 		return PersonRecords{}, err
 	}
 	out := PersonRecords{Cases: p.Known(), Rows: p.Rows, Allergies: known, Checked: known.periods, HiddenIn: map[care.ID]casework.CaseID{}}
+	if out.DeathNoted, err = p.deathNoted(); err != nil {
+		return PersonRecords{}, err
+	}
 	for _, other := range p.Hidden() {
 		hidden, err := p.only(other.Case).allergies()
 		if err != nil {

@@ -119,7 +119,7 @@ func TestAChangeOfTheListGivesNoDoseTwice(t *testing.T) {
 	nurse, ms := w.staff[access.Nurse], w.Medicines()
 	line, needed := w.prescribe("Amlodipin", "08:00", "19:00"), w.prescribe("Parasetamol")
 	surely(ms.WriteDose(ctx, nurse, w.c.ID, medicines.NewDose{Medicine: line, Time: "08:00", Outcome: care.DoseTaken}))
-	for _, minute := range []int{1, 20, 50} {
+	for _, minute := range []int{1, 2, 50} {
 		w.clock(0, 8, minute)
 		surely(ms.WriteDose(ctx, nurse, w.c.ID, medicines.NewDose{Medicine: needed, Outcome: care.DoseTaken}))
 	}

@@ -3,7 +3,9 @@ package caseload
 import (
 	"errors"
 	"fmt"
+	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
@@ -16,12 +18,22 @@ type merger struct {
 	from  casework.BalaiCode
 	blobs map[casework.DocumentID]string
 	added bool
+
+	lostOwnRows bool // this node was restored lately
 }
 
-// origin is the balai a row was written at. A row that claims to be ours and
+// ownRowsReturnFor is how long after a restore other balai are believed that a row was written here.
+const ownRowsReturnFor = 90 * 24 * time.Hour
+
+func newMerger(f *caseTx, from casework.BalaiCode, blobs map[casework.DocumentID]string) (*merger, error) {
+	restored, err := access.CameBackAt(f.tx)
+	return &merger{caseTx: f, from: from, blobs: blobs, lostOwnRows: restored.Add(ownRowsReturnFor).After(f.now)}, err
+}
+
+// origin is the balai a row was written at. Unless a restore has lost it, a row that claims to be ours and
 // is not here was written by whoever sent it, as far as we know.
 func (m *merger) origin(said casework.BalaiCode) casework.BalaiCode {
-	if said == m.cfg.Balai {
+	if said == m.cfg.Balai && !m.lostOwnRows {
 		return m.from
 	}
 	return said

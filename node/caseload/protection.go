@@ -6,9 +6,11 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/leadtasks"
 )
@@ -209,6 +211,20 @@ func (p personFile) died() (casework.Day, error) {
 		}
 	}
 	return "", nil
+}
+
+// deathNoted is zero unless one of the known cases has recorded a death.
+func (p personFile) deathNoted() (time.Time, error) {
+	for _, c := range p.Known() {
+		if c.Died == "" {
+			continue
+		}
+		row, err := stored.Row[deathRow](p.Rows, table.Deaths, c.ID, c.ID)
+		if err != nil || !row.Noted.IsZero() {
+			return row.Noted, err
+		}
+	}
+	return time.Time{}, nil
 }
 
 // askToPassOn gives a task to the lead of each confidential case whose protections c must not show.

@@ -2,6 +2,7 @@ package caseload
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,30 +15,53 @@ import (
 
 // The texts of this file go into letters and into the case file, so they are Indonesian.
 
-// HealthText describes health, allergies and medicines for a referral letter.
+// HealthText describes health, allergies and medicines for a referral letter. What a cut must not lose comes first.
 func (s Summary) HealthText() string {
-	var sentences []string // what a cut must not lose comes first
+	chart := s.ChartText()
+	return strings.Join(slices.DeleteFunc([]string{chart.Allergies, chart.Medicines, s.namedText(), s.Health}, isEmpty), " ")
+}
+
+func isEmpty(text string) bool { return text == "" }
+
+// A ChartText has the sentences in which a letter copies the medicine chart. Each may be empty.
+type ChartText struct{ Allergies, Medicines string }
+
+// ChartText returns what a letter would say now.
+func (s Summary) ChartText() (t ChartText) {
 	if s.Allergies != nil {
 		for _, a := range care.AllergiesWithout([]care.Record[care.Allergies]{*s.Allergies}, s.reveals) {
-			if a.Data.To == "" {
-				sentences = append(sentences, "PM tidak memiliki alergi yang diketahui.")
-			} else {
-				sentences = append(sentences, "PM alergi terhadap "+a.Data.To+".")
+			t.Allergies = "PM tidak memiliki alergi yang diketahui."
+			if a.Data.To != "" {
+				t.Allergies = "PM alergi terhadap " + a.Data.To + "."
 			}
 		}
 	}
 	if len(s.Medicines) > 0 {
-		sentences = append(sentences, "PM sedang menggunakan "+strings.Join(s.prescriptions(), "; ")+".")
+		t.Medicines = "PM sedang menggunakan " + strings.Join(s.prescriptions(), "; ") + "."
 	}
-	if len(s.Named) > 0 {
-		sentences = append(sentences, "Asesmen menyebut obat yang belum dikonfirmasi, yaitu "+strings.Join(s.named(""), "; ")+".")
-	}
-	return strings.TrimSpace(strings.Join(append(sentences, s.Health), " "))
+	return t
 }
 
-// MedicinesText lists the medicines for a handover record.
-func (s Summary) MedicinesText() string {
-	return strings.Join(slices.Concat(s.prescriptions(), s.named(" (belum dikonfirmasi)")), "; ")
+func (s Summary) namedText() string {
+	if len(s.Named) == 0 {
+		return ""
+	}
+	return "Asesmen menyebut obat yang belum dikonfirmasi, yaitu " + strings.Join(s.named(""), "; ") + "."
+}
+
+var (
+	medicinesSentence = regexp.MustCompile(`PM sedang menggunakan [^\n]*?, mulai [^,;.]*\d{4}\.`)
+	// allergySentence also finds a denial in a writer's own words. An allergy in such words stays, because the chart may lack it.
+	allergySentence = regexp.MustCompile(`PM alergi terhadap [^\n]*?\.(\s|$)|` +
+		`(?i)[^.\n]*\b((tidak|tak|tanpa|belum)\b[^.,;\n]*\bal+ergi|al+ergi[^.,;\n]*\b(tidak ada|disangkal))[^.\n]*\.?`)
+)
+
+// SplitHealthText divides the health text of a letter into its copy of the chart, which goes out of date, and the rest.
+func SplitHealthText(text string) (copied ChartText, rest string) {
+	copied.Medicines = medicinesSentence.FindString(text)
+	text = medicinesSentence.ReplaceAllString(text, "")
+	copied.Allergies = strings.TrimSpace(strings.Join(allergySentence.FindAllString(text, -1), ""))
+	return copied, strings.TrimSpace(allergySentence.ReplaceAllString(text, ""))
 }
 
 // prescriptions give name, dose and times, with the days as a letter writes them.

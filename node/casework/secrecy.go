@@ -21,6 +21,14 @@ func (c Case) Groups() []Secrecy {
 	return c.Secrecy
 }
 
+// GroupsBeforeRestore is in how many groups c was, if it is in all of them only because a restore has lost which. Otherwise it is 0.
+func (c Case) GroupsBeforeRestore() int {
+	if len(c.Secrecy) < len(Secrecies) {
+		return 0
+	}
+	return c.LostGroups
+}
+
 // NeedsGrant reports whether c has any such group.
 func (c Case) NeedsGrant() bool { return c.Hidden || len(c.Secrecy) > 0 }
 

@@ -29,8 +29,8 @@ const (
 	ReadCase      Action = "read case"      //
 	WriteCase     Action = "write case"     // also addenda, notes, documents, consents
 	Assign        Action = "assign"         //
-	PrepareOffer  Action = "prepare offer"  // draft an offer for the head
-	Offer         Action = "offer"          // offer, withdraw, ask to cancel, answer, depart
+	PrepareOffer  Action = "prepare offer"  // draft an offer for the head; plan and record the departure
+	Offer         Action = "offer"          // offer, withdraw, ask to cancel, answer
 	PrepareAnswer Action = "prepare answer" //
 	Answer        Action = "answer"         // accept, decline, ask, wait, redirect, confirm a cancel, report
 	Arrive        Action = "arrive"         // record arrival, sign the handover: receive

@@ -957,6 +957,7 @@ type Case struct {
 	Revision     uint64    `json:"revision"`
 	Changed      time.Time `json:"changed"`
 	FormerNumber string    `json:"formerNumber,omitempty"` // Its number in the register that it was imported from
+	LostGroups   int       `json:"lostGroups,omitempty"`
 }
 
 // CaseAttribute is the schema CaseAttribute of the OpenAPI document.
@@ -2267,7 +2268,7 @@ type DoseSlot struct {
 	Rare           bool          `json:"rare,omitempty"` // It is due less often than daily, and stays open until it is taken or cancelled
 	VariableAmount bool          `json:"variableAmount,omitempty"`
 	Open           bool          `json:"open,omitempty"`        // It waits for an answer
-	Offered        bool          `json:"offered,omitempty"`     // Nothing in the chart speaks against giving it now. Go by this, not by the state
+	Offered        bool          `json:"offered,omitempty"`     // Nothing in the chart speaks against giving it now. Go by this, not by the state: a late dose can be offered too
 	Holds          []string      `json:"holds,omitempty"`       // Why it is not offered: allergy, stop, unreconciled, duplicate, return, away, ended, gap, maximum, early, late, answered, unscheduled
 	NotBefore      time.Time     `json:"notBefore,omitzero"`    // When gap and maximum allow it
 	Flags          []string      `json:"flags,omitempty"`       // Why a dose that was taken would not have been offered
@@ -3838,6 +3839,7 @@ type Label struct {
 // LastDose is the schema LastDose of the OpenAPI document.
 type LastDose struct {
 	Given     *WrittenDose `json:"given,omitempty"`    // By its true time; absent if none is recorded
+	Own       *WrittenDose `json:"own,omitempty"`      // The line's own latest dose, if that is another one
 	Uncertain time.Time    `json:"uncertain,omitzero"` // The latest dose since then that is unknown or has no answer
 }
 
@@ -4659,7 +4661,7 @@ type MedicineLineStatus struct {
 	Orders   []Medicine `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
 	Holds    []string   `json:"holds,omitempty"` // What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate
 	Last     LastDose   `json:"last,omitzero"`
-	Next     *DoseSlot  `json:"next,omitempty"`     // The first dose whose time has not come
+	Next     *DoseSlot  `json:"next,omitempty"`     // The first unanswered dose whose window is not over
 	AsNeeded *DoseSlot  `json:"asNeeded,omitempty"` // A dose at this moment, if the order has no times
 }
 
@@ -4972,11 +4974,12 @@ type NewDose struct {
 	GivenAt   time.Time `json:"givenAt,omitzero"`    // When it happened. With it, a dose outside the schedule is stored too
 	Giver     string    `json:"giver,omitempty"`     // Who gave it, if not you
 	IfOffered bool      `json:"ifOffered,omitempty"` // 409 if the chart does not offer a dose that is taken now or at givenAt. Otherwise that is stored and flagged
-	Medicine  string    `json:"medicine"`            // Its line
+	Medicine  string    `json:"medicine,omitempty"`  // Its line
 	Outcome   string    `json:"outcome"`             // slip takes back what was written
 	Remark    string    `json:"remark,omitempty"`
-	Step      uint64    `json:"step,omitempty"` // Of the medicine as you saw it; 409 if it has changed
-	Time      string    `json:"time,omitempty"` // When it was due. Without it the entry answers no due dose, and is of givenAt or of now
+	Step      uint64    `json:"step,omitempty"`     // Of the medicine as you saw it; 409 if it has changed
+	Time      string    `json:"time,omitempty"`     // When it was due. Without it the entry answers no due dose, and is of givenAt or of now
+	Unlisted  string    `json:"unlisted,omitempty"` // In place of medicine: the name of one that is not on the list, and was taken once. It needs amount
 }
 
 // NewErasure is the schema NewErasure of the OpenAPI document.
@@ -8029,6 +8032,7 @@ type TravelSheet struct {
 	Departed   time.Time       `json:"departed,omitzero"`
 	Warning    string          `json:"warning,omitempty"`
 	Dangers    []string        `json:"dangers,omitempty"`
+	Barred     []string        `json:"barred,omitempty"`    // Who must not be contacted, if you work with health
 	Journey    string          `json:"journey,omitempty"`   // What the offer says about the journey, if you may read the case
 	Allergies  *Allergies      `json:"allergies,omitempty"` // Absent: not known
 	Medicines  []SheetMedicine `json:"medicines,omitempty"`

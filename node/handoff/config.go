@@ -122,7 +122,7 @@ type Config struct {
 	// ReadsRecords reports whether a member fetches documents singly, and whether that is known; nil means that none does.
 	ReadsRecords func(casework.BalaiCode) (reads, known bool)
 	// FollowsTakingBack reports whether a member's release knows the notes that take a departure or an arrival back, and
-	// whether that is known; nil means that it is not.
+	// whether that is known; nil means that all do.
 	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
 	// Relayed reports whether calls to a member go through a relay; nil means that none do.
 	Relayed func(casework.BalaiCode) bool
@@ -197,7 +197,7 @@ func (c Config) withDefaults() Config {
 	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
 	if c.FollowsTakingBack == nil {
-		c.FollowsTakingBack = func(casework.BalaiCode) (bool, bool) { return false, false }
+		c.FollowsTakingBack = func(casework.BalaiCode) (bool, bool) { return true, true }
 	}
 	if c.ReadsRecords == nil {
 		c.ReadsRecords = func(casework.BalaiCode) (bool, bool) { return false, true }

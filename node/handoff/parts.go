@@ -79,7 +79,8 @@ func (svc *Service) connect() {
 	svc.changes = changes.New(changes.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Older: cfg.Older, Outage: cfg.Outage,
 		DutyPhone: cfg.DutyPhone, Point: cfg.Point, Poll: cfg.Poll, KeepSealed: cfg.KeepSealed,
-		Packets: svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
+		TakesAnyProtection: cfg.FollowsTakingBack, // both came with one release
+		Packets:            svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
 		Fetches: svc.fetches, Recipients: svc.recipients, Documents: svc.documents,
 	})
 	svc.aligner = alignment.New(alignment.Config{Base: cfg.Base, Cases: cfg.Cases, Replica: svc.replica, Changes: svc.changes})

@@ -51,7 +51,7 @@ func TestOnlyPossibleStepsAndNotesAreOffered(t *testing.T) {
 		}
 		s.wantEqual("the sender", offered(s.mgl), "[depart cancel] [] [planned differs]")
 		s.wantEqual("the receiver", offered(s.srk), "[receive] [] [arrived differs]")
-		s.wantEqual("who may not sign", offered(s.mgl.without(casework.Offer)), "[] [depart cancel] [planned differs]")
+		s.wantEqual("who may not sign", offered(s.mgl.without(casework.Offer)), "[depart] [cancel] [planned differs]")
 		s.wantEqual("who may only read", offered(s.mgl.without(casework.Offer, casework.PrepareOffer, casework.PrepareAnswer)), "[] [] []")
 		s.mgl.restrict(s.here)
 		s.wantEqual("in a restricted case", offered(s.mgl.without()), "[cancel] [] []")

@@ -139,7 +139,7 @@ func (svc *Service) sealPart(
 		return packet.SealedFile{}, packet.ErrBeingSealed
 	}
 	defer svc.packets.Sealing.Delete(file)
-	plain, err := svc.plainPart(rec, part, to.Code)
+	plain, err := svc.plainPart(ctx, rec, part, to.Code)
 	if part == packet.PartPacket && errors.Is(err, packet.ErrLost) { // a balai without a copy to give has lost nothing
 		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
@@ -165,12 +165,12 @@ func (svc *Service) sealPart(
 	})
 }
 
-func (svc *Service) plainPart(rec record.Record, part string, to casework.BalaiCode) (packet.UnsealedPart, error) {
+func (svc *Service) plainPart(ctx context.Context, rec record.Record, part string, to casework.BalaiCode) (packet.UnsealedPart, error) {
 	switch {
 	case part == packet.PartAddenda:
-		return svc.changes.PlainAddenda(rec, to)
+		return svc.changes.PlainAddenda(ctx, rec, to)
 	case part == packet.PartLate:
-		return svc.changes.PlainLate(rec, to)
+		return svc.changes.PlainLate(ctx, rec, to)
 	case part == packet.PartCopy:
 		return svc.plainCopy(rec, to)
 	case rec.Packed == nil:

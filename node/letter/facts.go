@@ -218,7 +218,8 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 			f.set("form."+key, v)
 		}
 	}
-	for _, r := range slices.Backward(h.Talk) { // the last word counts
+	f.set("form.medicines", "Sesuai lembar jalan") // unless a program or an earlier release has listed them
+	for _, r := range slices.Backward(h.Talk) {    // the last word counts
 		if r.By == svc.cfg.Balai && answerWords[r.Act] != "" {
 			f.set("said", r.Text)
 		}

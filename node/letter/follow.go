@@ -169,6 +169,9 @@ func (svc *Service) guessSource(f *file, l Letter) (*source, error) {
 	return guess, nil
 }
 
+// HealthText is what l says about health, allergies and medicines.
+func (l Letter) HealthText() string { return partOf(l.Parts, healthKey).Text }
+
 func partOf(parts []Part, key string) Part {
 	part, _ := casework.First(parts, func(p Part) bool { return p.Key == key })
 	return part

@@ -30,7 +30,7 @@ var formsBelow = map[string]string{
 	Resting:          "/catatan",
 	SectionGivenBack: "?minta=1#rekan",
 	SectionStuck:     "?minta=1#rekan",
-	ToArrange:        "/jadwalkan",
+	ToArrange:        "/berangkat",
 	JourneyOut:       "/berangkat",
 	JourneyIn:        "/serah-terima",
 	ToReconcile:      "/cocokkan",

@@ -169,6 +169,7 @@ func Over(cases *caseload.Cases) *Index {
 var caseTables = map[table.Name]bool{
 	table.Cases:        true,
 	table.Steps:        true,
+	table.Deaths:       true,
 	table.Tasks:        true,
 	table.Plans:        true,
 	table.Circle:       true,

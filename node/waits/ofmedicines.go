@@ -137,6 +137,9 @@ func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
 		return nil
 	case slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) }):
 		w.Kind, w.Due = ToCheckMedicines, w.Since.Add(within)
+		if r.chart.SheetState(now) == medchart.SheetAwaited {
+			w.Form = w.Path + "/kembali"
+		}
 	case r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 }):
 		w.Kind, w.Since = MedicinesHeld, r.lastChange()
 	default:

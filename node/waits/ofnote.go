@@ -25,6 +25,8 @@ type notedHandoff struct {
 	Unheard  time.Time `json:"unheard"`
 	Withheld time.Time `json:"withheld"`
 	Departed time.Time `json:"departed"`
+
+	WithheldFrom casework.BalaiCode `json:"withheldFrom"`
 }
 
 // ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
@@ -66,11 +68,15 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 // ofWithheld asks the lead, who reads every record of the case.
 func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
 	c, err := r.about(t, h.Case)
-	if c == nil || h.CameToNothing() {
+	if c == nil || h.CameToNothing() && h.WithheldFrom == "" {
 		return nil, err
 	}
-	e := Errand{Kind: RecordUnheard, Handoff: h.ID, Balai: h.To, Since: h.Withheld, Due: h.Withheld.Add(within)}
-	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(casework.ReadCase, c.Lead), Until: h.Withheld.Add(week)}}, err
+	e := Errand{Kind: RecordUnheard, Handoff: h.ID, Balai: cmp.Or(h.WithheldFrom, h.To), Since: h.Withheld, Due: h.Withheld}
+	right := casework.ReadCase
+	if c.State == casework.HandedOver {
+		right = casework.FollowUp
+	}
+	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(right, c.Lead), Until: h.Withheld.Add(week)}}, err
 }
 
 // lacksDeparture leaves out the handover of somebody who needs no bed, for whom staff record no journey.

@@ -96,6 +96,9 @@ func (r *reader) ofRow(at row, decode func(any) error) (t *entry, err error) {
 
 func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
 	c, err := r.about(t, p.Case)
+	if c != nil && c.State == casework.HandedOver && p.What.Act == "depart" { // earlier releases had the head sign that
+		return nil, err
+	}
 	if c == nil && err == nil && p.What.Handoff != "" {
 		err = r.applyHandoffSecrecy(t, p.What.Handoff)
 	}

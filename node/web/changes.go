@@ -52,7 +52,7 @@ func NewChanges() *Changes {
 var chartTables = []table.Name{
 	table.Cases, table.Persons, table.Steps, table.Stays, table.Teams, table.Decisions, table.CaseHandoffs, table.Retractions,
 	table.Medicines, table.Rounds, table.DoseDigests, table.ReturnChecks, table.Allergies, table.Protections, table.Provisions,
-	table.FormSheets, table.FormAnswers, table.FormsThere,
+	table.FormSheets, table.FormAnswers, table.FormsThere, table.Deaths,
 }
 
 // Wrote is a watcher of the store.

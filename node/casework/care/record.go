@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"iter"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -144,10 +145,16 @@ func (c Care) Addenda() Care {
 	return c.changed(func(r *Record[Checked]) bool { return r.Handoff != "" })
 }
 
-// Vital returns the records of the vital kinds.
+// IsVital reports whether a record of kind k follows a person on the road. A ban on contact does, like a risk.
+func (k Kind) IsVital(r Record[Checked]) bool {
+	someone, _ := r.Data.(Someone)
+	return k.Vital || someone.Barred
+}
+
+// Vital returns the vital records.
 func (c Care) Vital() (out Care) {
 	for k, list := range c.All() {
-		if k.Vital {
+		if list = slices.DeleteFunc(list, func(r Record[Checked]) bool { return !k.IsVital(r) }); len(list) > 0 {
 			_ = kindOf(k.Table).set(&out, list) // what was read as JSON can be written
 		}
 	}

@@ -1,6 +1,7 @@
 package care
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -39,6 +40,16 @@ const (
 	HoldUnscheduled  DoseHold = "unscheduled"
 )
 
+// IsDangerous reports whether giving a dose against h can harm the person. Only these holds are shown as warnings.
+func (h DoseHold) IsDangerous() bool {
+	return slices.Contains([]DoseHold{HoldGap, HoldMaximum, HoldStop, HoldEnded, HoldDuplicate, HoldAllergy}, h)
+}
+
+// NeedsConfirming is false for a hold that only repeats what the user has asked for.
+func (h DoseHold) NeedsConfirming() bool {
+	return h != HoldLate && h != HoldUnscheduled && h != HoldAnswered
+}
+
 // A ChartRow is one medicine on one day.
 type ChartRow struct {
 	Medicine Medicine `json:"medicine" doc:"The order that holds now, or else the last of that day"`
@@ -63,7 +74,7 @@ type Slot struct {
 	Rare           bool `json:"rare,omitempty" doc:"It is due less often than daily, and stays open until it is taken or cancelled"`
 	VariableAmount bool `json:"variableAmount,omitempty"`
 	Open           bool `json:"open,omitempty" doc:"It waits for an answer"`
-	Offered        bool `json:"offered,omitempty" doc:"Nothing in the chart speaks against giving it now. Go by this, not by the state"`
+	Offered        bool `json:"offered,omitempty" doc:"Nothing in the chart speaks against giving it now. Go by this, not by the state: a late dose can be offered too"`
 
 	Holds     []DoseHold `json:"holds,omitempty" doc:"Why it is not offered: allergy, stop, unreconciled, duplicate, return, away, ended, gap, maximum, early, late, answered, unscheduled"`
 	NotBefore time.Time  `json:"notBefore,omitzero" doc:"When gap and maximum allow it"`
@@ -76,6 +87,7 @@ type Slot struct {
 // A LastDose is the latest of a substance, on any line of the person.
 type LastDose struct {
 	Given     *WrittenDose `json:"given,omitempty" doc:"By its true time; absent if none is recorded"`
+	Own       *WrittenDose `json:"own,omitempty" doc:"The line's own latest dose, if that is another one"`
 	Uncertain time.Time    `json:"uncertain,omitzero" doc:"The latest dose since then that is unknown or has no answer"`
 }
 

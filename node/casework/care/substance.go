@@ -1,6 +1,7 @@
 package care
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,8 +51,10 @@ var otherNames = func() map[string]string {
 }()
 
 // commonWords are salts and forms that unrelated medicines share.
-var commonWords = substanceKeys(strings.Fields(
-	"asam acid natrium kalium sulfat maleat hidroklorida obat tablet kaplet kapsul sirup salep krim injeksi"))
+var commonWords = substanceKeys(strings.Fields(`
+	asam acid natrium kalium sulfat maleat hidroklorida sebagai kombinasi doen obat
+	tablet kaplet kapsul kaps sirup salep krim injeksi salut selaput enterik kunyah isap hisap lunak kering sublingual dispersibel
+	serbuk larutan cairan susp infus inhaler inhalasi aerosol semprot supositoria suppositoria rektal kulit patch drops film coated`))
 
 func substanceKeys(words []string) (keys []string) {
 	for _, word := range words {
@@ -101,40 +104,89 @@ func SameMedicine(a, b string) bool {
 // fillerWords name no substance in the name of a medicine, although an allergy may consist of one.
 var fillerWords = substanceKeys(strings.Fields(
 	"vitamin kompleks forte plus retard tetes mata telinga suntik ampul vial oral syrup cream injection suspensi puyer sachet gram unit " +
-		"pagi siang sore malam anak dewasa generik lepas lambat dekanoat besilat fumarat klorida fosfat asetat sitrat laktat karbonat"))
+		"pagi siang sore malam anak dewasa generik lepas lambat dekanoat besilat fumarat klorida fosfat asetat sitrat laktat karbonat " +
+		"anti vaksin"))
 
 var shortName = regexp.MustCompile(`\b\pL[\pL\d]*`)
 
-// A Substance is what the name of a medicine says of its ingredients.
-type Substance []string
+// genericEndings are common stems of international nonproprietary names. By them a substance is known behind a brand.
+var genericEndings = substanceKeys(strings.Fields(`
+	amol profen fenak azol silin misin siklin oksasin dipin statin pril sartan olol formin azepam azolam azin apin idon peridol
+	tidin ason ison olon vudin avir ovir toin barbital proat`))
+
+var (
+	// perUnit is the slash of mg/ml, which joins no ingredients.
+	perUnit     = regexp.MustCompile(`\d\s*\pL{0,4}\s*/\s*[\d,.]*\s*\pL*`)
+	joiningSign = regexp.MustCompile(`[+&/]|\bdan\b`)
+)
+
+// A Substance is what the name of a medicine says of its ingredients. Names begin with those, and go on with words that
+// no list could hold: the form, the maker, where it came from.
+type Substance struct {
+	ingredients []string // the first word of each part of a combination, and those that end like a generic name
+	words       []string // also all others
+}
 
 // SubstanceOf reads a name as the allergy check does. Short words count only at its beginning, as in TLD, or if
 // it has no other, as in Vitamin B12.
-func SubstanceOf(name string) Substance {
-	isFiller := func(key string) bool { return slices.Contains(commonWords, key) || slices.Contains(fillerWords, key) }
-	isUnit := func(word string) bool {
-		return slices.Contains([]string{"mg", "mcg", "ml", "iu", "tab", "inj", "vit", "pil"}, word)
-	}
-	var keys Substance
-	words := slices.DeleteFunc(wordsOf(name), isUnit)
-	for i, word := range words {
-		own := slices.DeleteFunc(substanceKeys([]string{word}), isFiller)
-		keys = append(keys, own...)
-		if i > 0 && len(own) > 0 {
-			keys = append(keys, substanceKeys([]string{words[i-1] + word})...)
+func SubstanceOf(name string) (s Substance) {
+	name = strings.ToLower(name)
+	for i, part := range joiningSign.Split(perUnit.ReplaceAllString(name, " "), -1) {
+		words := slices.DeleteFunc(wordsOf(part), isUnit)
+		if i == 0 && len(words) > 0 && len(words[0]) == shortestSubstance-1 {
+			s.add(words[:1], true)
 		}
-		if i == 0 && len(word) == shortestSubstance-1 {
-			keys = append(keys, word)
-		}
+		s.addPart(words)
 	}
-	if len(keys) > 0 {
-		return keys
+	if len(s.words) == 0 {
+		words := slices.DeleteFunc(shortName.FindAllString(name, -1), func(w string) bool { return isUnit(w) || isCommon(foldSpelling(w)) })
+		s.add([]string{foldSpelling(cmp.Or(strings.Join(words, " "), name))}, true)
 	}
-	words = slices.DeleteFunc(shortName.FindAllString(strings.ToLower(name), -1), func(w string) bool { return isUnit(w) || w == "tablet" })
-	return Substance{foldSpelling(strings.Join(words, " "))}
+	return s
 }
 
-// Overlaps reports whether two medicines share an ingredient.
+func (s *Substance) addPart(words []string) {
+	named := 0
+	for i, word := range words {
+		own := slices.DeleteFunc(substanceKeys([]string{word}), func(key string) bool {
+			return isCommon(key) ||
+				slices.Contains(fillerWords, key)
+		})
+		if len(own) == 0 {
+			continue
+		}
+		named++
+		s.add(own, named == 1 || endsLikeGeneric(own[0]))
+		if i > 0 { // as in co-trimoxazole and metil prednisolon
+			s.add(substanceKeys([]string{words[i-1] + word}), named <= 2)
+		}
+	}
+}
+
+func (s *Substance) add(keys []string, areIngredients bool) {
+	s.words = append(s.words, keys...)
+	if areIngredients {
+		s.ingredients = append(s.ingredients, keys...)
+	}
+}
+
+func isCommon(key string) bool { return slices.Contains(commonWords, key) }
+
+func isUnit(word string) bool {
+	return slices.Contains([]string{"mg", "mcg", "ml", "iu", "tab", "inj", "sir", "lar", "vit", "pil"}, word)
+}
+
+func endsLikeGeneric(key string) bool {
+	const shortestPrefix = 3
+	return slices.ContainsFunc(genericEndings, func(ending string) bool {
+		return len(key) >= shortestPrefix+len(ending) && strings.HasSuffix(key, ending)
+	})
+}
+
+// Overlaps reports whether either name has an ingredient of the other.
 func (s Substance) Overlaps(other Substance) bool {
-	return slices.ContainsFunc(s, func(key string) bool { return slices.Contains(other, key) })
+	names := func(a, b Substance) bool {
+		return slices.ContainsFunc(a.ingredients, func(key string) bool { return slices.Contains(b.words, key) })
+	}
+	return names(s, other) || names(other, s)
 }

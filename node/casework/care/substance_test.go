@@ -93,3 +93,57 @@ func TestWhichMedicinesShareASubstance(t *testing.T) {
 		}
 	}
 }
+
+// products are spelled as in the stock list of a district health office, which follows the national formulary, or as
+// staff add to that. Each line is one substance.
+var products = []string{
+	"Amitriptilin tablet salut 25 mg (HCl) | Amitriptyline dari RSJD",
+	"Amlodipin tablet 5 mg | Amlodipine besilat 10 mg Kimia Farma",
+	"Amoksisilin kaplet 500 mg | Amoksisilin sirup kering 250 mg/5ml",
+	"Antasida DOEN I tablet kunyah | Antasida DOEN II suspensi",
+	"Anti-fungi DOEN Kombinasi",
+	"Asam Askorbat (Vitamin C) tablet 50 mg", "Asam Folat tablet 1 mg", "Asam Mefenamat kaplet 500 mg",
+	"Asam valproat tablet salut enterik 250 mg | Natrium valproat sirup",
+	"Atropin Sulfat tablet 0,5 mg", "Budesonid inhaler 200 mcg", "Betametason krim", "Hidrokortison krim 2,5 %",
+	"Deksametason tablet 0,5 mg | Deksametason injeksi i.v. 5 mg/ml",
+	"Diazepam injeksi 5 mg/ml | Diazepam 2 mg tablet | Diazepam larutan rektal 5 mg/2,5 ml | Stesolid (diazepam) rektal",
+	"Difenhidramin injeksi i.m. 10 mg/ml (HCl)",
+	"Fenitoin Natrium Kapsul 50 mg | Phenytoin 100 mg",
+	"Fenobarbital injeksi 50 mg/ml | Fenobarbital tablet 30 mg",
+	"Ferro sulfat tab salut 300 mg", "Flufenazin dekanoat injeksi 25 mg/ml dari RSJD",
+	"Fitomenadion (Vit.K1) tablet salut gula 10 mg | Fitomenadion (Vit K1) injeksi 2 mg/ml",
+	"Furosemid tablet 40 mg | Furosemid inj 10 mg/mL (i.v./i.m.)",
+	"Glibenklamida tablet 5 mg Kimia Farma", "Glimepirid tablet 1 mg Indofarma",
+	"Haloperidol tablet 0,5 mg | Haloperidol injeksi 5mg/ml | Haloperidol dekanoat 50 mg/ml dari RSJD",
+	"Hidroklorotiazida (HCT) tablet 25 mg | HCT 25 mg",
+	"Isosorbid Dinitrat tablet sublingual 5 mg", "Karbamazepin tablet kunyah 200 mg",
+	"Kloramfenikol kapsul 250 mg | Kloramfenikol salep mata 1 %", "Oksitetrasiklin salep mata 1%(HCl)",
+	"Klorfeniramina Maleat (CTM) tablet 4 mg | CTM",
+	"Klorpromazin HCl injeksi 5 mg/ml | Klorpromazin HCL 100 mg tablet salut | CPZ 100 mg",
+	"Kotrimoksazol DOEN I (dewasa) kombinasi | Co-trimoxazole 480 mg",
+	"Metformin HCl tablet 500 mg | Metformin tablet salut selaput 850 mg Indofarma",
+	"Metilprednisolon 4 mg", "Prednison tablet 5 mg", "Natrium Bikarbonat tab 500 mg",
+	"Natrium Diklofenak tablet 25 mg | Kalium diklofenak tablet salut enterik 50 mg",
+	"Parasetamol sirup 120 mg / 5 ml | Paracetamol tablet 500 mg | PCT 500",
+	"Piridoksin HCL (Vit B6) Tab 10 mg | Piridoksin (vitamin B6) tab 25 mg",
+	"Retinol (vitamin A) kaps lunak 100.000 UI", "Risperidon tablet salut selaput 2 mg dari RSJD",
+	"Salbutamol tablet 2 mg (sebagai Sulfat) | Salbutamol inhaler 100 mcg",
+	"Siprofloksasin tablet 500 mg (sebagai HCl)", "Tiamin (Vit B1) tablet 50 mg (HCl/ Nitrat)",
+	"Triheksifenidil 2 mg | THP 2 mg", "Vitamin B Kompleks tablet", "Zinc tablet dispersibel 20 mg",
+}
+
+func TestOnlyProductsOfOneSubstanceOverlap(t *testing.T) {
+	substanceOf := map[string]int{}
+	for i, line := range products {
+		for name := range strings.SplitSeq(line, " | ") {
+			substanceOf[name] = i
+		}
+	}
+	for a, ofA := range substanceOf {
+		for b, ofB := range substanceOf {
+			if got := care.SubstanceOf(a).Overlaps(care.SubstanceOf(b)); got != (ofA == ofB) {
+				t.Errorf("%q and %q overlap: %v", a, b, got)
+			}
+		}
+	}
+}

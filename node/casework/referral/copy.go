@@ -1,6 +1,7 @@
 package referral
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -97,7 +98,7 @@ var ChangeKinds = []ChangeKind{
 
 // IsVital reports whether the person can come to harm while an entry of this kind is missing.
 func (k ChangeKind) IsVital() bool {
-	return k == ChangeDeath || k == ChangeMedicines || k == ChangeRisks
+	return slices.Contains([]ChangeKind{ChangeDeath, ChangeMedicines, ChangeRisks, ChangeSecrecy}, k)
 }
 
 // Delivery tells the sender of an accepted transfer what the destination still lacks.

@@ -11,6 +11,7 @@ var _ = settings(
 	Setting{ID: "second factor", Row: "access.FactorPolicy"},
 	Setting{ID: "had a head", Row: "bool"},
 	Setting{ID: "unknown logins", Row: "access.unknownLogins"},
+	Setting{ID: "came back", Row: "time.Time"},
 	Setting{ID: "suspension", Row: "access.suspension", Holds: Colleagues},
 	Setting{ID: "audit head", Row: "access.trailHead"},
 	Setting{ID: "alerts by ", Prefix: true, Row: "map[casework.UserID]alert.record", Holds: Colleagues},

@@ -28,14 +28,19 @@ var breaks = []struct {
 	{5, "holds.go", "q.at < belowMaximum", "q.judged != nil && q.at < belowMaximum"},
 	{5, "holds.go", "q.at > dueAt+o.window()", "q.judged != nil && q.at > dueAt+o.window()"},
 	{6, "clock.go", "min(t, sameReading) <=", "t <="},
-	{6, "holds.go", "add(care.HoldAway, l.chart.isAway(q.at) ||", "add(care.HoldAway, q.judged != nil && l.chart.isAway(q.at) ||"},
+	{6, "holds.go", "c.isAwayNow(q.at) || ", ""},
+	{6, "absences.go", " && !c.hadDoseDuring(a.Period)", ""},
+	{6, "open.go", " || d.isReopened(now)", ""},
+	{5, "holds.go", " && q.due.isLatest(q.at, q.known())", ""},
+	{2, "entries.go", "last.Own = own.asLastDose()", ""},
 	{6, "holds.go", "add(care.HoldReturn, ", "add(care.HoldReturn, q.judged != nil && "},
 	{7, "holds.go", "len(q.unseenAllergies()) > 0", "q.judged != nil && len(q.unseenAllergies()) > 0"},
 	{7, "holds.go", "len(q.unseenStops()) > 0", "q.judged != nil && len(q.unseenStops()) > 0"},
 	{7, "holds.go", "if q.isBrought()", "if q.judged != nil && q.isBrought()"},
 	{7, "line.go", "return o.hasSeen(stop.by)", "return o.written > stop.by.written"},
 	{8, "holds.go", "if q.hasDuplicate(dueAt)", "if q.judged != nil && q.hasDuplicate(dueAt)"},
-	{8, "holds.go", "o.Data.MinGap > 0 || !o.line", "!o.line"},
+	{8, "holds.go", "return ordered > 0 && (", "return ordered < 0 && ("},
+	{8, "holds.go", "ordered <= wholeDay ||", "true ||"},
 }
 
 func TestTheCheckerNoticesEachBrokenRule(t *testing.T) {

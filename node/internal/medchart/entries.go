@@ -196,19 +196,38 @@ func latestOf(entries []*entry, substance care.Substance) *entry {
 	return nil
 }
 
+func (e *entry) asLastDose() *care.WrittenDose {
+	d := e.shown()
+	d.GivenAt, d.Estimated = e.line.chart.timeOf(e.at), e.Estimated || e.GivenAt.IsZero()
+	return &d
+}
+
+// lastGiven returns nil if the line has no given dose.
+func (l *Line) lastGiven() *entry {
+	for _, e := range slices.Backward(l.chart.given) {
+		if e.line == l {
+			return e
+		}
+	}
+	return nil
+}
+
 // lastDose is rule 2.
-func (c *Chart) lastDose(substance care.Substance, now instant) (last care.LastDose) {
-	given := -never
-	if e := latestOf(c.given, substance); e != nil {
-		given, last.Given = e.at, new(e.shown())
-		last.Given.GivenAt, last.Given.Estimated = c.timeOf(e.at), e.Estimated || e.GivenAt.IsZero()
+func (l *Line) lastDose(substance care.Substance, now instant) (last care.LastDose) {
+	c, given := l.chart, -never
+	latest := latestOf(c.given, substance)
+	if latest != nil {
+		given, last.Given = latest.at, latest.asLastDose()
+	}
+	if own := l.lastGiven(); own != nil && own != latest {
+		last.Own = own.asLastDose()
 	}
 	uncertain := given
 	if e := latestOf(c.unknown, substance); e != nil {
 		uncertain = max(uncertain, e.at)
 	}
-	for _, l := range c.lines {
-		for _, o := range slices.Backward(l.orders) {
+	for _, other := range c.lines {
+		for _, o := range slices.Backward(other.orders) {
 			if o.substance.Overlaps(substance) {
 				uncertain = o.latestUnanswered(uncertain, now)
 			}
@@ -226,7 +245,7 @@ func (o *order) latestUnanswered(after, now instant) instant {
 	latest := after
 	for until := min(now, o.end+wholeDay); latest == after && until > max(after, o.start.at-wholeDay, 0); until -= stride {
 		for d := range o.doses(max(after, until-stride), until) {
-			if !d.isAnswered() && !o.line.isOutOfCare(d.at) && (now > d.at+o.window() || o.line.chart.isAway(d.at)) {
+			if !d.isAnswered() && !o.line.isOutOfCare(d.at) && (now > d.at+o.window() || o.line.chart.wasAway(d.at)) {
 				latest = max(latest, d.at)
 			}
 		}

@@ -34,7 +34,7 @@ func TestRowsOfEarlierReleasesKeepTheirMeaning(t *testing.T) {
 	}{
 		"no earlier dose is open":  {[]medchart.Step{first}, "20 07:00 []"},
 		"nor an earlier rare one":  {[]medchart.Step{oldStep("a", 1, 1, "07:00", func(m *care.Medicine) { m.EveryDays = 7 })}, ""},
-		"what was asked for stays": {[]medchart.Step{oldStep("a", 1, 1, "22:00")}, "19 22:00 [late]"},
+		"what was asked for stays": {[]medchart.Step{oldStep("a", 1, 1, "22:00")}, "19 22:00 []"},
 		"a change":                 {[]medchart.Step{first, oldStep("a", 2, 5, "08:00")}, "20 08:00 []"},
 		"a last day":               {[]medchart.Step{oldStep("a", 1, 1, "07:00", func(m *care.Medicine) { m.Until = "2027-01-19" })}, ""},
 		"a stop":                   {[]medchart.Step{first, oldStep("a", 2, 5, "07:00", stopped)}, ""},

@@ -46,6 +46,10 @@ type Period struct{ From, Until time.Time }
 type Absence struct {
 	Period
 	NeedsCheck bool // its end holds all offers until a ReturnCheck
+	Outing     bool // neither a journey nor a visit to a doctor
+
+	// Only the day is known of that end, and Period has the midnight at which the day begins.
+	LeftSometime, BackSometime bool
 }
 
 // A ReturnCheck says that somebody has asked what was given during the absences before it.
@@ -62,6 +66,7 @@ type Arrival struct {
 	Balai     casework.BalaiCode
 	UTCOffset int
 	Cancelled bool // the person is back at the sender, and has no travel sheet
+	Sometime  bool // only the day is known, and At is its noon
 }
 
 // An Allergy is one list of allergies, or one mention, for as long as it stood.
@@ -85,6 +90,7 @@ func New(h History) *Chart {
 	h.Arrivals = slices.SortedFunc(slices.Values(h.Arrivals), func(a, b Arrival) int { return a.At.Compare(b.At) })
 	c := &Chart{history: h}
 	c.addLines()
+	c.spareShortOutings()
 	c.addEntries()
 	return c
 }
@@ -146,7 +152,7 @@ func (c *Chart) addLines() {
 			byID[l.ID] = l
 			c.lines = append(c.lines, l)
 		}
-		if substances[s.Data.Name] == nil {
+		if _, isRead := substances[s.Data.Name]; !isRead {
 			substances[s.Data.Name] = care.SubstanceOf(s.Data.Name)
 		}
 		l.steps = append(l.steps, &step{Step: s, written: instantOf(s.Written), substance: substances[s.Data.Name]})

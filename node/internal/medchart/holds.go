@@ -39,17 +39,44 @@ func (q question) holds() (holds []care.DoseHold, notBefore instant) {
 	}
 	afterGap, belowMaximum := q.limits()
 	add(care.HoldReturn, l.uncheckedReturn(q.at, q.known()) != nil)
-	add(care.HoldAway, l.chart.isAway(q.at) || l.chart.isAway(dueAt))
-	add(care.HoldEnded, o.end <= q.at || l.isOutOfCare(max(q.at, dueAt)) || q.judged == nil && len(o.missedStops) > 0)
+	add(care.HoldAway, q.isAway())
+	add(care.HoldEnded, o.end <= q.at || l.isOutOfCare(q.at) || q.judged == nil && len(o.missedStops) > 0)
 	add(care.HoldGap, q.at < afterGap)
 	add(care.HoldMaximum, q.at < belowMaximum)
 	add(care.HoldEarly, q.at < dueAt-o.window())
-	add(care.HoldLate, q.at > dueAt+o.window())
+	add(care.HoldLate, q.at > dueAt+o.window() && (len(holds) > 0 || !q.allowsLate()))
 	add(care.HoldUnscheduled, q.due == nil && len(o.times) > 0)
 	if notBefore = max(afterGap, belowMaximum); notBefore <= q.at {
 		notBefore = never
 	}
 	return holds, notBefore
+}
+
+// isAway holds an offer, and flags nothing: a dose may rightly be given elsewhere, or just before leaving.
+func (q question) isAway() bool {
+	c := q.order.line.chart
+	if q.judged != nil {
+		return false
+	}
+	return c.isAwayNow(q.at) || q.due != nil && c.wasAway(q.due.at) && !q.due.isReopened(q.at)
+}
+
+// allowsLate reports whether a dose may be offered after its window.
+func (q question) allowsLate() bool {
+	return !q.order.Data.TimeCritical && !q.order.Data.IsRare() && q.due.isLatest(q.at, q.known())
+}
+
+// isLatest reports whether the window of no later dose of the line has begun, by the orders that were known.
+func (d Due) isLatest(t, known instant) bool {
+	for _, o := range d.order.line.orders {
+		if o.written > known {
+			continue
+		}
+		for range o.doses(d.at+1, t+o.window()) {
+			return false
+		}
+	}
+	return true
 }
 
 // orderHolds are those that only an order, a confirmation or a stop lifts (rules 7 and 8).
@@ -161,7 +188,7 @@ func (q question) limits() (afterGap, belowMaximum instant) {
 		if e == q.judged || !e.of.substance.Overlaps(o.substance) {
 			continue
 		}
-		if o.Data.MinGap > 0 || !o.line.isPairedWith(e.line, q.known()) {
+		if q.keepsGapAfter(e.line) {
 			afterGap = max(afterGap, e.at+gap)
 		}
 		count++
@@ -172,35 +199,18 @@ func (q question) limits() (afterGap, belowMaximum instant) {
 	return afterGap, belowMaximum
 }
 
-func (c *Chart) isAway(t instant) bool {
-	return slices.ContainsFunc(c.history.Absences, func(a Absence) bool { return a.covers(t) })
+// keepsGapAfter is rule 8. Daily tablets must not restart the gap of a depot injection beside them.
+func (q question) keepsGapAfter(other *Line) bool {
+	ordered := instant(q.order.Data.MinGap) * minute
+	if !q.order.line.isPairedWith(other, q.known()) {
+		return true
+	}
+	isNotDaily := func(o *order) bool { return o.written <= q.known() && (len(o.times) == 0 || o.Data.IsRare()) }
+	return ordered > 0 && (ordered <= wholeDay || slices.ContainsFunc(other.orders, isNotDaily))
 }
 
-// uncheckedReturn returns the time of the absences that nobody has asked about, or nil.
-func (l *Line) uncheckedReturn(t, known instant) (all *Period) {
-	h, checked := &l.chart.history, l.steps[0].written
-	for _, check := range h.ReturnChecks {
-		if at := instantOf(check.At); at <= known {
-			checked = max(checked, at)
-		}
-	}
-	for _, a := range h.Absences {
-		if back := instantOf(a.Until); a.NeedsCheck && checked < back && back <= t {
-			all = a.joined(all)
-		}
-	}
-	return all
-}
-
-func (p Period) joined(other *Period) *Period {
-	if other != nil && other.From.Before(p.From) {
-		p.From = other.From
-	}
-	if other != nil && other.Until.After(p.Until) {
-		p.Until = other.Until
-	}
-	return &p
-}
+// holdsOfArrival depend on whether a dose was given before or after a transfer's end.
+var holdsOfArrival = []care.DoseHold{care.HoldUnreconciled, care.HoldEarly, care.HoldLate}
 
 // flags is rule 1. An entry of format 1 was written under other rules, and gets none.
 func (e *entry) flags() (flags []care.DoseHold) {
@@ -215,6 +225,9 @@ func (e *entry) flags() (flags []care.DoseHold) {
 		return []care.DoseHold{care.HoldEnded}
 	}
 	flags, _ = q.holds()
+	if e.line.chart.arrivedSometimeOn(e.at) {
+		flags = slices.DeleteFunc(flags, func(hold care.DoseHold) bool { return slices.Contains(holdsOfArrival, hold) })
+	}
 	if slices.ContainsFunc(e.line.entries[e.id], func(other *entry) bool { return other != e && other.stands && other.at <= e.at }) {
 		flags = append(flags, care.HoldAnswered)
 	}

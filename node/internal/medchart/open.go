@@ -7,17 +7,6 @@ import (
 	"time"
 )
 
-// awaySince is when the absence began that has not ended, or never.
-func (c *Chart) awaySince() instant {
-	since := never
-	for _, a := range c.history.Absences {
-		if a.Until.IsZero() {
-			since = min(since, instantOf(a.From))
-		}
-	}
-	return since
-}
-
 // isOpen is rule 3. The doses of an absence are asked for once it has ended.
 func (d Due) isOpen(now, awaySince instant) bool {
 	o := d.order
@@ -25,7 +14,7 @@ func (d Due) isOpen(now, awaySince instant) bool {
 		return false
 	}
 	got, _ := d.answered()
-	return got == unanswered || got == notGiven && d.IsRare()
+	return got == unanswered || got == notGiven && d.IsRare() || d.isReopened(now)
 }
 
 // open gives the doses that wait for an answer, in no order.
@@ -71,7 +60,7 @@ func (c *Chart) Open(now time.Time) []Due {
 
 // IsOverdue reports whether the window of d is over, or the person was away at its time.
 func (d Due) IsOverdue(now time.Time) bool {
-	return instantOf(now) > d.at+d.order.window() || d.order.line.chart.isAway(d.at)
+	return instantOf(now) > d.at+d.order.window() || d.order.line.chart.wasAway(d.at)
 }
 
 // A Reminder sums up the open doses. It is zero if there are none.

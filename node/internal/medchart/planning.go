@@ -88,7 +88,8 @@ func (o *order) firstDoses() (choices []FirstDose) {
 func (c *Chart) Preview(s Step) Preview {
 	now, after := instantOf(s.Written), c.With([]Step{s}, nil).Line(s.Data.Line)
 	o := after.orders[len(after.orders)-1]
-	p := Preview{Order: s.Data.Prescription, Last: c.lastDose(o.substance, now), Choices: c.draft(s).firstDoses()}
+	draft := c.draft(s)
+	p := Preview{Order: s.Data.Prescription, Last: draft.line.lastDose(o.substance, now), Choices: draft.firstDoses()}
 	p.Related = c.Related(s.Data.Line, s.Data.Name, s.Written)
 	p.Next = after.next(now, previewed, func(o *order) instant { return now - o.window() })
 	for _, d := range o.unanswered(o.start.at, 1) {
@@ -175,10 +176,8 @@ func (c *Chart) Basis(allergies string) string {
 
 // LastGivenDay returns the day of the line's latest given dose, or "".
 func (l *Line) LastGivenDay() casework.Day {
-	for _, e := range slices.Backward(l.chart.given) {
-		if e.line == l {
-			return l.chart.dateAt(e.at).day()
-		}
+	if e := l.lastGiven(); e != nil {
+		return l.chart.dateAt(e.at).day()
 	}
 	return ""
 }

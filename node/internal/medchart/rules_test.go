@@ -66,6 +66,7 @@ func viewAt(t *testing.T, h chartcheck.History, now chartcheck.Minute, random *r
 		view.Lines = append(view.Lines, chartcheck.ShownLine{
 			Line:            numberIn(string(l.Line)),
 			LastGiven:       chartcheck.MinuteOf(cmp.Or(l.Last.Given, &care.WrittenDose{}).GivenAt),
+			LastOwn:         chartcheck.MinuteOf(cmp.Or(l.Last.Own, l.Last.Given, &care.WrittenDose{}).GivenAt),
 			Uncertain:       chartcheck.MinuteOf(l.Last.Uncertain),
 			OfferedAsNeeded: l.AsNeeded != nil && l.AsNeeded.Offered,
 		})
@@ -142,7 +143,7 @@ func rowsOf(h chartcheck.History) (medchart.History, chartcheck.Minute) {
 			written[e.ID] = doseOf(h.Lines[e.Line], e, written)
 			rows.Entries = append(rows.Entries, medchart.Entry{Day: dayOf(e.Clock), WrittenDose: written[e.ID]})
 		case chartcheck.Leave:
-			rows.Absences = append(rows.Absences, medchart.Absence{Period: since, NeedsCheck: true})
+			rows.Absences = append(rows.Absences, medchart.Absence{Period: since, NeedsCheck: true, Outing: e.Outing})
 		case chartcheck.Return:
 			rows.Absences[len(rows.Absences)-1].Until = since.From
 		case chartcheck.ReturnCheck:

@@ -127,7 +127,7 @@ func (o *order) removedBy(id doseID) *step {
 func (l *Line) Slot(day casework.Day, clock string, extra bool, now time.Time) (slot care.Slot, isKnown bool) {
 	id := doseID{dateOf(day), sinceMidnight(clock), extra}
 	slot = l.slot(id, instantOf(now))
-	slot.Last = l.chart.lastDose(care.SubstanceOf(slot.Name), instantOf(now))
+	slot.Last = l.lastDose(care.SubstanceOf(slot.Name), instantOf(now))
 	return slot, len(slot.Written) > 0 || slices.ContainsFunc(l.orders, func(o *order) bool { return o.names(id) })
 }
 
@@ -144,7 +144,7 @@ func (l *Line) Unscheduled(now time.Time) care.Slot {
 		question{order: o, at: t}.fill(&slot)
 	}
 	s.describe(&slot)
-	slot.Extra, slot.Rare, slot.Last = len(s.Data.Times) > 0, false, c.lastDose(s.substance, t)
+	slot.Extra, slot.Rare, slot.Last = len(s.Data.Times) > 0, false, l.lastDose(s.substance, t)
 	return slot
 }
 
@@ -155,7 +155,7 @@ func (s *step) describe(slot *care.Slot) {
 
 func (q question) fill(slot *care.Slot) {
 	holds, notBefore := q.holds()
-	if q.due != nil && q.due.isAnswered() {
+	if q.due != nil && q.due.isAnswered() && !q.due.isReopened(q.at) {
 		holds = append(holds, care.HoldAnswered)
 	}
 	slot.Holds, slot.Offered, slot.NotBefore = holds, len(holds) == 0, q.order.line.chart.timeOf(notBefore)
@@ -203,14 +203,14 @@ func (d Due) fill(slot *care.Slot, now instant) *entry {
 		slot.Open = d.isOpen(now, c.awaySince())
 	}
 	if slot.Open {
-		slot.Last = c.lastDose(o.substance, now)
+		slot.Last = o.line.lastDose(o.substance, now)
 	}
 	return counts
 }
 
 func (d Due) state(now instant) string {
 	switch o := d.order; {
-	case o.line.chart.isAway(d.at) || o.line.isOutOfCare(d.at):
+	case o.line.chart.wasAway(d.at) || o.line.isOutOfCare(d.at):
 		return care.DoseAway
 	case now < d.at-o.window():
 		return care.DoseLater
@@ -244,13 +244,14 @@ func (l *Line) fillUndue(slot *care.Slot, id doseID) {
 	described.describe(slot)
 }
 
-// JustGiven returns the dose of the line, or of the same medicine in another case, that lies less than AsNeededGap back.
-func (l *Line) JustGiven(now time.Time) (care.Slot, bool) {
+// JustGiven returns the dose of the line, or of the same medicine in another case, that lies less than some time back.
+func (l *Line) JustGiven(now time.Time, within time.Duration) (care.Slot, bool) {
+	span := instant(within / time.Microsecond)
 	for _, e := range slices.Backward(l.chart.given) {
-		if e.at+asNeededGap <= instantOf(now) {
+		if e.at+span <= instantOf(now) {
 			break
 		}
-		if e.at > instantOf(now)+asNeededGap || e.line != l && !slices.Contains(l.twins, e.line) {
+		if e.at > instantOf(now)+span || e.line != l && !slices.Contains(l.twins, e.line) {
 			continue
 		}
 		slot := l.slot(e.id, instantOf(now))

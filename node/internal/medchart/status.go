@@ -36,7 +36,7 @@ type LineStatus struct {
 	Orders   []care.Medicine `json:"orders" doc:"The one that holds now, then the planned ones, each with its start and end"`
 	Holds    []care.DoseHold `json:"holds,omitempty" doc:"What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate"`
 	Last     care.LastDose   `json:"last,omitzero"`
-	Next     *care.Slot      `json:"next,omitempty" doc:"The first dose whose time has not come"`
+	Next     *care.Slot      `json:"next,omitempty" doc:"The first unanswered dose whose window is not over"`
 	AsNeeded *care.Slot      `json:"asNeeded,omitempty" doc:"A dose at this moment, if the order has no times"`
 }
 
@@ -77,7 +77,7 @@ func (c *Chart) Status(now time.Time) (s Status) {
 func (c *Chart) UncheckedReturn(now time.Time) (all *Period) {
 	for _, l := range c.own {
 		away := l.uncheckedReturn(instantOf(now), never)
-		if away != nil && len(l.remaining(instantOf(now))) > 0 && !l.isOutOfCare(never) && !c.isAway(instantOf(now)) {
+		if away != nil && len(l.remaining(instantOf(now))) > 0 && !l.isOutOfCare(never) && !c.isAwayNow(instantOf(now)) {
 			all = away.joined(all)
 		}
 	}
@@ -87,8 +87,8 @@ func (c *Chart) UncheckedReturn(now time.Time) (all *Period) {
 func (l *Line) status(now time.Time) LineStatus {
 	t := instantOf(now)
 	s := LineStatus{Line: l.ID, Step: l.Version(), Orders: l.Orders(now), Holds: l.Holds(now)}
-	s.Last = l.chart.lastDose(l.remaining(t)[0].substance, t)
-	if next := l.next(t, 1, func(o *order) instant { return t + o.window() + 1 }); len(next) > 0 {
+	s.Last = l.lastDose(l.remaining(t)[0].substance, t)
+	if next := l.Upcoming(now, 1); len(next) > 0 && !l.isOutOfCare(never) {
 		s.Next = &next[0]
 	}
 	if o := l.orderAt(t); o != nil && len(o.times) == 0 {

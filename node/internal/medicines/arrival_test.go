@@ -154,7 +154,7 @@ func TestANightArrivalIsCaredForWithoutTheSenderOrAMajority(t *testing.T) {
 		next.Must("head", http.MethodPost, next.path("/team"), dayNurse, nil)
 		next.wantOpen("2 22:30 [unreconciled return]")
 		next.same(len(next.tasks("day", waits.ToCheckMedicines)), "1")
-		next.wantOnPage("night", "/dampingan/"+string(next.id)+"/obat", "Insulin", "Lanjutkan di sini")
+		next.wantOnPage("night", "/dampingan/"+string(next.id)+"/obat", "Insulin", "Cocokkan sekarang")
 		next.wantOnPage("night", "/wisma/"+string(next.house.ID)+"/obat", "Warga A Contoh", "Insulin")
 		x.giveInsulin()
 		next.rollCall("hadir")

@@ -98,7 +98,7 @@ func awayDoses(chart *medchart.Chart, now time.Time) (slots []care.Slot) {
 		if d.At().Before(away.From) || len(slots) == maxAnswered {
 			break
 		}
-		if slot := d.Slot(now); slot.State == care.DoseAway {
+		if slot := d.Slot(now); d.MayBeAway() && (slot.State == care.DoseAway || slot.State == care.DoseLate) {
 			slots = append(slots, slot)
 		}
 	}

@@ -19,7 +19,8 @@ import (
 
 // A NewDose says what became of a dose, or corrects that.
 type NewDose struct {
-	Medicine care.ID      `json:"medicine" doc:"Its line"`
+	Medicine care.ID      `json:"medicine,omitempty" doc:"Its line"`
+	Unlisted string       `json:"unlisted,omitempty" doc:"In place of medicine: the name of one that is not on the list, and was taken once. It needs amount"`
 	Day      casework.Day `json:"day,omitempty" doc:"Without it: today"`
 	Time     string       `json:"time,omitempty" doc:"When it was due. Without it the entry answers no due dose, and is of givenAt or of now"`
 	Outcome  string       `json:"outcome" enum:"taken,refused,withheld,unknown,cancelled,slip" doc:"slip takes back what was written"`
@@ -84,7 +85,13 @@ func (in NewDose) earliestDay(zone *time.Location) casework.Day {
 // has something else, or a colleague's entry, the error is Stale with the care.Slot as it stands. Other errors are
 // Invalid with the fields, NotFound, Forbidden, or Conflict, which may come with a HeldError.
 func (s Service) WriteDose(ctx context.Context, by casework.Actor, id casework.CaseID, in NewDose) (slot care.Slot, err error) {
+	var single *draft
 	err = s.write(ctx, by, id, scope{ofDose, in.earliestDay(s.base.Zone)}, func(c *change) error {
+		if in.Medicine == "" && in.Unlisted != "" {
+			if single, err = c.listSingleDose(&in); err != nil {
+				return err
+			}
+		}
 		var entries []medchart.Entry
 		slot, entries, err = c.answer(in)
 		if err != nil || len(entries) == 0 {
@@ -93,6 +100,9 @@ func (s Service) WriteDose(ctx context.Context, by casework.Actor, id casework.C
 		slot = c.slotWith(entries[0])
 		return c.saveEntries(entries)
 	})
+	if failed := s.auditAllergyCheck(ctx, by, single); failed != nil {
+		return care.Slot{}, failed
+	}
 	return stored.UnlessFailed(slot, err)
 }
 
@@ -123,7 +133,9 @@ func (c *change) answer(in NewDose) (care.Slot, []medchart.Entry, error) {
 	}
 	e := c.newEntry(slot, in)
 	last, settled := slot.Settled()
+	isOpenAgain := settled && (slot.Offered || slot.Open && !slot.Rare) // it was not given elsewhere
 	switch {
+	case isOpenAgain && (in.IfOffered || in.Outcome == care.DoseTaken):
 	case settled && repeats(e.WrittenDose, last, in), !settled && in.Outcome == care.DoseSlip:
 		return slot, nil, nil
 	case settled && in.Corrects != slot.Version:
@@ -146,15 +158,12 @@ func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 		if day != casework.DayOf(now) || line.Unscheduled(now).Extra && !in.Extra {
 			return care.Slot{}, errNoTime
 		}
-		if slot, found := line.JustGiven(now); found {
+		if slot, found := line.JustGiven(now, resentWithin); found && !line.Unscheduled(now).Offered {
 			return slot, nil
 		}
 	}
 	if in.Time == "" {
-		at := cmp.Or(in.GivenAt, now).In(now.Location())
-		slot, _ := line.Slot(casework.DayOf(at), at.Format(medchart.ClockLayout), in.Extra, now)
-		slot.Holds = line.Unscheduled(now).Holds
-		return slot, nil
+		return c.unscheduledSlot(line, *in), nil
 	}
 	slot, isKnown := line.Slot(day, in.Time, in.Extra, now)
 	switch {
@@ -166,6 +175,20 @@ func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 		return slot, casework.Faulty(casework.Fault{Field: "time", Words: "is more than an hour ahead"})
 	}
 	return slot, nil
+}
+
+// unscheduledSlot is named by the minute of the dose. If a colleague's further dose has that minute, a dose that is
+// checked against the limits takes the next one, so that both count.
+func (c *change) unscheduledSlot(line *medchart.Line, in NewDose) (slot care.Slot) {
+	now := c.loader.Now
+	for at := cmp.Or(in.GivenAt, now).In(now.Location()); ; at = at.Add(time.Minute) {
+		slot, _ = line.Slot(casework.DayOf(at), at.Format(medchart.ClockLayout), in.Extra, now)
+		last, settled := slot.Settled()
+		if isColleagues := settled && last.By != c.by.User; !isColleagues || !in.Extra || !in.IfOffered {
+			slot.Holds = line.Unscheduled(now).Holds
+			return slot
+		}
+	}
 }
 
 func (c *change) newEntry(slot care.Slot, in NewDose) medchart.Entry {

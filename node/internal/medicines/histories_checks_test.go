@@ -271,8 +271,9 @@ func (p *traveller) knowsJourney(o observation) bool {
 func (p *traveller) historyAt(o observation, knowsJourney bool) chartcheck.History {
 	h := p.history
 	for _, e := range o.known {
-		if e.Kind == chartcheck.Death {
-			e.At = chartcheck.MinuteOf(e.died.In(time.UTC)) - zoneOffset[p.ends[o.end].Code]
+		if e.Kind == chartcheck.Death { // it has only a day, so it counts from the last moment that it can have been
+			endOfDay := chartcheck.MinuteOf(e.died.Plus(1).In(time.UTC)) - zoneOffset[p.ends[o.end].Code]
+			e.At = min(endOfDay, e.Written)
 		}
 		h.Events = append(h.Events, e.Event)
 	}

@@ -72,7 +72,8 @@ func (p *player) send(e chartcheck.Event) {
 		p.write(dose)
 		p.write(dose)
 	case chartcheck.Leave:
-		p.post("/stays/away", nodetest.At{Version: p.stay.Version, Body: object{"kind": "izin", "from": day, "at": e.At.Time()}}, &p.stay)
+		kind := map[bool]string{true: "izin", false: "rumah sakit"}[e.Outing]
+		p.post("/stays/away", nodetest.At{Version: p.stay.Version, Body: object{"kind": kind, "from": day, "at": e.At.Time()}}, &p.stay)
 	case chartcheck.Return:
 		p.post("/stays/back", nodetest.At{Version: p.stay.Version, Body: object{"day": day, "at": e.At.Time()}}, &p.stay)
 	case chartcheck.ReturnCheck:
@@ -127,6 +128,7 @@ func (p *player) shownLines(chart medicines.MedicineChart) (lines []chartcheck.S
 	for _, l := range chart.Status.Lines {
 		lines = append(lines, chartcheck.ShownLine{
 			Line: slices.Index(p.lines, l.Line), OfferedAsNeeded: l.AsNeeded != nil && l.AsNeeded.Offered,
+			LastOwn:   chartcheck.MinuteOf(cmp.Or(l.Last.Own, l.Last.Given, &care.WrittenDose{}).GivenAt),
 			LastGiven: chartcheck.MinuteOf(cmp.Or(l.Last.Given, &care.WrittenDose{}).GivenAt), Uncertain: chartcheck.MinuteOf(l.Last.Uncertain),
 		})
 	}

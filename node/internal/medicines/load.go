@@ -66,7 +66,7 @@ func (l Loader) Load(c casework.Case) (File, error) {
 		h.Upgraded = l.Now
 	}
 	for _, one := range person.Cases {
-		if err := l.addMedicines(h, one); err != nil {
+		if err := l.addMedicines(h, one, person.DeathNoted); err != nil {
 			return File{}, err
 		}
 		if err := l.addAbsences(h, one.ID); err != nil {
@@ -83,17 +83,17 @@ func (l Loader) Load(c casework.Case) (File, error) {
 	return File{medchart.New(*h), person}, nil
 }
 
-func (l Loader) addMedicines(h *medchart.History, c casework.Case) error {
+func (l Loader) addMedicines(h *medchart.History, c casework.Case, deathNoted time.Time) error {
 	steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
 	if err != nil || len(steps) == 0 {
 		return err
 	}
 	h.Steps, h.Entries = append(h.Steps, steps...), slices.Grow(h.Entries, usualEntries)
 	if c.Died != "" {
-		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Died.In(l.Now.Location())})
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestOn(c.Died, deathNoted)})
 	}
 	if !c.InCare() {
-		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: c.Ended})
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestFor(c.Ended, time.Time{})})
 	}
 	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
 	if err != nil {
@@ -126,15 +126,36 @@ func (l Loader) addEntries(h *medchart.History, id casework.CaseID, from, before
 	})
 }
 
-// addAbsences lets one without hours last from midnight to midnight. No dose is lost by that: the return asks for
-// those of its first day, and those of its last day are late.
+// latestOn returns the last moment at which something can have happened that has only a day. written may be zero.
+func (l Loader) latestOn(day casework.Day, written time.Time) time.Time {
+	return slices.MinFunc([]time.Time{day.Plus(1).In(l.Now.Location()), cmp.Or(written, l.Now), l.Now}, time.Time.Compare)
+}
+
+// latestFor is latestOn for a stored instant, which may stand for a day.
+func (l Loader) latestFor(at, written time.Time) time.Time {
+	if !isNoon(at, offsetMinutes(l.Now)) {
+		return at
+	}
+	return l.latestOn(casework.DayOf(at.In(l.Now.Location())), written)
+}
+
+// isNoon reports whether t has only a day. An earlier day of a closure or a handover is stored as its noon.
+func isNoon(t time.Time, utcOffset int) bool {
+	t = t.In(time.FixedZone("", 60*utcOffset))
+	return t.Hour() == 12 && t.Truncate(time.Hour).Equal(t) // all zones of the country are whole hours
+}
+
+// toDoctor is the kind of absence after which the return always asks.
+const toDoctor = "rumah sakit"
+
 func (l Loader) addAbsences(h *medchart.History, id casework.CaseID) error {
 	stays, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, id)
 	for _, stay := range stays {
 		for _, a := range stay.Data.Away {
 			away := medchart.Absence{Period: medchart.Period{From: cmp.Or(a.LeftAt, a.From.In(l.Now.Location()))}}
+			away.Outing, away.LeftSometime = a.Kind != toDoctor, a.LeftAt.IsZero()
 			if until := cmp.Or(a.Until, stay.Data.Until); until != "" {
-				away.Until = cmp.Or(a.BackAt, until.In(l.Now.Location()))
+				away.Until, away.BackSometime = cmp.Or(a.BackAt, until.In(l.Now.Location())), a.BackAt.IsZero()
 				away.NeedsCheck = stay.Balai == l.Here && (!a.BackAt.IsZero() || away.Until.After(h.Upgraded))
 			} else if stay.Balai != l.Here {
 				continue
@@ -162,7 +183,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 	for _, s := range steps {
 		switch s.What {
 		case casework.WasClosed:
-			closed = s.At
+			closed = l.latestFor(s.At, s.Written)
 		case casework.WasReopened:
 			if !closed.IsZero() && !s.Cancelled {
 				h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: closed, Until: s.At})
@@ -183,7 +204,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 	case c.AwaitsHandover():
 		return l.addArrival(h, casework.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
 	case c.State == casework.OnOffer:
-		return l.addJourney(h, c.Handoff, time.Time{}, false)
+		return l.addJourney(h, c.Handoff, medchart.Absence{})
 	}
 	return nil
 }
@@ -192,8 +213,15 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []casework.Step) error {
 	came, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.Came && s.Handoff == received.Handoff })
 	at := cmp.Or(received.Arrived, received.At)
-	l.addLeg(h, received.Other, medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai})
-	return l.addJourney(h, received.Handoff, at, received.Balai == l.Here)
+	arrival := medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai}
+	const halfDay = 12 * time.Hour
+	arrival.Sometime = isNoon(at, l.offsetOf(h, received.Balai)) && !cmp.Or(received.Written, l.Now).Before(at.Add(halfDay))
+	l.addLeg(h, received.Other, arrival)
+	journey := medchart.Absence{Period: medchart.Period{Until: at}, NeedsCheck: received.Balai == l.Here}
+	if arrival.Sometime {
+		journey.Until, journey.BackSometime = at.Add(-halfDay), true
+	}
+	return l.addJourney(h, received.Handoff, journey)
 }
 
 // addCancellation treats a transfer that ended without a handover as an absence from the sender. If the destination
@@ -208,7 +236,7 @@ func (l Loader) addCancellation(h *medchart.History, ended casework.Step) error 
 	if ended.Balai != l.Here {
 		return nil
 	}
-	return l.addJourney(h, ended.Handoff, ended.At, ended.At.After(h.Upgraded))
+	return l.addJourney(h, ended.Handoff, medchart.Absence{Period: medchart.Period{Until: ended.At}, NeedsCheck: ended.At.After(h.Upgraded)})
 }
 
 func (l Loader) addLeg(h *medchart.History, from casework.BalaiCode, arrival medchart.Arrival) {
@@ -221,15 +249,15 @@ func (l Loader) addLeg(h *medchart.History, from casework.BalaiCode, arrival med
 	h.Arrivals = append(h.Arrivals, arrival)
 }
 
-// addJourney adds the time from the departure until the person was here, or for good if until is zero. It adds nothing
-// if nobody has recorded that they left.
-func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, until time.Time, needsCheck bool) error {
+// addJourney gives a journey its departure, and adds it. It adds nothing if nobody has recorded that the person left.
+func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, journey medchart.Absence) error {
 	if id == "" {
 		return nil
 	}
 	handoff, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
-	if left := LeftAt(handoff); !left.IsZero() {
-		h.Absences = append(h.Absences, medchart.Absence{Period: medchart.Period{From: left, Until: until}, NeedsCheck: needsCheck})
+	journey.From = LeftAt(handoff)
+	if !journey.From.IsZero() {
+		h.Absences = append(h.Absences, journey)
 	}
 	return err
 }

@@ -86,11 +86,11 @@ func TestTheGuardOfAnAsNeededDoseLooksAcrossMidnight(t *testing.T) {
 	withResident(t, func(r resident) {
 		r.assign("yanti", access.Nurse)
 		dose := taken(r.add(order("Diazepam", "1", "", "minGap", 360)), "")
-		r.clock(jan(2, 23, 55))
+		r.clock(jan(2, 23, 59))
 		r.write(dose)
-		r.clock(jan(3, 0, 5))
+		r.clock(jan(3, 0, 0))
 		r.refuses(http.StatusConflict, "yanti", r.path("/doses"), dose)
-		r.same(r.write(dose).Time, "23:55")
+		r.same(r.write(dose).Time, "23:59")
 		r.clock(jan(3, 1, 0))
 		dose.IfOffered = true
 		r.refuses(http.StatusConflict, "yanti", r.path("/doses"), dose)
@@ -98,7 +98,7 @@ func TestTheGuardOfAnAsNeededDoseLooksAcrossMidnight(t *testing.T) {
 		r.same(r.write(dose).Flags, "[gap]")
 		dose.Day, dose.Time = "2027-01-02", "09:15"
 		r.write(dose)
-		r.wantDoses(2, 3, "2 09:15 1, 2 23:55 1, 3 01:00 1")
+		r.wantDoses(2, 3, "2 09:15 1, 2 23:59 1, 3 01:00 1")
 	})
 }
 
@@ -118,7 +118,7 @@ func TestAHouseThatRecordsNothingGetsOneTask(t *testing.T) {
 		r.same(house.Events[len(house.Events)-1].State, shift.StillOpen)
 
 		r.post("/doses/backlog", medicines.BacklogAnswer{Before: jan(61, 19, 0), Outcome: care.DoseUnknown, Remark: "kertas hilang"}, nil)
-		r.wantOpen("2 19:00 [late]")
+		r.wantOpen("2 19:00 []")
 		r.same(r.chart("2027-01-09").Rows[0].Slots[0].Written[0].By, string(r.Worker()))
 	})
 }

@@ -49,6 +49,7 @@ type TravelSheet struct {
 
 	Warning string        `json:"warning,omitempty"`
 	Dangers []danger.Kind `json:"dangers,omitempty"`
+	Barred  []string      `json:"barred,omitempty" doc:"Who must not be contacted, if you work with health"`
 	Journey string        `json:"journey,omitempty" doc:"What the offer says about the journey, if you may read the case"`
 
 	Allergies  *care.Allergies `json:"allergies,omitempty" doc:"Absent: not known"`
@@ -124,6 +125,9 @@ func (s Service) TravelSheet(
 			sheet.Journey, err = journeyText(r, h)
 		}
 		if err != nil || !may.Reads {
+			return err
+		}
+		if sheet.Barred, err = caseload.BarredNames(r, c); err != nil {
 			return err
 		}
 		return s.addChart(&sheet, r, by, c, may)

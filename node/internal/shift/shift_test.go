@@ -126,7 +126,7 @@ func TestPaperIsEnteredAfterAPowerCut(t *testing.T) {
 		b.post("painem", b.housePath("/notes"), notes)
 		b.post("painem", b.housePath("/notes"), notes)
 		b.post("painem", b.housePath("/roll-call"), shift.RollCall{Day: cut.Plus(1), Changes: []shift.RollCallChange{{Case: id, State: "izin"}}})
-		b.wantEvents("yanti", "?days=7", "arrival:1 medicine:1")
+		b.wantEvents("yanti", "?days=7", "arrival:1 dose:1 medicine:1") // nobody knows whether he left before yesterday's dose
 		if got := b.shift("yanti", "?with=notes").Residents[0].Notes; len(got) != 1 || casework.DayOf(got[0].At) != cut {
 			t.Errorf("the notes are %+v", got)
 		}

@@ -39,7 +39,7 @@ func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
 	mgl.WaitStage(h.ID, "departed")
 
 	to.signIn("head")
-	to.fromToday(2, "/rujukan/"+string(h.ID)+"/serah-terima", func() { to.click("Catat tiba dalam kondisi baik") })
+	to.fromToday(2, "/rujukan/"+string(h.ID)+"/serah-terima", func() { to.click("Catat serah terima") })
 	srk.WaitStage(h.ID, "received")
 	mgl.WaitStage(h.ID, "received")
 	h = mgl.Handoff(h.ID)

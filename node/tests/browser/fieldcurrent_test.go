@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
@@ -68,9 +69,7 @@ func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
 	form, _ := forms.BuiltInByRef("F2/1")
 	form.Version, form.Title.ID = 0, "Asesmen cepat balai"
 	b.Must("head", http.MethodPost, "/forms", form, nil)
-	p.must("(now => Date.now = () => now() + 6 * 60000)(Date.now)", nil)
-	p.must("document.dispatchEvent(new Event('visibilitychange'))", nil)
-	p.await("terkunci")
+	p.lockByIdling()
 	p.awaitSealedUpdate()
 	if unattended.Load() == 0 {
 		t.Error("an idle page keeps its session alive")
@@ -147,6 +146,87 @@ func TestAPhoneMarksDangerAndListsItsEntries(t *testing.T) {
 	p.lacks("Balai belum tahu")
 	p.leave(func() { p.must("document.querySelector('.brand').click()", nil) })
 	p.see("Hari ini")
+}
+
+func (p fieldPhone) lockByIdling() {
+	p.must("(now => Date.now = () => now() + 6 * 60000)(Date.now)", nil)
+	p.must("document.dispatchEvent(new Event('visibilitychange'))", nil)
+	p.await("terkunci")
+}
+
+func TestADangerInADraftIsSentOnceItIsConfirmed(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	const urgent, confirm = "hal mendesak yang belum sampai", "Benar, beri tahu balai sekarang"
+	b := nodetest.Start(t, nil, "TMG").Of("TMG")
+	b.AllowFieldWork()
+	id := b.Open("Paimin", nil).ID
+	signs := func() int {
+		var mark caseload.DangerView
+		b.Must("head", http.MethodGet, "/cases/"+string(id)+"/danger", nil, &mark)
+		return len(mark.Mark.Signs)
+	}
+	network := startFieldNetwork(t, b)
+	p := startPhone(t, phoneProfile(t), network.url)
+	p.takeAll()
+	p.tap("Paimin", "Alergi")
+	p.begin("Kunjungan")
+	p.fill("text", "Sudah menyiapkan tali")
+	p.tick("danger-suicide_plan")
+	p.await("Draf tersimpan")
+	p.inspect("confirm-danger")
+	p.lockByIdling()
+	p.connect()
+	p.await(urgent)
+	p.see("masih berupa draf")
+	if signs() != 0 {
+		t.Error("a danger is sent before it is confirmed")
+	}
+
+	network.off.Store(true)
+	p.unlock(confirm)
+	p.tap(confirm, "dikirim begitu telepon tersambung")
+	p.lockByIdling()
+	p.await(urgent)
+	p.lacks("masih berupa draf")
+	network.off.Store(false)
+	p.connect()
+	p.await("Sudah sampai di balai: 1")
+	p.lacks(urgent, "Semua isian")
+	if notes := b.Notes(id); signs() != 1 || len(notes) != 1 || !strings.Contains(notes[0].Text, "menyiapkan tali") {
+		t.Errorf("%d signs, and the notes %+v", signs(), notes)
+	}
+
+	p.unlock("Laporan ini sudah sampai di balai")
+	p.fill("text", "Sudah tenang, ditemani kakaknya")
+	p.finish()
+	p.await("Semua isian sudah sampai")
+	if len(b.Notes(id)) != 2 || signs() != 1 {
+		t.Errorf("the finished visit leaves %d notes and %d signs", len(b.Notes(id)), signs())
+	}
+}
+
+func TestADangerOfANewPersonIsSentWithTheirRegistration(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	b := nodetest.Start(t, nil, "TMG").Of("TMG")
+	b.AllowFieldWork()
+	b.Open("Paimin", nil)
+	p := startPhone(t, phoneProfile(t), startFieldNetwork(t, b).url)
+	p.takeAll()
+	p.beginPerson("Wagiman")
+	p.tick("keselamatan.ancaman-yes")
+	p.tap("Benar, beri tahu balai sekarang", "Laporan ini sudah sampai di balai")
+	card, _ := casework.First(b.Cases(), func(c casework.Card) bool { return c.Name == "Wagiman" })
+	var mark caseload.DangerView
+	b.Must("head", http.MethodGet, "/cases/"+string(card.ID)+"/danger", nil, &mark)
+	if len(mark.Mark.Signs) == 0 {
+		t.Error("the new person has no mark")
+	}
+	p.connect()
+	p.home()
+	p.see("Wagiman")
+	p.lacks("tidak ada di telepon", "Semua isian")
 }
 
 func TestTheOfflineNoteLeadsToTheFieldPage(t *testing.T) {

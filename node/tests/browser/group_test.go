@@ -99,7 +99,7 @@ func TestAGroupOf15FromAnswerToArrivalInFewClicks(t *testing.T) {
 	to.fromToday(3, s.path+"/tiba", func() {
 		typeIn(to, "form.belongings", "Satu tas")
 		to.inspectGroupPage("group-arrival")
-		to.click("Catat tiba dalam kondisi baik")
+		to.click("Catat serah terima")
 	})
 	s.wait("received", s.made...)
 	for _, h := range s.made {

@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +20,7 @@ var colleaguePages = []pageRow{
 	{name: "medicines, wrong", as: "worker", path: "/kasus/{bare}/obat", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "medicine", as: "worker", path: "/kasus/{served}/obat/{medicine}", says: "Hentikan obat ini"},
 	{name: "dose", as: "worker", path: "/kasus/{served}/obat/{medicine}/dosis?jam=00:00", says: "Apa yang terjadi?"},
+	{name: "single dose", as: "worker", path: "/kasus/{served}/obat/sekali", says: "tidak dijadwalkan lagi"},
 	{name: "return", as: "worker", path: "/kasus/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
 	{name: "open doses", as: "worker", path: "/kasus/{served}/obat/tertunda", says: "Satu per satu"},
 	{name: "return of a nurse", as: "nurse", path: "/dampingan/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
@@ -257,9 +259,14 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID
 	signedIn(t, b, "yanti").lacks("Slamet Contoh")
 	sari := signedIn(t, next, "sari")
 	sari.click("Periksa obat")
-	sari.see("2 obat dari balai sebelumnya belum diperiksa", "Alergi: Amoksisilin", "dimuntahkan")
+	sari.see("Cocokkan lembar jalan", "Alergi: Amoksisilin")
+	next.Must("worker", http.MethodPost, "/cases/"+string(there)+"/doses/return", map[string]string{"changed": "unknown"}, nil)
+	medicines := "/dampingan/" + string(there) + "/obat"
+	sari.visit(medicines + "/sekali")
+	sari.see("tidak dijadwalkan lagi")
+	sari.visit(medicines)
+	sari.see("Ada obat yang belum cocok", "dimuntahkan")
 	sari.shootBoth("brought")
-	medicines := sari.where()
 	sari.click("Lanjutkan di sini, alergi sudah dicek : Dolutegravir")
 	sari.click("Metformin 500 mg")
 	sari.fill("why", "dr. Hadi: gula darah normal")

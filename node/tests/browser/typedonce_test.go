@@ -80,7 +80,6 @@ func TestNoFactIsTypedTwiceFromCounterToArrival(t *testing.T) {
 		typed.give(p, "form.handedBy", factEscort)
 		typed.give(p, "form.belongings", factBag)
 		typed.give(p, "form.documents", "KTP asli")
-		typed.give(p, "form.medicines", factMedicine)
 	}
 	record(worker, "berangkat")
 	typed.give(worker, "text", factVehicle)

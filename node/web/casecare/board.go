@@ -190,3 +190,11 @@ func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 		"bed", string(p.Bed), "from.d", format.Number(day), "from.m", format.Number(int(month)), "from.y", format.Number(year))
 	return []ui.Act{admit.Filled(), ui.GoTo(form, v.T("care.board.other"))}
 }
+
+// suggestedBed is the one that the board offers to the person of the page, or "".
+func suggestedBed(v *visit) care.ID {
+	board, err := v.care.BoardAndUnhoused(v.Ctx, v.By)
+	v.WarnIf(err, "the beds could not be read")
+	person, _ := casework.First(board.Unhoused, func(p care.Unhoused) bool { return p.Case == v.CaseID() && p.Family == 0 })
+	return person.Bed
+}

@@ -14,14 +14,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-// When a dose was given.
-const (
-	whenNow     = "now"
-	whenDue     = "due"
-	whenTyped   = "typed"
-	whenAsSaved = "saved"
-)
-
 // roundHouse is the house whose round has led here, or "".
 func (v *visit) roundHouse() care.ID {
 	house := cmp.Or(v.Form().Value(doseparts.FieldHouse), v.Query(doseparts.FieldHouse))
@@ -60,6 +52,12 @@ type doseView struct {
 	refusal string // why else nothing was saved
 }
 
+// isGivenByColleague reports whether the reader may be the second nurse at this dose.
+func (d doseView) isGivenByColleague(reader casework.UserID) bool {
+	last, _ := d.slot.Settled()
+	return last.Outcome == care.DoseTaken && last.By != reader
+}
+
 // showDose is all that was written about one dose, and the form that adds to it. conflict may be nil.
 func (v *visit) showDose(f *ui.Form, conflict error) error {
 	m, err := v.readMedicines(casework.Day(f.Value("day")))
@@ -93,24 +91,11 @@ func (v *visit) showDose(f *ui.Form, conflict error) error {
 	if conflict != nil {
 		status = http.StatusConflict
 	}
-	v.prefillDose(f, d.slot)
-	return v.showOwn(status, ui.PageProps{Title: v.T("dose.title"), Form: f}, doseBody(v, f, d))
-}
-
-func (v *visit) prefillDose(f *ui.Form, s care.Slot) {
-	if f.Value("holds") != doseparts.Despite(s.Holds) {
-		f.Values.Del("despite")
-	}
-	if f.Values.Has("holds") {
-		return
-	}
-	f.SetDate("givenOn", string(min(cmp.Or(s.Day, v.Today()), v.Today())))
-	if last, _ := s.Settled(); last.Outcome == care.DoseTaken {
-		f.Set("when", whenAsSaved)
+	prefillGivenAt(v, f, d.slot)
+	if last, settled := d.slot.Settled(); settled {
 		f.Set("giver", last.Giver)
-	} else if s.State == care.DoseDue || s.Time == "" {
-		f.Set("when", whenNow)
 	}
+	return v.showOwn(status, ui.PageProps{Title: v.T("dose.title"), Form: f}, doseBody(v, f, d))
 }
 
 func (v *visit) doseOutcomes(d doseView) []ui.Option {
@@ -124,16 +109,6 @@ func (v *visit) doseOutcomes(d doseView) []ui.Option {
 	return options
 }
 
-func (v *visit) doseTimes(s care.Slot) []ui.Option {
-	switch {
-	case s.State == care.DoseTaken:
-		return v.Options("dose.when", whenAsSaved, whenTyped)
-	case s.Time == "" || s.At.After(v.Now()):
-		return v.Options("dose.when", whenNow, whenTyped)
-	}
-	return v.Options("dose.when", whenNow, whenDue, whenTyped)
-}
-
 // readDose reads the form of a dose, or the few fields of a tap.
 func (v *visit) readDose(f *ui.Form) (in medicines.NewDose, err error) {
 	in = medicines.NewDose{
@@ -142,24 +117,11 @@ func (v *visit) readDose(f *ui.Form) (in medicines.NewDose, err error) {
 	}
 	in.Corrects, _ = strconv.ParseUint(f.Value("corrects"), 10, 64) // anything else corrects nothing
 	in.Step, _ = strconv.ParseUint(f.Value("step"), 10, 64)
-	if f.Value("despite") != "" {
-		in.Despite = f.Value("holds")
+	if !f.Values.Has("corrects") {
+		return in, nil
 	}
-	switch when := f.Value("when"); {
-	case !f.Values.Has("holds"):
-	case f.Trim("givenAt") != "":
-		in.GivenAt, err = v.readInstant(f, f.Date("givenOn"), "givenAt")
-	case when == whenNow:
-		in.GivenAt = v.Now()
-	case in.Outcome != care.DoseTaken || when == whenAsSaved:
-	case when == whenDue:
-		in.AtDueTime = true
-	case when == whenTyped:
-		err = casework.Faulty(casework.Fault{Field: "givenAt", Words: "is missing"})
-	default:
-		err = casework.Faulty(casework.Fault{Field: "when", Words: "is missing"})
-	}
-	return in, err
+	in.Despite = doseparts.Despite(f, "despite")
+	return in, readGivenAt(v, f, &in)
 }
 
 func (v *visit) writeDose() error {

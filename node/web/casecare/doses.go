@@ -95,18 +95,19 @@ func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool)
 		d.Href = m.show.DoseLink(s)
 	}
 	switch last, settled := s.Settled(); {
-	case settled:
-		d.Kind, d.Note = ui.Bad, words.Dotted(d.Note, m.show.Entry(last), last.Remark, m.show.Holds(s.Flags))
-		if last.Outcome == care.DoseTaken {
-			d.Kind = ui.Good
-		}
 	case s.Offered && m.Gives:
 		step := m.Whole.Line(s.Medicine).Version()
 		d.Acts = []ui.Act{
-			m.show.Tap(s, step, care.DoseTaken, v.T("dose.click.taken")).Filled(), m.show.Tap(s, step, care.DoseRefused, v.T("dose.click.refused")),
+			m.show.Tap(s, step, care.DoseTaken, m.show.GiveLabel(s, v.T("dose.click.taken"))).Filled(),
+			m.show.Tap(s, step, care.DoseRefused, v.T("dose.click.refused")),
+		}
+	case settled:
+		d.Kind, d.Note = ui.Bad, words.Dotted(d.Note, m.show.Entry(last), last.Remark, m.show.Holds(s.Flags))
+		if last.Outcome == care.DoseTaken && !doseparts.IsDangerous(s.Flags) {
+			d.Kind = ui.Good
 		}
 	case doseparts.IsLate(s):
-		d.Kind = ui.Bad
+		d.Kind, d.Note = ui.Bad, words.Dotted(d.Note, m.show.Why(s, care.HoldLate))
 	case s.Open && !s.Offered:
 		d.Word, d.Note = v.T("dose.notyet"), words.Dotted(d.Note, m.show.Why(s))
 	default:

@@ -33,6 +33,8 @@ func medicineRoutes(r router, under string) {
 	r.Page("GET "+at+"/lembar-jalan", (*visit).travelSheetPage, "getTravelSheet", access.Assist, casework.ReadCase)
 	r.Page("GET "+at+"/tertunda", web.Unfilled((*visit).showBacklog), "getMedicines", access.Assist, casework.ReadCase)
 	r.Page("POST "+at+"/tertunda", (*visit).answerBacklog, "answerBacklog", access.Assist)
+	r.Page("GET "+at+"/sekali", singleDosePage, "getMedicines", access.Assist)
+	r.Page("POST "+at+"/sekali", writeSingleDose, "writeDose", access.Assist)
 	r.Page("GET "+at+"/{row}", (*visit).medicinePage, "getMedicines", access.Assist)
 	r.Page("POST "+at+"/{row}", (*visit).changeMedicine,
 		"previewMedicine changeMedicine continueMedicine confirmMedicine stopMedicine", access.Assist)
@@ -124,7 +126,7 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 	}
 	switch {
 	case !m.Keeps:
-	case slices.Equal(status.Holds, []care.DoseHold{care.HoldUnreconciled}):
+	case slices.Equal(status.Holds, []care.DoseHold{care.HoldUnreconciled}) && m.Status.Sheet != medchart.SheetAwaited:
 		label := v.T("medicine.continue")
 		if m.hasAllergy() {
 			label = v.T("house.allergy.continue")

@@ -46,6 +46,9 @@ type returnQuestion struct {
 	field string
 }
 
+// isOptional is true of the further doses on a travel sheet, which the comparison of each medicine has covered.
+func (q returnQuestion) isOptional(m medicineDay) bool { return q.Time == "" && m.Status.Sheet != "" }
+
 func returnQuestions(m medicineDay) (questions []returnQuestion) {
 	if m.Status.Sheet == medchart.SheetDiffers { // the first comparison has asked
 		return nil
@@ -99,6 +102,8 @@ func (v *visit) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medic
 	switch {
 	case err != nil:
 		return nil, err
+	case in.Outcome == "" && q.isOptional(m) && at.IsZero():
+		return nil, nil
 	case in.Outcome == "":
 		faults.Addf(q.field, "is missing")
 	case at.After(v.Now()):

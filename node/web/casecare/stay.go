@@ -128,6 +128,9 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 		if !f.Found {
 			f.Values["familyBeds"] = sliceutil.Strings(now.Data.FamilyBeds)
 		}
+		if step.path == "masuk" {
+			f.Set("bed", string(suggestedBed(v)))
+		}
 	}
 	return v.careForm(careFormProps{
 		title:   v.T("care.stay." + step.words),

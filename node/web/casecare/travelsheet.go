@@ -84,12 +84,11 @@ func (s sheetView) asOf() ui.Fact {
 }
 
 func (s sheetView) about() string {
-	v, age, born := s.v, "", ""
-	if b, known := s.Person.Born(); known {
-		age = v.AgeWords(b)
+	v, born := s.v, ""
+	if _, known := s.Person.Born(); known {
 		born = v.TOf("travel.born", "day", parts.BornWords(v, s.Born))
 	}
-	who := format.Capitalize(format.JoinNonEmpty(v.Code("sex", s.Sex), age, born))
+	who := format.Capitalize(format.JoinNonEmpty(v.Code("sex", s.Sex), born))
 	return words.Sentences(who, v.TOf("front.speaks", "language", s.Language))
 }
 
@@ -140,7 +139,11 @@ func (s sheetView) last(m medicines.SheetMedicine) string {
 	if what == order.Dose {
 		what = ""
 	}
-	return words.Dotted(s.both(d.GivenAt), s.v.WordsIf(d.Estimated, "travel.estimated"), what)
+	own := ""
+	if m.Last.Own != nil {
+		own = s.v.T("dose.last.own", "when", s.both(m.Last.Own.GivenAt))
+	}
+	return words.Dotted(s.both(d.GivenAt), s.v.WordsIf(d.Estimated, "travel.estimated"), what, own)
 }
 
 // doubts are the doses of which nobody has said that they were given.

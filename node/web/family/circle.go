@@ -69,6 +69,11 @@ func (c circleView) isOpen(name string, a caseload.Around) bool {
 // mayChange reports whether the visitor can write about the people around the person.
 func (c circleView) mayChange() bool { return c.AnswersForPerson() && !c.Hidden }
 
+// mayEdit is also true between an arrival and the handover, when somebody can be barred and nothing else can be changed.
+func (c circleView) mayEdit() bool {
+	return c.mayChange() || c.Can(casework.WriteCase) && c.Case.AwaitsHandover() && !c.Hidden
+}
+
 func (v *visit) circlePage() error {
 	for _, name := range []string{askingForm, changingForm, addingForm} {
 		if id := v.Query(name); id != "" {

@@ -49,13 +49,17 @@ func (v *visit) someoneLine(c circleView, a caseload.Around) ui.SomeoneProps {
 	}); died { // the intake form does not know
 		line.About, line.Phone, line.Dial, a.MayAsk = words.Sentences(v.howRelativeStands(r), line.About), "", "", false
 	}
-	if !c.mayChange() {
+	if !c.mayEdit() {
 		return line
 	}
 	link := func(form, label string) {
 		if !c.isOpen(form, a) {
 			line.Links = append(line.Links, ui.NavItem{Href: v.CasePath("orang") + "?" + form + "=" + string(a.ID) + "#" + line.ID, Label: v.T(label)})
 		}
+	}
+	if !c.mayChange() {
+		link(changingForm, "ui.change")
+		return line
 	}
 	switch {
 	case a.MayAsk && a.Hears == "":

@@ -110,7 +110,7 @@ func (v *visit) paperDoses(r shift.Resident) string {
 // paperDose has a box to tick only if nothing but the clock stands in the way.
 func (v *visit) paperDose(show doseparts.Chart, d shift.RoundDose) string {
 	slot, at := *d.Slot, v.HourAndMinute(d.Slot.At)+" "
-	if d.Written != nil {
+	if isAnswered(d) {
 		return at + v.doseLine(d)
 	}
 	passing := []care.DoseHold{care.HoldEarly}

@@ -39,9 +39,22 @@ func outcomeField(medicine care.ID) string { return "hasil-" + string(medicine) 
 
 func amountField(medicine care.ID) string { return "takaran-" + string(medicine) }
 
-func isAnswered(d shift.RoundDose) bool { return d.Written != nil }
+func despiteField(medicine care.ID) string { return "meski-" + string(medicine) }
+
+// isAnswered is false of a dose that was not given elsewhere, and is offered again.
+func isAnswered(d shift.RoundDose) bool { return d.Written != nil && !d.Slot.Offered }
+
 func isUnanswered(d shift.RoundDose) bool {
-	return d.Written == nil && (d.IsOpen() || d.State == care.DoseMissed)
+	return d.Slot.Offered || d.Written == nil && (d.IsOpen() || d.State == care.DoseMissed)
+}
+
+// heldRef is doseRef with the holds that the form showed.
+func heldRef(d shift.RoundDose) string {
+	return doseRef(d) + "." + strings.Join(casework.StringsOf(d.Slot.Holds...), " ")
+}
+
+func slotsOf(doses []shift.RoundDose) []care.Slot {
+	return sliceutil.Map(doses, func(d shift.RoundDose) care.Slot { return *d.Slot })
 }
 
 func hasRound(r shift.Resident) bool {
@@ -148,10 +161,15 @@ func (v *visit) roundActs(r shift.Resident, round shift.MedicineRound, ready []s
 		return []ui.Act{v.formAct(r, round, "dose.amount.enter").Filled()}
 	}
 	label, outcome := "house.give", care.DoseTaken
-	if v.isCopied(ready[0]) {
+	switch isLate := ready[0].State == care.DoseLate; {
+	case v.isCopied(ready[0]):
 		label, outcome = "house.give.paper", takenOnTime
-	} else if hasAllergy(r.Medicines) {
+	case hasAllergy(r.Medicines) && isLate:
+		label = "house.give.compared.late"
+	case hasAllergy(r.Medicines):
 		label = "house.give.compared"
+	case isLate:
+		label = "house.give.late"
 	}
 	fields := []string{"semua", outcome}
 	for _, d := range ready {
@@ -175,7 +193,24 @@ func (v *visit) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act 
 }
 
 // A refusal is why a tap was not saved. It stands in the person's row.
-type refusal struct{ title, text string }
+type refusal struct {
+	title, text string
+	beaten      medicines.GivenRound // what was sent, if a colleague was quicker
+}
+
+// givenByOthers returns the doses that the refused tap called taken, and that somebody else has given.
+func (r refusal) givenByOthers(m *shift.ResidentMedicines, user casework.UserID) (doses []care.Slot) {
+	round, _ := casework.First(m.Rounds, func(x shift.MedicineRound) bool { return x.Day == r.beaten.Day && x.Time == r.beaten.Time })
+	for _, d := range round.Doses {
+		isTapped := func(sent medicines.GivenDose) bool {
+			return sent.Medicine == d.Medicine && sent.Outcome == care.DoseTaken
+		}
+		if d.State == care.DoseTaken && d.Written.By != user && slices.ContainsFunc(r.beaten.Doses, isTapped) {
+			doses = append(doses, *d.Slot)
+		}
+	}
+	return doses
+}
 
 func (v *visit) roundPage() error {
 	return v.showRound(http.StatusOK, casework.CaseID(v.Query("pm")), refusal{})
@@ -214,32 +249,30 @@ func (v *visit) showDoses(f *ui.Form) error {
 }
 
 func (v *visit) outcomeOptions(d shift.RoundDose) (options []ui.Option) {
-	if d.Slot.Offered {
+	if d.Slot.Offered && d.State != care.DoseLate {
 		return v.Options("dose.state", care.DoseTaken, care.DoseRefused, care.DoseWithheld)
 	}
 	if !d.Allergic && d.State != care.DoseDue {
 		options = append(options, ui.Option{Value: takenOnTime, Label: v.T("house.give.ontime")})
 	}
-	if !d.Allergic && v.paperDay() == "" {
+	if d.Slot.Offered && v.paperDay() == "" {
+		options = append(options, ui.Option{Value: care.DoseTaken, Label: v.T("dose.give.late")})
+	} else if !d.Allergic && v.paperDay() == "" {
 		options = append(options, ui.Option{Value: care.DoseTaken, Label: v.T("house.give.anyway")})
 	}
 	return append(options, v.Options("dose.state", care.DoseRefused, care.DoseWithheld, care.DoseUnknown)...)
 }
 
 // givenRound lets a dose that is not offered go without an answer, if another one has one.
-func givenRound(f *ui.Form) medicines.GivenRound {
+// It returns a fault for a dose that is given now against a hold that is not ticked.
+func givenRound(f *ui.Form) (medicines.GivenRound, error) {
 	in := medicines.GivenRound{Day: casework.Day(f.Value("day")), Time: f.Value("time"), IfOffered: true}
+	var faults casework.Checker
 	for _, ref := range f.Values[fieldDoses] {
-		medicine, rest, _ := strings.Cut(ref, ".")
-		step, holds, _ := strings.Cut(rest, ".")
-		dose := medicines.GivenDose{Medicine: care.ID(medicine), Despite: holds, Amount: f.Trim(amountField(care.ID(medicine)))}
-		dose.Step, _ = strconv.ParseUint(step, 10, 64) // no medicine has the step 0
-		dose.Outcome = cmp.Or(f.Value(outcomeField(dose.Medicine)), f.Value("semua"))
-		if dose.Outcome == takenOnTime {
-			dose.Outcome, dose.AtDueTime = care.DoseTaken, true
-		}
-		if dose.Outcome != care.DoseTaken {
-			dose.Reason = f.Trim("reason")
+		dose, holds := givenDose(f, ref)
+		isUnticked := func(hold string) bool { return !slices.Contains(strings.Fields(dose.Despite), hold) }
+		if dose.Outcome == care.DoseTaken && !dose.AtDueTime && slices.ContainsFunc(holds, isUnticked) {
+			faults.Addf(despiteField(dose.Medicine), "is missing")
 		}
 		in.Doses = append(in.Doses, dose)
 	}
@@ -247,7 +280,26 @@ func givenRound(f *ui.Form) medicines.GivenRound {
 	if len(answered) > 0 {
 		in.Doses = answered
 	}
-	return in
+	return in, casework.Faulty(faults...)
+}
+
+// givenDose reads the answer to the dose that ref names, and the holds that the form showed.
+func givenDose(f *ui.Form, ref string) (dose medicines.GivenDose, holds []string) {
+	medicine, rest, _ := strings.Cut(ref, ".")
+	step, shown, _ := strings.Cut(rest, ".")
+	dose = medicines.GivenDose{Medicine: care.ID(medicine), Amount: f.Trim(amountField(care.ID(medicine)))}
+	if shown != "" {
+		dose.Despite = doseparts.Despite(f, despiteField(dose.Medicine))
+	}
+	dose.Step, _ = strconv.ParseUint(step, 10, 64) // no medicine has the step 0
+	dose.Outcome = cmp.Or(f.Value(outcomeField(dose.Medicine)), f.Value("semua"))
+	if dose.Outcome == takenOnTime {
+		dose.Outcome, dose.AtDueTime = care.DoseTaken, true
+	}
+	if dose.Outcome != care.DoseTaken {
+		dose.Reason = f.Trim("reason")
+	}
+	return dose, strings.Fields(shown)
 }
 
 // atDoseFields moves faults to the form, which has one reason for all doses.
@@ -272,17 +324,20 @@ func atDoseFields(err error, in medicines.GivenRound) error {
 
 func (v *visit) recordRound() error {
 	f := v.Form()
-	in := givenRound(f)
-	err := medicines.Over(v.cases).RecordRound(v.Ctx, v.By, v.CaseID(), in)
+	in, err := givenRound(f)
+	if err != nil {
+		return v.ShowFaults(f, err, v.showDoses)
+	}
+	err = medicines.Over(v.cases).RecordRound(v.Ctx, v.By, v.CaseID(), in)
 	if both, stale := casework.BothVersions(err); stale {
 		slot, _ := both.Current.(care.Slot)
 		first, _ := slot.Settled()
 		who := doseparts.Chart{V: v.Visit, Colleagues: v.colleagues()}.Entry(first)
 		text := words.Sentences(first.What, v.T("dose.beaten."+first.Outcome, "who", who), v.T("house.give.unsaved"))
-		return v.showRound(http.StatusConflict, v.CaseID(), refusal{v.T("dose.beaten"), text})
+		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("dose.beaten"), text: text, beaten: in})
 	}
 	if errors.Is(err, casework.Conflict) {
-		return v.showRound(http.StatusConflict, v.CaseID(), refusal{v.T("house.give.unsaved"), words.Sentences(v.ErrorText(err))})
+		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("house.give.unsaved"), text: words.Sentences(v.ErrorText(err))})
 	}
 	return v.Finish(f, atDoseFields(err, in), v.showDoses, v.backToRow(), "")
 }

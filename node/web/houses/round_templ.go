@@ -15,7 +15,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/internal/shift"
-	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -140,6 +139,10 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 			}
 		} else {
 			show := v.chartOf(r)
+			templ_7745c5c3_Err = show.GaveToo(refused.givenByOthers(m, v.By.User)...).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = allergies(v, r).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -341,7 +344,7 @@ func answeredDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.
 			}
 			for _, d := range doses {
 				if len(d.Slot.Flags) > 0 {
-					templ_7745c5c3_Err = ui.Caution(words.Dotted(v.doseLine(d), show.Holds(d.Slot.Flags))).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = show.Flags(v.doseLine(d), d.Slot.Flags).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -445,14 +448,14 @@ func openDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Comp
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.StateBox(show.Heading(*doses[0].Slot)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.StateBox(show.Heading(slotsOf(doses)...)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
 		}
 		for _, d := range round.Doses {
-			if d.IsOpen() && d.Written != nil {
+			if d.IsOpen() && isAnswered(d) {
 				templ_7745c5c3_Err = show.Single(*d.Slot, d.Step, "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -511,11 +514,26 @@ func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound
 				return templ_7745c5c3_Err
 			}
 			for _, d := range sliceutil.Filter(round.Doses, isUnanswered) {
-				templ_7745c5c3_Err = ui.Hidden(fieldDoses, doseRef(d)+"."+doseparts.Despite(d.Slot.Holds)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hidden(fieldDoses, heldRef(d)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				hint := words.Sentences(show.Last(d.Slot.Last, d.Name), show.Why(*d.Slot))
+				hint := show.Last(d.Slot.Last, d.Name)
+				if d.Allergic {
+					templ_7745c5c3_Err = ui.Warning(words.Dotted(d.Name, show.Why(*d.Slot))).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				} else {
+					templ_7745c5c3_Err = show.Confirmations(f, despiteField(d.Medicine), *d.Slot).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, " ")
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 				templ_7745c5c3_Err = ui.Picks(f, outcomeField(d.Medicine), d.Name+", "+d.Dose, v.outcomeOptions(d), ui.FieldProps{Hint: hint}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -526,18 +544,18 @@ func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound
 						return templ_7745c5c3_Err
 					}
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, " ")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, " ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if !d.Slot.Offered {
+				if d.State != care.DoseDue || !d.Slot.Offered {
 					templ_7745c5c3_Err = ui.More(show.DoseLink(*d.Slot), v.T("house.give.details", "name", d.Name)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -2,9 +2,12 @@ package letters
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
+	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/programme"
 	"serasi/node/web/ui"
@@ -19,6 +22,29 @@ func (v *visit) changeFacts(whom string, changes []letter.LaterChange) (facts []
 		facts = append(facts, ui.Fact{Label: words.Dotted(whom, c.Label), Value: value})
 	}
 	return facts
+}
+
+// chartChanges say what the medicine chart now has otherwise than the health text of a signed letter.
+func chartChanges(v *visit, got letter.View) ([]letter.LaterChange, error) {
+	l := got.Letter
+	isSigned := l.State.Final() && l.Case != "" && !got.Withheld
+	if !isSigned || l.HealthText() == "" || !v.May(casework.ReadCase) {
+		return nil, nil
+	}
+	summary, err := v.cases.Summary(v.Ctx, v.By, l.Case, casework.Indonesian)
+	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.NotFound) {
+		return nil, nil
+	}
+	if err != nil || !summary.Sensitive {
+		return nil, err
+	}
+	signed, _ := caseload.SplitHealthText(l.HealthText())
+	now := summary.ChartText()
+	changes := []letter.LaterChange{
+		{Label: v.T("medicine.allergy"), Signed: signed.Allergies, Now: now.Allergies},
+		{Label: v.T("summary.medicines"), Signed: signed.Medicines, Now: now.Medicines},
+	}
+	return slices.DeleteFunc(changes, func(c letter.LaterChange) bool { return c.Signed == c.Now }), nil
 }
 
 func (v *visit) annexChanges(annex programme.ProposalAnnex) (facts []ui.Fact) {

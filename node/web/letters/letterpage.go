@@ -21,6 +21,11 @@ func (v *visit) showLetter(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	ofChart, err := chartChanges(v, got)
+	if err != nil {
+		return err
+	}
+	got.Changes = append(got.Changes, ofChart...)
 	f.Action = paths.Letter(got.Letter.ID)
 	page := ui.PageProps{Title: v.letterName(got.Letter), Form: f, Print: true, OwnHead: true}
 	return v.Show(page, letterBody(v, f, got, v.carrierOf(got.Letter)))

@@ -23,9 +23,10 @@ const (
 )
 
 // planLabels begin the lines of a journey's note that hold a field of the handover record. They are stored.
+// Only earlier releases wrote the medicines.
 var planLabels = map[string]string{"belongings": "Barang bawaan: ", "documents": "Dokumen asli: ", "medicines": "Obat: "}
 
-// tooLongForRecord stands in the record, which is Indonesian, for a list that does not fit. Half a list of medicines would mislead.
+// tooLongForRecord stands in the record, which is Indonesian, for a list that does not fit.
 const tooLongForRecord = "Sesuai daftar dalam berkas kasus"
 
 // plannedRecord splits the newest plan of the journey into fields of the handover record and the rest of its text.
@@ -58,7 +59,7 @@ func (v *visit) travellerSummary(h referral.Handoff) (caseload.Summary, error) {
 
 // knownRecord is what the case knows of the fields of the handover record.
 func knownRecord(s caseload.Summary) map[string]string {
-	record := map[string]string{"belongings": s.Belongings, "documents": s.Originals, "medicines": s.MedicinesText()}
+	record := map[string]string{"belongings": s.Belongings, "documents": s.Originals}
 	for key, text := range record {
 		if utf8.RuneCountInString(text) > casework.MaxValue {
 			record[key] = tooLongForRecord
@@ -75,12 +76,12 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 	}
 	known := knownRecord(summary)
 	planned, text := plannedRecord(h)
-	for _, key := range referral.DepartureFields {
+	for _, key := range senderFields {
 		f.Set("form."+key, cmp.Or(planned[key], known[key]))
 	}
 	f.Set("text", text)
 	v.fillDepartureTime(f, h.Planned)
-	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)}, summary.Withheld > 0)
+	body := departureForm(v, f, handoffView{Handoff: h, steps: stepsOf(h)})
 	return v.showAboutHandoff(f, h, departSlug, body)
 }
 
@@ -128,7 +129,7 @@ func (v *visit) fillDepartureTime(f *ui.Form, planned time.Time) {
 	f.SetDate("day", string(v.Today()))
 }
 
-// planText keeps only what differs from the case, so that the departure shows the medicines of its own day.
+// planText keeps only what differs from the case, so that the departure shows the belongings of its own day.
 func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string, error) {
 	summary, err := v.travellerSummary(h)
 	lines, known := []string{vehicle}, knownRecord(summary)

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func departureForm(v *visit, f *ui.Form, h handoffView, medicinesWithheld bool) templ.Component {
+func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -128,26 +128,11 @@ func departureForm(v *visit, f *ui.Form, h handoffView, medicinesWithheld bool) 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = recordPairs(f, []string{"belongings", "documents"}, false).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			text.Rows, text.Hint = 4, v.WordsIf(medicinesWithheld, "summary.medicines.withheld")
-			templ_7745c5c3_Err = ui.TextArea(f, "form.medicines", v.T("f8.medicines"), text).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = recordPairs(f, luggageFields, false).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			templ_7745c5c3_Err = separationField(v, f, h.Handoff, departSlug, "depart").Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			if s, _ := h.step(departSlug); s.Prepare {
-				templ_7745c5c3_Err = ui.TextArea(f, "catatan", v.T("prepared.note"), ui.FieldProps{Rows: 2, Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err != nil {
-					return templ_7745c5c3_Err
-				}
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

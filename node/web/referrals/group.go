@@ -48,8 +48,7 @@ type groupView struct {
 // A groupRow is one person of a group.
 type groupRow struct {
 	referral.Handoff
-	who               string
-	medicinesWithheld bool
+	who string
 }
 
 func (r groupRow) field(name string) string { return referral.PersonField(r.ID) + "." + name }
@@ -138,7 +137,7 @@ func (v *visit) groupActs(g groupView) []ui.Act {
 	case referral.PhaseAnswer:
 		return []ui.Act{ui.Press("", "", v.T("group.answer.send")).Filled()}
 	case referral.PhaseArrival:
-		return []ui.Act{ui.Press("", "", v.T("handoff.step.serah-terima")).Filled(), ui.Press("tiba", "baik", v.T("f8.well"))}
+		return []ui.Act{ui.Press("", "", v.T("handoff.step.serah-terima")).Filled()}
 	}
 	plan := ui.Press("jadwal", "1", v.T("handoff.step.jadwalkan"))
 	if !slices.ContainsFunc(g.rows, func(r groupRow) bool { return slices.Contains(r.Actions, "depart") }) {
@@ -190,7 +189,7 @@ func (v *visit) factsBeside(row groupRow, shared []ui.Fact) []ui.Fact {
 	if row.Summary == nil {
 		return nil
 	}
-	return slices.DeleteFunc(v.summaryFacts(*row.Summary), func(x ui.Fact) bool { return hasFact(shared, x) })
+	return slices.DeleteFunc(v.summaryFacts(row.Handoff), func(x ui.Fact) bool { return hasFact(shared, x) })
 }
 
 func hasFact(list []ui.Fact, x ui.Fact) bool {

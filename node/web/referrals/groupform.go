@@ -16,7 +16,11 @@ import (
 const notNow = "later"
 
 // luggageFields are the fields of the handover record that the sender fills in for each person.
-var luggageFields = []string{"belongings", "documents", "medicines"}
+// The medicines are not among them, because a copy of the chart goes out of date.
+var luggageFields = []string{"belongings", "documents"}
+
+// senderFields are all the fields of the record that the sender fills in.
+var senderFields = append([]string{"handedBy"}, luggageFields...)
 
 // fillGroup puts what is known into the fields that f lacks.
 func (v *visit) fillGroup(f *ui.Form, g *groupView) (err error) {
@@ -61,12 +65,11 @@ func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
 			next = row.Handoff
 		}
 	}
-	for i, row := range g.rows {
+	for _, row := range g.rows {
 		summary, err := v.travellerSummary(row.Handoff)
 		if err != nil {
 			return err
 		}
-		g.rows[i].medicinesWithheld = summary.Withheld > 0
 		known := knownRecord(summary)
 		planned, _ := plannedRecord(row.Handoff)
 		for _, key := range luggageFields {
@@ -108,7 +111,7 @@ func (v *visit) fillGroupArrival(f *ui.Form, g *groupView) {
 		}
 	}
 	f.Set("form.handedBy", sharedValue(chosenRows(f, g.rows), func(h referral.Handoff) string { return departureRecord(h)["handedBy"] }))
-	v.fillRecord(f, referral.Handoff{Arrived: g.rows[0].Arrived})
+	v.fillRecord(f, referral.Handoff{Arrived: g.rows[0].Arrived, Residential: g.rows[0].Residential})
 }
 
 func chosenRows(f *ui.Form, rows []groupRow) []groupRow {

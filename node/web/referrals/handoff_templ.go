@@ -118,7 +118,13 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 				return templ_7745c5c3_Err
 			}
 			if s.Act == "receive" {
-				templ_7745c5c3_Err = carerField(v, f, h.ID).Render(ctx, templ_7745c5c3_Buffer)
+				if !hasWorker(v, h) {
+					templ_7745c5c3_Err = carerField(v, f, h.ID).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
+				}
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, " ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -132,7 +138,7 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -142,7 +148,7 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -152,7 +158,7 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -162,7 +168,7 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, " ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, " ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -182,8 +188,8 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				if s.Act == "receive" && h.Residential && !s.Prepare {
-					templ_7745c5c3_Err = ui.SubmitAs("tiba", "baik", v.T("f8.well")).Render(ctx, templ_7745c5c3_Buffer)
+				if view := (handoffView{Handoff: h}); s.Act == "receive" && view.mayNote(referral.NoteArrived) {
+					templ_7745c5c3_Err = ui.Button(v.noteAct(view, referral.NoteArrived)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -241,7 +247,7 @@ func recordFields(f *ui.Form, h referral.Handoff) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			needed, rest := referral.RecordFields[1:referral.RecordNeeded], referral.RecordFields[referral.RecordNeeded:]
+			needed, rest := referral.RecordFields[1:referral.RecordNeeded], []string{"documents", "notes", "witness"}
 			templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -352,7 +358,7 @@ func recordPairs(f *ui.Form, keys []string, optional bool) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, key := range pair {
-					if key == "condition" || key == "belongings" || key == "medicines" || key == "notes" {
+					if key == "condition" || key == "belongings" || key == "notes" {
 						templ_7745c5c3_Err = ui.TextArea(f, "form."+key, words.T(ctx, "f8."+key), props).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err

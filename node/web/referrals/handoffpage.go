@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
+	"serasi/node/internal/medicines"
 	"serasi/node/waits"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
@@ -26,9 +27,10 @@ const maxCarerPicks = 4
 type handoffView struct {
 	referral.Handoff
 	steps   []stepLink
-	begun   string            // the slug of an answer
-	own     directory.Profile // of this balai, while it has to answer
-	counted bool              // its free places come from the beds
+	begun   string                   // the slug of an answer
+	own     directory.Profile        // of this balai, while it has to answer
+	counted bool                     // its free places come from the beds
+	chart   *medicines.MedicineChart // may be nil
 }
 
 func (h handoffView) path() string { return "/rujukan/" + string(h.ID) }
@@ -63,6 +65,9 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 		}
 		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
 		heading = v.T("answer.heading", "balai", v.BalaiName(h.From))
+	}
+	if h.chart, err = currentChart(v, read); err != nil {
+		return err
 	}
 	if h.Case != "" && h.Ended.IsZero() { // the destination has the case, and so the name, from the acceptance on
 		v.AboutCase(h.Case)

@@ -30,7 +30,7 @@ func handoffRoutes(r router) {
 	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", casework.PrepareAnswer)
 	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage,
 		"getHandoff getCase directory", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
-	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers", casework.ReadCase, casework.PrepareAnswer)
+	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers getMedicines", casework.ReadCase, casework.PrepareAnswer)
 	r.Page("POST /rujukan/{id}", (*visit).step,
 		"actOnHandoff layAside", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
 	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage,
@@ -45,7 +45,7 @@ func handoffRoutes(r router) {
 	r.LeadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", web.OnlyForm, casework.PrepareOffer)
 	r.Page("POST /kasus/{id}/rujuk/tinjau", (*visit).referReview, "offerTransfer offerReferral prepare", casework.PrepareOffer, casework.Offer)
 	r.Page("GET /antrean", (*visit).queuePage, "outbox", casework.ReadStatus)
-	r.Page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive)
+	r.Page("POST /antrean", (*visit).queueDecide, "decide", casework.Offer, casework.Answer, casework.Arrive, casework.PrepareOffer)
 	r.Page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", casework.ReadStatus)
 	r.Page("GET /rujukan/luar/{id}", web.Unfilled((*visit).showOutside), "getOutside", casework.ReadCase, casework.FollowUp)
 	r.Page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", casework.PrepareOffer)

@@ -113,7 +113,7 @@ func handoffsPrintBody(v *visit, list, separate []referral.Handoff) templ.Compon
 					return templ_7745c5c3_Err
 				}
 				if h.Summary != nil {
-					templ_7745c5c3_Err = ui.FactList(v.summaryFacts(*h.Summary)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.FactList(v.summaryFacts(h)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

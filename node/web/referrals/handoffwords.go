@@ -60,8 +60,9 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 }
 
 // summaryFacts are what the destination decides on. They hold no name.
-func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
+func (v *visit) summaryFacts(h referral.Handoff) []ui.Fact {
 	var f parts.Facts
+	s := *h.Summary
 	cluster := reportparts.GroupNames(v.Visit, report.ByCluster, s.Cluster)
 	categories := reportparts.GroupNames(v.Visit, report.ByPPKS, s.PPKS...)
 	if strings.Contains(categories, cluster) {
@@ -69,7 +70,9 @@ func (v *visit) summaryFacts(s referral.Summary) []ui.Fact {
 	}
 	f.Add(v.T("f7.groups"), words.Dotted(cluster, categories, strings.Join(parts.Codes(v.Visit, "ragam", s.Ragam), ", ")))
 	f.Add(v.T("f7.region"), casework.Place(s.Region))
-	f.Letter(v.Visit, s.Reason, s.Wanted, s.Given, s.Health, s.Journey, s.Contact)
+	f.Letter(v.Visit, s.Reason, s.Wanted, s.Given, "", "", "")
+	f.Prose(v.T("f7.health.dated", "day", v.Day(v.DayOf(h.Created))), letterHealth(h))
+	f.Letter(v.Visit, "", "", "", "", s.Journey, s.Contact)
 	f.Bidang(v.Visit, s.Bidang)
 	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, s.Basis))
 	if s.Pages > 0 {

@@ -5,27 +5,31 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// arrivedWell is the condition that the receiver states with one button. The record is
-// Indonesian whatever the language of the page.
+// arrivedWell is the condition that the form proposes. The record is Indonesian whatever the language of the page.
 const arrivedWell = "Baik, tanpa keluhan"
 
 // fillRecord begins the handover record with what is known: time, place and receiver, and
-// what the sender wrote at the departure. Only the receiver can tell the condition.
+// what the sender wrote at the departure.
 func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
 	came := cmp.Or(h.Arrived, v.Now()).In(v.Zone)
 	f.SetDate("day", came.Format(time.DateOnly))
 	f.Set("clock", came.Format("15.04"))
 	f.Set("form.place", v.SiteName)
 	f.Set("form.receivedBy", v.By.Name)
-	f.Set("form.condition", h.LastNote(referral.NoteArrived).Text)
+	condition := h.LastNote(referral.NoteArrived).Text
+	if condition == "" && h.Residential {
+		condition = arrivedWell
+	}
+	f.Set("form.condition", condition)
 	sent := departureRecord(h)
-	for _, k := range referral.DepartureFields {
+	for _, k := range senderFields {
 		f.Set("form."+k, sent[k])
 	}
 }
@@ -54,9 +58,6 @@ func (v *visit) setRecordTime(f *ui.Form) {
 
 // recordOf reads the handover record from a form.
 func recordOf(f *ui.Form) map[string]string {
-	if f.Value("tiba") == "baik" && f.Trim("form.condition") == "" {
-		f.Values.Set("form.condition", arrivedWell)
-	}
 	record := map[string]string{}
 	for _, k := range referral.RecordFields {
 		if text := f.Trim("form." + k); text != "" {
@@ -64,4 +65,13 @@ func recordOf(f *ui.Form) map[string]string {
 		}
 	}
 	return record
+}
+
+// hasWorker reports whether somebody was chosen at the acceptance to look after the person.
+func hasWorker(v *visit, h referral.Handoff) bool {
+	if h.Case == "" {
+		return false
+	}
+	cards, err := v.cases.Cards(v.Ctx, v.By, []casework.CaseID{h.Case})
+	return err == nil && len(cards) == 1 && cards[0].Lead != ""
 }

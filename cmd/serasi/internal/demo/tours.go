@@ -41,8 +41,8 @@ var transferTour = demoTour{[2]string{"Nursiah pindah balai ke Gowa", "Nursiah i
 			"«One bag». Press {handoff.step.berangkat}.",
 	}},
 	{"GWA peksos /", [2]string{"Jadilah pekerja sosial di Gowa", "Be the social worker at Gowa"}, [2]string{
-		"‹Nursiah› sudah tiba. Di barisnya tekan {today.act.travels}, lalu {f8.well}.",
-		"‹Nursiah› has come. In her row press {today.act.travels}, and then {f8.well}.",
+		"‹Nursiah› sudah tiba. Di barisnya tekan {today.act.travels}, lalu {handoff.step.serah-terima}.",
+		"‹Nursiah› has come. In her row press {today.act.travels}, and then {handoff.step.serah-terima}.",
 	}},
 	{"GWA peksos /kasus", [2]string{"Lihat berkasnya di Gowa", "See her file at Gowa"}, [2]string{
 		"Buka [Nursiah]. Gowa kini bertanggung jawab, dan catatan dari Magelang ikut: ‹Tinggal sendiri di Muntilan›.",

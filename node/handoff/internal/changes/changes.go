@@ -51,6 +51,10 @@ type Config struct {
 	Poll       time.Duration
 	KeepSealed time.Duration
 
+	// TakesAnyProtection reports whether a member takes secrecy groups and a death from every balai that had a case,
+	// and whether that is known.
+	TakesAnyProtection func(casework.BalaiCode) (takes, known bool)
+
 	Packets    *packet.Store
 	Records    *record.Store
 	Replica    *replica.Ledger

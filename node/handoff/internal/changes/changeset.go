@@ -28,6 +28,9 @@ type changeSet struct {
 	Death   record.DeathClaim  `json:"death,omitzero"`
 	Journey journey            `json:"journey,omitzero"`
 	Partial bool               `json:"partial,omitempty"` // entries are held back, or awaited from the balai before
+
+	Heard      []casework.Secrecy `json:"heard,omitempty"`      // the groups that its author has from the recipient
+	LostGroups int                `json:"lostGroups,omitempty"` // Groups is a guess: see casework.Case.GroupsBeforeRestore
 }
 
 // journey is how far the transfer has come, as the author of a set knows it without the ledger.
@@ -42,7 +45,8 @@ func (j journey) isLast() bool { return j.Ended || !j.Departed.IsZero() || !j.Ar
 
 // check returns what is wrong with s, which another balai made.
 func (s changeSet) check() error {
-	if !casework.IsID(s.Digest) || s.Death.Day != "" && !s.Death.Day.Valid() || len(s.Groups) > casework.MaxCodes {
+	hasTooManyGroups := max(len(s.Groups), len(s.Heard)) > casework.MaxCodes
+	if !casework.IsID(s.Digest) || s.Death.Day != "" && !s.Death.Day.Valid() || hasTooManyGroups {
 		return packet.ErrMalformed
 	}
 	return casework.Faulty(s.Check()...)
@@ -54,6 +58,7 @@ type outgoing struct {
 	sent     entries   // its entries
 	all      entries   // also those that may not
 	revision uint64    // of the case
+	isHeld   bool      // see protection.go
 }
 
 // outgoingTo works out the changes that a balai gets under the transfer rec. The caller has checked that it may ask.
@@ -134,16 +139,20 @@ func (svc *Service) collect(
 		return out, err
 	}
 	out.set.Death, out.revision = p.Changes.Death.Of(b.Case), b.Case.Revision
+	out.set.Heard, out.set.LostGroups = p.Changes.Groups, release.Case().GroupsBeforeRestore()
 	out.all = entriesOf(out.set, to)
 	scope, err := svc.cfg.Disclosure.ScopeOfChanges(tx, rec)
 	if err != nil {
 		return out, err
 	}
 	out.set = out.set.within(scope)
+	if err := svc.holdIfUnprotected(&out, transfer{rec, p}, b.Case, to); err != nil {
+		return out, err
+	}
 	out.sent = entriesOf(out.set, to)
 	isWithheld := len(out.all.without(out.sent.fingerprints()).without(p.Changes.Arrived)) > 0
 	isAwaited, err := svc.awaitsEarlierBalai(tx, id, to)
-	out.set.Partial = isWithheld || isAwaited
+	out.set.Partial = isWithheld || isAwaited || out.isHeld
 	return out, err
 }
 

@@ -36,7 +36,7 @@ func entriesOf(s changeSet, recipient casework.BalaiCode) entries {
 	for kind, list := range s.Care.All() {
 		for _, r := range list {
 			if r.Balai != recipient || len(r.Ends) > 0 {
-				e.add(kindOfTable(kind), kind.Table, r.ID, r.Version, len(r.Ends))
+				e.add(kindOfRecord(kind, r), kind.Table, r.ID, r.Version, len(r.Ends))
 			}
 		}
 	}
@@ -73,6 +73,11 @@ func (e entries) addOthers(a caseload.Addenda) {
 	if len(a.Claims) > 0 || a.Succession != nil {
 		e.add(referral.ChangeOther, a.Claims, a.Succession)
 	}
+}
+
+func kindOfRecord(k care.Kind, r care.Record[care.Checked]) referral.ChangeKind {
+	k.Vital = k.IsVital(r)
+	return kindOfTable(k)
 }
 
 func kindOfTable(k care.Kind) referral.ChangeKind {

@@ -264,6 +264,9 @@ func (svc *Service) lateDone(tx casework.Tx, m courier.Message, outcome courier.
 	if err != nil || !knows || m.To != owner {
 		return err
 	}
+	if rec, _, err := record.Load(tx, row.Handoff); err != nil || rec.WithheldFrom == owner { // it gets only a warning
+		return err
+	}
 	row.To = m.To
 	return tx.Put(table.LateAddenda, casework.NodeOwner, m.About, row)
 }

@@ -100,7 +100,7 @@ func (svc *Service) TakeLate(ctx context.Context, a fetch.Request, plain io.Read
 
 // PlainAddenda writes what was added here while the transfer was under way. It
 // is complete only once this node, too, has seen the transfer end.
-func (svc *Service) PlainAddenda(rec record.Record, to casework.BalaiCode) (packet.UnsealedPart, error) {
+func (svc *Service) PlainAddenda(ctx context.Context, rec record.Record, to casework.BalaiCode) (packet.UnsealedPart, error) {
 	if !rec.HasEnded() {
 		return packet.UnsealedPart{}, casework.Unavailable.Because("this node has not seen the transfer end yet; ask again")
 	}
@@ -108,10 +108,7 @@ func (svc *Service) PlainAddenda(rec record.Record, to casework.BalaiCode) (pack
 	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
 	isHereAgain := owner == svc.cfg.Balai && svc.cfg.Replica.Writable() == nil // what is added now is none of that balai's business
 	if err == nil && rec.Case != "" && !isHereAgain {
-		err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-			a, err = svc.addendaFor(tx, rec.Case, to, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
-			return err
-		})
+		a, err = addendaOrWarning(ctx, svc, rec, rec.Case, to, caseload.Owed{Handoff: rec.ID, Has: rec.Docs})
 	}
 	if err != nil {
 		return packet.UnsealedPart{}, err
@@ -134,9 +131,9 @@ func (svc *Service) addendaPart(to casework.BalaiCode, a caseload.Addenda) (pack
 }
 
 // PlainLate writes what came to a case after it had left.
-func (svc *Service) PlainLate(rec record.Record, to casework.BalaiCode) (packet.UnsealedPart, error) {
+func (svc *Service) PlainLate(ctx context.Context, rec record.Record, to casework.BalaiCode) (packet.UnsealedPart, error) {
 	var row record.LateAddenda
-	var a caseload.Addenda
+	var took record.Record
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
 		found, err := tx.Get(table.LateAddenda, casework.NodeOwner, rec.Handle, &row)
 		if err == nil && !found {
@@ -149,13 +146,13 @@ func (svc *Service) PlainLate(rec record.Record, to casework.BalaiCode) (packet.
 		if err != nil {
 			return err
 		}
-		took, _, err := record.Load(tx, c.Handoff)
-		if err != nil {
-			return err
-		}
-		a, err = svc.addendaFor(tx, row.Case, to, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
+		took, _, err = record.Load(tx, c.Handoff)
 		return err
 	})
+	if err != nil {
+		return packet.UnsealedPart{}, err
+	}
+	a, err := addendaOrWarning(ctx, svc, rec, row.Case, to, caseload.Owed{Handoff: rec.ID, Has: took.Docs, Since: row.Since})
 	if err != nil {
 		return packet.UnsealedPart{}, err
 	}

@@ -218,15 +218,18 @@ func (svc *Service) take(tx casework.Tx, a fetch.Request, id casework.CaseID, se
 		return err
 	}
 	if !isOtherEnd {
-		return svc.Attach(tx, id, a.From, set.Addenda, nil)
-	}
-	if !rec.HasEnded() || rec.Follow == record.FollowWanted { // afterwards only the responsible balai decides these
-		if err := takeFacts(tx, id, &p.Changes, &set); err != nil {
+		if err := takeEarlierProtection(tx, id, &set); err != nil {
 			return err
 		}
+		return svc.Attach(tx, id, a.From, set.Addenda, nil)
+	}
+	if err := takeProtection(tx, id, rec, &p.Changes, &set); err != nil {
+		return err
 	}
 	p.Changes.Have = set.Digest
-	svc.takeJourney(&rec, set.Journey)
+	if err := svc.takeJourney(tx, &rec, set.Journey); err != nil {
+		return err
+	}
 	rec.Sender.AsOf, rec.Sender.Last, rec.Sender.Partial = asked, set.Journey.isLast(), set.Partial
 	isNew, err := newDocuments(tx, id, set.Documents)
 	if err != nil {
@@ -241,25 +244,9 @@ func (svc *Service) take(tx casework.Tx, a fetch.Request, id casework.CaseID, se
 	return svc.Attach(tx, id, a.From, set.Addenda, nil)
 }
 
-// takeFacts puts into the addenda of set the secrecy groups and the death that are news here.
-func takeFacts(tx casework.Tx, id casework.CaseID, state *record.ChangeState, set *changeSet) error {
-	c, err := casework.CaseOf(tx, id)
-	if err != nil {
-		return err
-	}
-	for _, group := range set.Groups {
-		if slices.Contains(casework.Secrecies, group) && !slices.Contains(state.Groups, group) {
-			state.Groups, set.NewGroups = append(state.Groups, group), append(set.NewGroups, group)
-		}
-	}
-	if set.Death.Outranks(state.Death.Of(c)) {
-		state.Death, set.NewDeath = set.Death, &set.Death.Day
-	}
-	return nil
-}
-
 // takeJourney notes the departure at the destination and the arrival at the sender, which the ledger may not know yet.
-func (svc *Service) takeJourney(rec *record.Record, j journey) {
+// A restored destination also learns its own arrival again.
+func (svc *Service) takeJourney(tx casework.Tx, rec *record.Record, j journey) error {
 	now := svc.cfg.Records.Now()
 	plausible := func(t time.Time) time.Time {
 		if t.After(now) { // the other clock is ahead
@@ -273,10 +260,12 @@ func (svc *Service) takeJourney(rec *record.Record, j journey) {
 	if rec.Box == referral.In && isFirst && j.Departed.After(rec.Created.Add(-24*time.Hour)) {
 		rec.Departed = plausible(j.Departed)
 	}
-	if rec.Box == referral.Out && !rec.HasEnded() && isUnknown && j.Arrived.After(rec.Created) {
-		rec.Arrived = plausible(j.Arrived)
-	}
 	rec.Sender.Ended = j.Ended
+	if rec.HasEnded() || !isUnknown || !j.Arrived.After(rec.Created) {
+		return nil
+	}
+	rec.Arrived = plausible(j.Arrived)
+	return record.BeginCare(tx, *rec, now)
 }
 
 func newDocuments(tx casework.Tx, id casework.CaseID, listed []casework.Document) ([]casework.Document, error) {

@@ -74,6 +74,9 @@ func (svc *Service) asked(tx casework.Tx, id ledger.ID, caller casework.BalaiCod
 
 // confirmsAnew reports whether a confirmation of out would change a row. Most only repeat the last one.
 func (svc *Service) confirmsAnew(tx casework.Tx, rec record.Record, caller casework.BalaiCode, out outgoing) (bool, error) {
+	if out.isHeld {
+		return rec.WithheldFrom != caller, nil
+	}
 	_, isOwed, err := svc.lateRowFor(tx, rec, caller)
 	if err != nil || isOwed || caller != rec.Other() || rec.Erased {
 		return isOwed, err
@@ -101,6 +104,9 @@ func (svc *Service) confirm(tx casework.Tx, name packet.Name, caller casework.Ba
 	if name.Have != out.set.Digest && name.Have != needNothing {
 		return packet.ErrBeingSealed
 	}
+	if out.isHeld {
+		return holdLate(svc, tx, rec, caller)
+	}
 	row, isOwed, err := svc.lateRowFor(tx, rec, caller)
 	if err != nil {
 		return err
@@ -111,14 +117,15 @@ func (svc *Service) confirm(tx casework.Tx, name packet.Name, caller casework.Ba
 			return err
 		}
 	}
-	if caller != rec.Other() {
-		return nil
-	}
 	p, err := record.LoadCorrespondence(tx, rec)
 	if err != nil {
 		return err
 	}
 	state := &p.Changes
+	releaseHeld(&rec, state)
+	if caller != rec.Other() {
+		return putBoth(tx, rec, p)
+	}
 	stillMissing := out.all.without(state.Arrived).without(out.sent.fingerprints())
 	state.Arrived = out.all.without(stillMissing.fingerprints()).fingerprints()
 	state.Confirmed, state.Announced, state.Older = out.set.Digest, out.set.Digest, false

@@ -13,7 +13,7 @@ import (
 var Gates = map[ledger.Act]casework.Action{
 	ledger.Answer:        casework.Offer,
 	ledger.Withdraw:      casework.Offer,
-	ledger.Depart:        casework.Offer,
+	ledger.Depart:        casework.PrepareOffer,
 	ledger.Cancel:        casework.Offer,
 	ledger.Close:         casework.Offer,
 	ledger.Accept:        casework.Answer,

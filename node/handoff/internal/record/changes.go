@@ -23,6 +23,17 @@ type ChangeState struct {
 	Have   string             `json:"have,omitempty"`   // digest of the other end's changes that are stored here
 	Groups []casework.Secrecy `json:"groups,omitempty"` // that were taken from it: each counts once, so that a head can lift it
 	Death  DeathClaim         `json:"death,omitzero"`
+
+	Held bool `json:"held,omitempty"` // the entries wait, because a release would take them without their protection
+	Told bool `json:"told,omitempty"` // a balai was sent a warning that they do
+
+	Earlier Protection `json:"earlier,omitzero"` // what was taken from balai that had the case before this transfer
+}
+
+// A Protection is what must be known wherever the entries of a case are.
+type Protection struct {
+	Groups []casework.Secrecy `json:"groups,omitempty"`
+	Death  DeathClaim         `json:"death,omitzero"`
 }
 
 // A DeathClaim says whether the person has died. Either end may record a death or take it back, and the claim

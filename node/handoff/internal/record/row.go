@@ -106,6 +106,8 @@ type Record struct {
 	Withheld time.Time `json:"withheld,omitzero"` // source: when the lead was asked to phone about entries that do not arrive
 	Settled  bool      `json:"settled,omitempty"` // the other end has confirmed all changes up to the end
 
+	WithheldFrom casework.BalaiCode `json:"withheldFrom,omitempty"` // whom to phone, if the entries wait for their protection
+
 	Journey Journey `json:"journey,omitzero"`
 
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed

@@ -1,6 +1,7 @@
 package chartcheck
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 )
@@ -28,6 +29,7 @@ type ShownDose struct {
 type ShownLine struct {
 	Line            int
 	LastGiven       Minute
+	LastOwn         Minute // of the line itself; LastGiven if it has none
 	Uncertain       Minute // the latest unknown or unanswered dose since
 	OfferedAsNeeded bool
 }
@@ -100,7 +102,8 @@ func (c *checker) isListed(id DoseID, d dose) bool {
 		return false
 	}
 	outcome := c.outcomeOf(id)
-	return outcome == "" || d.order.isRare() && outcome != Given && outcome != Cancelled
+	isStillAsked := d.order.isRare() && outcome != Given && outcome != Cancelled
+	return outcome == "" || isStillAsked || outcome == Withheld && c.isReopened(id.Line, d.at, c.now)
 }
 
 func (c *checker) checkDose(s ShownDose) {
@@ -115,6 +118,10 @@ func (c *checker) checkDose(s ShownDose) {
 	}
 	same(c, 3, id, "listed", s.Listed, c.isListed(id, d))
 	same(c, 6, id, "the instant", s.At, d.at)
+	if outcome == Withheld && c.isReopened(id.Line, d.at, c.now) {
+		c.checkOffer(id, s.Offered, c.objection(d.order, d.at, c.now, nil))
+		return
+	}
 	if outcome != "" {
 		same(c, 5, id, "offered again", s.Offered, false)
 		return
@@ -136,13 +143,17 @@ func (c *checker) checkLine(line int, all []ShownLine) {
 		same(c, 2, id, "missing", order != nil && c.Lines[line].Record == 0, false)
 		return
 	}
-	var given Minute
+	var given, own Minute
 	for _, e := range c.given {
+		if e.Line == line {
+			own = max(own, e.At)
+		}
 		if c.sameSubstance(e.Line, line) {
 			given = max(given, e.At)
 		}
 	}
 	same(c, 2, id, "the last dose", all[i].LastGiven, given)
+	same(c, 2, id, "the line's own last dose", all[i].LastOwn, cmp.Or(own, given))
 	same(c, 2, id, "the uncertain dose", all[i].Uncertain, c.uncertainSince(line, given))
 	c.checkOffer(id, all[i].OfferedAsNeeded, c.objection(order, 0, c.now, nil))
 }

@@ -114,7 +114,7 @@ func (d *drawer) regimen() (r Regimen) {
 	}
 	slices.Sort(r.Times)
 	r.Times = slices.Compact(r.Times)
-	r.MinGap, r.MaxPer24h = pick(d, 0, 0, 0, 4*Hour, 30*Hour), pick(d, 0, 0, 0, max(len(r.Times), 1), 3)
+	r.MinGap, r.MaxPer24h = pick(d, 0, 0, 0, 0, 10, 4*Hour, 30*Hour), pick(d, 0, 0, 0, max(len(r.Times), 1), 3)
 	if r.Times == nil {
 		return r
 	}
@@ -218,7 +218,8 @@ func (d *drawer) travel() {
 		return
 	}
 	d.waitForDose(Hour)
-	d.write(Event{Kind: kind, At: max(d.ago(pick(d, 0, 3*Hour)), cmp.Or(last, &Event{At: d.Begin &^ 1}).At)})
+	at := max(d.ago(pick(d, 0, 3*Hour)), cmp.Or(last, &Event{At: d.Begin &^ 1}).At)
+	d.write(Event{Kind: kind, At: at, Outing: kind == Leave && !d.oneIn(3)})
 	d.moments = append(d.moments, d.now)
 }
 

@@ -105,6 +105,7 @@ type Event struct {
 	Outcome   Outcome
 	Substance string // of an allergy; empty: none
 	Offset    Minute // of the zone of an arrival
+	Outing    bool   // a leave is neither a journey nor a visit to a doctor
 	Changed   bool   // a return check has found that the medicines may have been changed
 }
 

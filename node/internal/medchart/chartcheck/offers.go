@@ -9,11 +9,13 @@ import (
 // It leaves out the entry that is being judged.
 func (m *model) objection(o *Event, due, t Minute, judged *Event) (rule int) {
 	switch {
-	case o == nil || m.hasEnded(o, t) || m.isDead(max(t, due)):
+	case o == nil || m.hasEnded(o, t) || m.isDead(t):
 		return 5
-	case o.Times != nil && (t < due-o.window() || t > due+o.window()):
+	case o.Times != nil && (t < due-o.window() || t > due+o.window() && !m.mayBeLate(o, due, t)):
 		return 5
-	case m.absenceAt(t) != 0 || m.absenceAt(due) != 0 || m.awaitsReturnCheck(o.Line, t) || m.mayHaveChanged(o, t):
+	case judged == nil && m.isHeldAway(o.Line, due, t):
+		return 6
+	case m.awaitsReturnCheck(o.Line, t) || m.mayHaveChanged(o, t):
 		return 6
 	case m.isBlocked(o, t) || m.isUnreconciled(o, t):
 		return 7
@@ -25,6 +27,56 @@ func (m *model) objection(o *Event, due, t Minute, judged *Event) (rule int) {
 	return 0
 }
 
+func (m *model) mayBeLate(o *Event, due, t Minute) bool {
+	return due != 0 && !o.TimeCritical && !o.isRare() && m.isLatest(o.Line, due, t)
+}
+
+func (m *model) isLatest(line int, due, t Minute) bool {
+	for id, d := range m.doses {
+		isLater := id.Line == line && d.at > due
+		if isLater && d.order.Written <= t && d.at-d.order.window() <= t {
+			return false
+		}
+	}
+	return true
+}
+
+func (m *model) isHeldAway(line int, due, t Minute) bool {
+	return m.absenceAt(t) != 0 || m.absenceAt(due) != 0 && !m.isReopened(line, due, t)
+}
+
+// isReopened is for the latest dose of a line, if it was found not given between the leaving and the return check.
+func (m *model) isReopened(line int, due, t Minute) bool {
+	back := m.absenceAt(due)
+	isRecent := t < due+Day && m.isLatest(line, due, t)
+	if back == 0 || back == forever || !isRecent {
+		return false
+	}
+	for id, d := range m.doses {
+		if id.Line != line || d.at != due || m.standing[id] == nil || m.outcomeOf(id) != Withheld {
+			continue
+		}
+		answered := m.standing[id][0].Written
+		isEarlier := func(check *Event) bool { return back <= check.At && check.At < answered }
+		return answered >= m.latest(Leave, due).At && !slices.ContainsFunc(m.of[ReturnCheck], isEarlier)
+	}
+	return false
+}
+
+// asks reports whether the nth absence, which has ended, needs a return check.
+func (m *model) asks(n int) bool {
+	leave, back := m.of[Leave][n], m.of[Return][n]
+	if !leave.Outing || back.At-leave.At > 12*Hour {
+		return true
+	}
+	for _, d := range m.doses {
+		if leave.At <= d.at && d.at < back.At && d.order.Written < back.At {
+			return true
+		}
+	}
+	return false
+}
+
 func (m *model) sameSubstance(a, b int) bool { return m.Lines[a].Substance == m.Lines[b].Substance }
 
 // anyStep searches o, and the orders and confirmations that its line had at t.
@@ -34,10 +86,14 @@ func (m *model) anyStep(o *Event, t Minute, fits func(*Event) bool) bool {
 }
 
 func (m *model) awaitsReturnCheck(line int, t Minute) bool {
-	return slices.ContainsFunc(m.of[Return], func(back *Event) bool {
+	for n, back := range m.of[Return] {
 		answers := func(check *Event) bool { return back.At <= check.At && check.At <= t }
-		return back.At <= t && m.listedAt(line) < back.At && !slices.ContainsFunc(m.of[ReturnCheck], answers)
-	})
+		hasReturned := back.At <= t && m.listedAt(line) < back.At
+		if hasReturned && !slices.ContainsFunc(m.of[ReturnCheck], answers) && m.asks(n) {
+			return true
+		}
+	}
+	return false
 }
 
 func (m *model) mayHaveChanged(o *Event, t Minute) bool {
@@ -104,7 +160,7 @@ func (m *model) breaksLimit(o *Event, t Minute, judged *Event) bool {
 		if e == judged || e.At > t || !m.sameSubstance(e.Line, o.Line) {
 			continue
 		}
-		if t-e.At < gap && (o.MinGap > 0 || !m.isPair(e.Line, o.Line, t)) {
+		if t-e.At < gap && !m.ignoresForGap(o, e.Line, t) {
 			return true
 		}
 		if t-e.At < Day {
@@ -112,6 +168,13 @@ func (m *model) breaksLimit(o *Event, t Minute, judged *Event) bool {
 		}
 	}
 	return o.MaxPer24h > 0 && inLastDay >= o.MaxPer24h
+}
+
+func (m *model) ignoresForGap(o *Event, line int, t Minute) bool {
+	isDaily := !slices.ContainsFunc(m.of[Order], func(e *Event) bool {
+		return e.Line == line && e.Written <= t && (e.Times == nil || e.isRare())
+	})
+	return m.isPair(line, o.Line, t) && (o.MinGap == 0 || o.MinGap > Day && isDaily)
 }
 
 func (m *model) isFlagged(e *Event) bool {

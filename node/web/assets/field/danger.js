@@ -1,7 +1,7 @@
 // What the phone says about danger.
 /** @import {Draft, Line, Pack} from './types.js' */
 import {el, notice, phoneLink, setup, t} from './dom.js';
-import {dangersOf} from './drafts.js';
+import {unreportedOf} from './drafts.js';
 
 /** @param {string[]} kinds */
 export function dangerText(kinds) {
@@ -31,7 +31,7 @@ export function ownMarks(lines, drafts) {
   const open = lines.filter(line => line.state !== 'filed' && line.state !== 'unfiled');
   const marks = [
     ...open.map(line => ({case: line.case, kinds: line.dangers, isTold: line.state === 'sent' || line.state === 'waiting'})),
-    ...drafts.map(draft => ({case: draft.subjects[0]?.case ?? draft.id, kinds: dangersOf(draft), isTold: false})),
+    ...drafts.map(draft => ({case: draft.subjects[0]?.case ?? draft.id, kinds: unreportedOf(draft), isTold: false})),
   ];
   return marks.filter(mark => mark.kinds.length > 0);
 }

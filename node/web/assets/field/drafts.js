@@ -60,6 +60,9 @@ export function dangersOf({kind, form: packed, answers, values}) {
   return !kinds.length && one(values, 'urgency') === '24h' ? ['other'] : kinds;
 }
 
+/** The dangers that were not sent ahead. @param {Draft} draft */
+export const unreportedOf = draft => dangersOf(draft).filter(kind => !draft.reported?.kinds.includes(kind));
+
 /** @param {Draft} draft */
 export function answersOf({form, answers}) {
   const cleaned = (form?.form.sections ?? []).map(section => [section.key, clean(section.fields, answers[section.key])]);
@@ -89,6 +92,7 @@ export function faultsOf({kind, values}) {
 function contentsOf(draft) {
   const {kind, pictures} = draft;
   const {day: _day, ...values} = clean(sectionOf(kind).fields, draft.values);
+  if (kind === 'visit' && !unreportedOf(draft).length) delete values.danger; // the office may have lifted that mark since
   if (kind === 'consent') values.text = [setup.consentText];
   if (kind === 'service' && draft.subjects.length === 1) values.goal = answersTo(draft.values, 'goal');
   /** @type {({kind: string} & Record<string, unknown>)[]} */
@@ -117,14 +121,14 @@ export function newcomerOf(draft, pack) {
 /** What the phone may still tell of an entry. @param {Draft} draft @param {Subject} subject @param {string} kind */
 function summaryOf(draft, subject, kind) {
   const form = kind === 'form' ? draft.form?.form.title : undefined;
-  return {kind, case: subject.case, isNew: subject.isNew, at: Date.now(), form, dangers: kind === 'photo' ? [] : dangersOf(draft)};
+  return {kind, case: subject.case, isNew: subject.isNew, at: Date.now(), form, dangers: kind === 'photo' ? [] : unreportedOf(draft)};
 }
 
 /** @param {Draft} draft @param {Vault} vault */
 export async function sealEntries(draft, {pack, secret}) {
   const day = one(draft.values, 'day');
   const times = {at: day === dayOf(new Date(draft.started)) ? draft.started : new Date(`${day}T12:00`), written: new Date()};
-  const urgent = dangersOf(draft).length > 0;
+  const urgent = unreportedOf(draft).length > 0;
   const last = Math.max(0, ...(await read('outbox')).map(entry => entry.order));
   /** @type {Outgoing[]} */
   const entries = [];

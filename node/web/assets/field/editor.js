@@ -2,14 +2,18 @@
 /** @import {Draft, Form, Person, Section} from './types.js' */
 /** @import {App} from './main.js' */
 /** @import {Vault} from './vault.js' */
-import {dangerAlert} from './danger.js';
+import {dangerAlert, dangerText} from './danger.js';
 import {
-  backLink, button, buttons, checkedValues, choice, dotted, el, fold, labelText, Refusal, screen, setup, showError, t,
+  backLink, button, buttons, checkedValues, choice, dotted, el, fold, labelText, notice, Refusal, screen, setup, showError, t,
 } from './dom.js';
-import {answersOf, dangersOf, faultsOf, isSigned, newcomerOf, sealEntries, sectionOf, subjectOf, titleOf, traitsOf} from './drafts.js';
+import {
+  answersOf, dangersOf, faultsOf, isSigned, newcomerOf, sealEntries, sectionOf, subjectOf, titleOf, traitsOf, unreportedOf,
+} from './drafts.js';
 import {photoPicker, signaturePad} from './pictures.js';
 import {Questions} from './questions.js';
+import {registerAndReport, report} from './report.js';
 import {asked, check, clean, missing, one, scores} from './rules.js';
+import {read} from './store.js';
 
 const maxSealed = 900000; // the node takes 1 MiB, and URL encoding adds a little
 
@@ -83,33 +87,70 @@ function checkComplete(draft) {
   if (draft.kind === 'form' && !answersOf(draft).length) throw new Refusal(t('answers.missing'));
 }
 
+/** @param {Draft} draft */
+const isConfidential = draft => draft.kind === 'person' && Boolean(traitsOf(draft).secrecy?.length);
+
+/** The new person whom the phone may list. @param {Draft} draft @param {Vault} vault */
+const listedNewcomer = (draft, vault) => (draft.kind === 'person' && !isConfidential(draft) ? newcomerOf(draft, vault.pack) : undefined);
+
 /** @param {App} app @param {Vault} vault @param {Draft} draft */
 async function finish(app, vault, draft) {
   checkComplete(draft);
   const entries = await sealEntries(draft, vault);
   if (entries.some(entry => entry.sealed.length > maxSealed)) throw new Refusal(t('large'));
-  const isConfidential = draft.kind === 'person' && Boolean(traitsOf(draft).secrecy?.length);
-  const newcomer = draft.kind === 'person' && !isConfidential ? newcomerOf(draft, vault.pack) : undefined;
+  const newcomer = listedNewcomer(draft, vault);
   await vault.endDraft(draft, entries, newcomer);
   const next = draft.forMany ? undefined : (newcomer ?? draft.subjects[0]);
-  await app.replace(next ? `orang=${next.case}` : '', t(isConfidential ? 'finished.confidential' : 'finished'));
+  await app.replace(next ? `orang=${next.case}` : '', t(isConfidential(draft) ? 'finished.confidential' : 'finished'));
   app.sync();
 }
 
-/** Shows a new danger right below the answer that signals it. @param {Draft} draft @param {Vault} vault */
-function dangerWatch(draft, vault) {
+/** @param {App} app @param {Vault} vault @param {Draft} draft */
+async function registerNow(app, vault, draft) {
+  const remaining = await registerAndReport(draft, vault, listedNewcomer(draft, vault));
+  await app.replace(remaining ? `draf=${remaining.id}` : '');
+  app.sync();
+}
+
+/**
+ * Shows a new danger right below the answer that signals it, and whether the balai has it.
+ * @param {Draft} draft @param {Vault} vault @param {() => Promise<void>} confirmed
+ */
+function dangerWatch(draft, vault, confirmed) {
   const element = el('div', {role: 'alert'});
   let shown = '';
+  let arrived = '';
+
+  /** @param {string[]} kinds */
+  function content(kinds) {
+    const isUnreported = unreportedOf(draft).length > 0;
+    const hasArrived = !isUnreported && arrived === draft.reported?.entry;
+    if (hasArrived) return notice('urgent', el('p', {class: 'care'}, dangerText(kinds)), el('p', {}, t('danger.arrived')));
+    const alert = dangerAlert(kinds, vault.pack);
+    const hint = el('p', {}, t(draft.kind === 'person' ? 'danger.confirm.person' : 'danger.confirm.hint'));
+    if (isUnreported) alert.firstElementChild?.after(hint, buttons(button(t('danger.confirm'), confirmed, 'main')));
+    else alert.firstElementChild?.after(el('p', {}, t('danger.queued')));
+    return alert;
+  }
+
   /** @param {EventTarget | null} [input] */
-  const update = input => {
+  function update(input) {
     const kinds = dangersOf(draft);
-    if (kinds.join() === shown) return;
-    shown = kinds.join();
+    const state = [kinds, draft.reported?.entry, arrived].join();
+    if (state === shown) return;
+    shown = state;
     if (input instanceof Element) input.closest('.field')?.after(element);
-    element.replaceChildren(kinds.length ? dangerAlert(kinds, vault.pack) : '');
-    element.scrollIntoView({block: 'nearest'});
-  };
-  return {element, update};
+    element.replaceChildren(kinds.length ? content(kinds) : '');
+    if (input && kinds.length) element.scrollIntoView({block: 'nearest'});
+  }
+
+  async function checkArrival() {
+    const entry = draft.reported?.entry;
+    if (entry && !(await read('outbox', entry)).length) arrived = entry;
+    update();
+  }
+
+  return {element, update, checkArrival};
 }
 
 /** @param {App} app @param {Vault} vault @param {Draft} draft @param {Person[]} people */
@@ -118,7 +159,7 @@ export function editorScreen(app, vault, draft, people) {
   const form = draft.form?.form;
   const questions = new Questions(setup.entries, fields, draft.values, '');
   const sections = form?.sections.map(section => formSection(draft, form, section)) ?? [];
-  const danger = dangerWatch(draft, vault);
+  const danger = dangerWatch(draft, vault, reportNow);
   const saved = el('p', {class: 'draft'});
   const photos = draft.kind === 'photo' || draft.kind === 'visit' ? photoPicker(draft, changed) : undefined;
   const pad = draft.kind === 'consent' && signaturePad(draft, changed);
@@ -137,6 +178,7 @@ export function editorScreen(app, vault, draft, people) {
   function changed(event) {
     if (isEnding) return;
     update(event);
+    draft.urgent = unreportedOf(draft).length > 0;
     const change = ++changes;
     saved.textContent = t('saving');
     vault.saveDraft(draft).then(() => {
@@ -155,12 +197,27 @@ export function editorScreen(app, vault, draft, people) {
     }
   }
 
+  /** Returns whether there are any. @param {Element[]} faulty */
+  function showFaults(faulty) {
+    for (const box of faulty) box.closest('details')?.setAttribute('open', '');
+    faulty[0]?.scrollIntoView({block: 'center'});
+    return faulty.length > 0;
+  }
+
   async function submit() {
     await photos?.ready();
     const faulty = [...questions.mark(faultsOf(draft)), ...sections.flatMap(section => section.mark())];
-    for (const box of faulty) box.closest('details')?.setAttribute('open', '');
-    if (faulty.length) faulty[0].scrollIntoView({block: 'center'});
-    else await end(() => finish(app, vault, draft));
+    if (!showFaults(faulty)) await end(() => finish(app, vault, draft));
+  }
+
+  async function reportNow() {
+    if (draft.kind === 'person') {
+      if (!showFaults(questions.mark(faultsOf(draft)))) await end(() => registerNow(app, vault, draft));
+      return;
+    }
+    await report(draft, vault);
+    changed(); // a save that began meanwhile lacks the report
+    app.sync();
   }
 
   const discard = () => confirm(t('discard.sure')) && end(() => vault.endDraft(draft, []).then(() => app.replace('')));
@@ -171,6 +228,8 @@ export function editorScreen(app, vault, draft, people) {
     ...sections.map(section => section.element), photos?.element, pad,
     el('p', {class: 'hint'}, t('finish.hint')), buttons(button(t('finish'), submit, 'main'), button(t('discard'), discard)), saved);
   element.addEventListener('input', changed);
+  element.addEventListener('contact', danger.checkArrival);
   update();
+  danger.checkArrival().catch(showError);
   return element;
 }

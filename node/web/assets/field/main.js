@@ -110,6 +110,7 @@ async function render(message = '', warning = '') {
 
 /** Keeps the message, the search and the place of the reader, because a contact may end at any moment. */
 async function peopleChanged() {
+  view.firstElementChild?.dispatchEvent(new Event('contact'));
   if (!vault || isEditing() || location.hash.startsWith('#ambil')) return;
   const turn = renders;
   const screen = await currentScreen(vault).catch(showError);

@@ -33,9 +33,11 @@ export async function checkIn() {
   const [current] = await read('vault');
   if (!header || header.pack !== current?.pack) return {...status, forgot: false};
   const unsent = (await read('outbox')).map(entry => entry.id);
+  const inDrafts = status.revoked ? [] : (await read('drafts')).flatMap(row => row.newcomers ?? []);
+  const needed = [...unsent, ...inDrafts];
   // A new person who has reached the node must be taken along like anybody else, so that the node knows of it.
   const forgot = await forgetPeople(row => {
-    return row.isNew ? !unsent.includes(row.id) : status.revoked || (status.user === header.user && !status.keep.includes(row.id));
+    return row.isNew ? !needed.includes(row.id) : status.revoked || (status.user === header.user && !status.keep.includes(row.id));
   });
   return {...status, forgot};
 }

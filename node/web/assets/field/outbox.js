@@ -5,7 +5,7 @@ import {askStates} from './journal.js';
 import {checkIn, home, inSendingOrder, SignInNeeded, send, Unreachable} from './node.js';
 import {sendNotes} from './notes.js';
 import {notePresence} from './presence.js';
-import {read} from './store.js';
+import {allDrafts, read} from './store.js';
 import {fetchUpdates} from './updates.js';
 
 /** The node builds and audits every card to compare it, so a timer asks no more often than this. */
@@ -123,9 +123,13 @@ export class Outbox {
     const entries = await read('outbox');
     const ofColleagues = entries.filter(entry => this.user && entry.writer !== this.user).length;
     const mustSignIn = !entries.length && this.error instanceof SignInNeeded;
+    const drafts = await allDrafts();
+    const hasUrgentDraft = drafts.some(draft => draft.urgent);
+    const isUrgent = hasUrgentDraft || entries.some(entry => entry.urgent);
     const content = el('div', {},
+      isUrgent && !this.pack() && notice('urgent', el('p', {}, el('b', {}, t('urgent')), ' ', hasUrgentDraft && t('urgent.draft'))),
       entries.length > 0 && this.unsentNotice(entries.length, ofColleagues),
-      this.sent > 0 && el('p', {}, t(entries.length ? 'sent' : 'sent.all', this.sent)),
+      this.sent > 0 && el('p', {}, t(entries.length + drafts.length ? 'sent' : 'sent.all', this.sent)),
       mustSignIn && el('p', {}, el('a', {href: `/masuk?kembali=${home}`}, t('signin.update'))),
       this.waiting > 0 && el('p', {}, el('a', {href: '/lapangan/isian'}, el('b', {}, t('waiting', this.waiting)))));
     if (content.outerHTML !== this.element.innerHTML) this.element.replaceChildren(content);

@@ -1,4 +1,4 @@
-// The phone's database. Only random ids, times and the mark of an urgent entry are stored unencrypted.
+// The phone's database. Only random ids, times and the mark of an urgent entry or draft are stored unencrypted.
 //
 // Each worker who shares the phone has a slot. The device and finished entries belong to the phone. In every other table,
 // read and write reach only the rows of one slot, whose name stands before their keys. The first slot has the empty name.
@@ -12,7 +12,7 @@
  * @property {{id: string, seen?: number, jump?: {to: number, since: number}}} device See clock.js.
  * @property {Derivation & {id: 'vault', user: string, pack: string, taken: number, expires: number, box: Box} & Updated & Inbox} vault
  * @property {{id: string, isNew?: boolean, expires: number, box: Box} & Updated} people
- * @property {{id: string, box: Box}} drafts
+ * @property {{id: string, box: Box, urgent?: boolean, newcomers?: string[]}} drafts
  * @property {Omit<Outgoing, 'sealed'>} outbox
  * @property {{id: string, sealed: string}} sealed Apart from the outbox, so that listing it reads no photo.
  */
@@ -90,6 +90,9 @@ export async function vaults() {
   const rows = await resultOf((await begin('readonly')).objectStore('vault').getAll());
   return rows.filter(row => row.id.endsWith('vault')).map(row => ({...row, slot: row.id.slice(0, -'vault'.length)}));
 }
+
+/** The drafts of all workers, for a locked page. @returns {Promise<Rows['drafts'][]>} */
+export const allDrafts = async () => resultOf((await begin('readonly')).objectStore('drafts').getAll());
 
 export const freeSlot = async () => ((await vaults()).some(vault => vault.slot === '') ? `~${newID()}/` : '');
 

@@ -7,7 +7,7 @@
  * @typedef {{clusters?: string[], ppks?: string[], ragam?: boolean, secrecy?: string[]}} Categories
  * @typedef {Categories & {sex?: string, youngest: number, oldest: number}} Traits
  * @typedef {Categories & {under?: number, over?: number}} Whom
- * @typedef {{key: string, title: Label, hint?: Label, for?: Whom, fields: Field[]}} Section
+ * @typedef {{key: string, title: Label, hint?: Label, for?: Whom, secrecy?: string, fields: Field[]}} Section
  * @typedef {{key: string, title: Label, section: string, fields: string[], how: string, bands?: (Label & {from: number})[]}} Score
  * @typedef {{code: string, title: Label, lists?: Record<string, Option[]>, sections: Section[], scores?: Score[]}} Form
  * @typedef {{kind: string, is?: string[], atLeast?: number, atMost?: number}} DangerRule
@@ -82,6 +82,8 @@
  * @property {string[]} pictures In base64.
  * @property {PackedForm} [form]
  * @property {Traits} [traits]
+ * @property {{entry: string, kinds: string[]}} [reported] The dangers that were sent ahead, and the last entry that has one.
+ * @property {boolean} [urgent] It has a danger that is not reported yet.
  */
 
 /**

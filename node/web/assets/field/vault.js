@@ -41,6 +41,12 @@ const lifeOf = pack => Date.parse(pack.expires) - Date.parse(pack.at);
 /** @param {Secret} secret @param {Person} person @param {number} expires @returns {Promise<Rows['people']>} */
 const personRow = async (secret, person, expires) => ({id: person.case, isNew: person.isNew, expires, box: await encrypt(secret, person)});
 
+/** @param {Secret} secret @param {Draft} draft @returns {Promise<Rows['drafts']>} */
+async function draftRow(secret, draft) {
+  const newcomers = draft.subjects.filter(subject => subject.isNew).map(subject => subject.case);
+  return {id: draft.id, urgent: Boolean(draft.urgent), newcomers, box: await encrypt(secret, draft)};
+}
+
 /** Needs no passphrase, and returns whether anybody was deleted. @param {(row: Rows['people']) => boolean} isGone */
 export async function forgetPeople(isGone, slot = activeSlot) {
   const gone = (await read('people', undefined, slot)).filter(isGone);
@@ -139,17 +145,21 @@ export class Vault {
   saveDraft(draft) {
     const saved = this.queued.get(draft) ?? this.enqueue(async () => {
       this.queued.delete(draft);
-      const box = await encrypt(this.secret, draft);
-      await write(table => table('drafts').put({id: draft.id, box}));
+      const row = await draftRow(this.secret, draft);
+      await write(table => table('drafts').put(row));
     });
     this.queued.set(draft, saved);
     return saved;
   }
 
-  /** Replaces a draft by its entries in one transaction. @param {Draft} draft @param {Outgoing[]} entries @param {Person} [newcomer] */
-  endDraft(draft, entries, newcomer) {
+  /**
+   * Replaces a draft by its entries, and by what remains of it, in one transaction.
+   * @param {Draft} draft @param {Outgoing[]} entries @param {Person} [newcomer] @param {Draft} [remaining]
+   */
+  endDraft(draft, entries, newcomer, remaining) {
     return this.enqueue(async () => {
       const row = newcomer && (await personRow(this.secret, newcomer, Date.now() + lifeOf(this.pack)));
+      const kept = remaining && (await draftRow(this.secret, remaining));
       await write(table => {
         for (const {sealed, ...entry} of entries) {
           table('outbox').put(entry);
@@ -157,6 +167,7 @@ export class Vault {
         }
         if (row) table('people').put(row);
         table('drafts').delete(draft.id);
+        if (kept) table('drafts').put(kept);
       });
     });
   }

@@ -99,6 +99,9 @@ func (c Chart) Last(last care.LastDose, name string) string {
 	if d := last.Given; d != nil && !strings.HasPrefix(d.What, name+", ") {
 		text += " (" + d.What + ")"
 	}
+	if last.Own != nil {
+		text = words.Dotted(text, v.T("dose.last.own", "when", v.DayAndTime(last.Own.GivenAt)))
+	}
 	if last.Uncertain.IsZero() {
 		return text
 	}
@@ -133,21 +136,46 @@ func onlyAwaitsSheet(s medchart.Status, line medchart.LineStatus) bool {
 	return s.Sheet == medchart.SheetAwaited && slices.Equal(line.Holds, []care.DoseHold{care.HoldUnreconciled})
 }
 
-// Despite returns holds as medicines.NewDose names them.
-func Despite(holds []care.DoseHold) string { return strings.Join(casework.StringsOf(holds...), " ") }
+// Despite returns what medicines.NewDose needs to accept the ticked holds, and those that need no confirming.
+func Despite(f *ui.Form, field string) string {
+	accepted := append(ui.Chosen[care.DoseHold](f, field), care.HoldLate, care.HoldUnscheduled, care.HoldAnswered)
+	return strings.Join(casework.StringsOf(accepted...), " ")
+}
+
+// IsDangerous reports whether any of the holds deserves the colour of a warning.
+func IsDangerous(holds []care.DoseHold) bool {
+	return slices.ContainsFunc(holds, care.DoseHold.IsDangerous)
+}
+
+func boxKind(isWarning bool) string {
+	if isWarning {
+		return ui.Bad
+	}
+	return ui.Plain
+}
+
+// GiveLabel is the text on the button of one dose. It is usual unless the dose is offered after its time.
+func (c Chart) GiveLabel(s care.Slot, usual string) string {
+	if s.State == care.DoseLate {
+		return c.V.T("dose.give.late")
+	}
+	return cmp.Or(usual, c.V.T("dose.give"))
+}
 
 // IsLate reports whether an open dose needs a decision, and not only patience.
 func IsLate(s care.Slot) bool { return s.Open && s.State != care.DoseDue }
 
-// Heading returns the kind and the title of the box for a dose that is not offered.
-func (c Chart) Heading(s care.Slot) (kind, title string) {
-	if !IsLate(s) {
-		return ui.Plain, c.V.T("dose.notyet")
+// Heading returns the kind and the title of the box for doses of one time that are not offered.
+func (c Chart) Heading(doses ...care.Slot) (kind, title string) {
+	first := doses[0]
+	kind = boxKind(slices.ContainsFunc(doses, func(s care.Slot) bool { return IsLate(s) && (s.Rare || IsDangerous(s.Holds)) }))
+	switch {
+	case !IsLate(first):
+		return kind, c.V.T("dose.notyet")
+	case first.State == care.DoseLate:
+		return kind, c.V.T("dose.late", "when", c.V.DayAndTime(first.At))
 	}
-	if s.State == care.DoseLate {
-		return ui.Bad, c.V.T("dose.late", "when", c.V.DayAndTime(s.At))
-	}
-	return ui.Bad, c.V.T("dose.undecided", "when", c.V.DayAndTime(s.At))
+	return kind, c.V.T("dose.undecided", "when", c.V.DayAndTime(first.At))
 }
 
 // Limits says what an order has beside its times.

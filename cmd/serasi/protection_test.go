@@ -1,0 +1,295 @@
+package main
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/casework/referral"
+	"serasi/node/client"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/release"
+	"serasi/node/nodetest/wait"
+)
+
+var onwardPeople = flag.Int("onward", 10, "how many people to send over three balai in each setup")
+
+// A markMoment is when a case is made confidential, and gets a note with the marker word.
+type markMoment int
+
+const (
+	markedAfterAcceptance markMoment = iota
+	markedWhileSecondIsOff
+	markedBySecondAndCancelled
+	markedBySecondOnTheWay
+	markedBeforeOffer
+	markMoments
+
+	markerWord = "reaktifqux"
+)
+
+// An onwardPerson goes from the first balai of a route over the second to the third.
+type onwardPerson struct {
+	moment   markMoment
+	cases    [3]string
+	handoffs [2]string
+	isMarked bool
+}
+
+func (p *onwardPerson) end() int {
+	if p.moment == markedBySecondAndCancelled {
+		return 0
+	}
+	return 2
+}
+
+type onwardRun struct {
+	fiveProcesses
+	route  [3]neighbour
+	people []*onwardPerson
+	older  string // the balai that runs an earlier release
+}
+
+func TestProtectionTravelsOverThreeBalai(t *testing.T) {
+	t.Parallel()
+	f := foundFiveProcesses(t, time.Now())
+	f.must(f.CreateAllAccounts(t.Context(), f.Node("MGL")))
+	playOnward(f, [3]string{"SRK", "JYP", "MGL"}, "")
+}
+
+// An earlier release stands at each place of the route in turn. It is then upgraded, and gets what has waited.
+func TestProtectionTravelsBesideEarlierReleases(t *testing.T) {
+	if !wait.Proof() {
+		t.Skip("not tried, for want of PROOF=1: " + t.Name())
+	}
+	for _, commit := range []string{"14743aeb", "48a2f042"} {
+		for _, older := range []string{"SRK", "MGL", "GWA"} {
+			t.Run(commit+"/"+older, func(t *testing.T) {
+				t.Parallel()
+				playOnward(startBeside(t, commit, older), [3]string{"SRK", "MGL", "GWA"}, older)
+			})
+		}
+	}
+}
+
+func startBeside(t *testing.T, commit, older string) fiveProcesses {
+	before, dir, out := release.Program(t, commit), t.TempDir(), &screen{}
+	f := fiveProcesses{&demo.Cluster{App: newApp(nil, strings.NewReader(""), out, out), Dir: dir, Processes: map[string]*demo.Process{}}, t}
+	f.Lang = "en"
+	today, err := os.Executable()
+	f.must(err)
+	program := func(balai string) string { return map[bool]string{true: before, false: today}[balai == older] }
+	unpack(t, release.Kept(t, commit, ".tar.gz"), dir)
+	_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: program})
+	stop()
+	state, err := os.ReadFile(filepath.Join(dir, "state.json"))
+	f.must(err)
+	f.must(json.Unmarshal(state, &f.State))
+	f.UseProgram(program)
+	t.Cleanup(func() { f.must(f.StopAll()) })
+	for _, n := range f.State.Nodes {
+		f.must(f.Start(t.Context(), n))
+	}
+	return f
+}
+
+func playOnward(f fiveProcesses, codes [3]string, older string) {
+	r, random := &onwardRun{fiveProcesses: f, older: older}, rand.New(rand.NewPCG(93, 0))
+	for i, code := range codes {
+		r.route[i] = f.staffOf(code)
+		r.route[i].awaitReady()
+		r.route[i].grantsHIVToHead()
+	}
+	for i, n := range random.Perm(*onwardPeople) {
+		p := &onwardPerson{moment: markMoment(n) % markMoments}
+		p.cases[0] = r.route[0].opens(fmt.Sprintf("Warga %c%c Lintas", 'A'+i/26, 'a'+i%26))
+		r.people = append(r.people, p)
+	}
+	r.mark(markedBeforeOffer, 0)
+	r.send(0, r.people)
+	r.mark(markedAfterAcceptance, 0)
+	r.mark(markedBySecondAndCancelled, 1)
+	goOn := slices.DeleteFunc(slices.Clone(r.people), func(p *onwardPerson) bool { return p.end() == 0 })
+	r.cancelOthers()
+	r.act(0, "depart", goOn)
+	r.checkNoLeak(0, 1)
+
+	// The first two are on at different hours.
+	f.kill(codes[1])
+	r.mark(markedWhileSecondIsOff, 0)
+	f.kill(codes[0])
+	r.restart(1)
+	r.act(0, "receive", goOn)
+	r.send(1, goOn)
+	r.mark(markedBySecondOnTheWay, 1)
+	r.act(1, "depart", goOn)
+	r.act(1, "receive", goOn)
+	r.restart(0)
+	r.awaitEntriesOrWarnings()
+	if older != "" {
+		place := slices.Index(codes[:], older)
+		f.kill(older)
+		f.UseProgram(nil)
+		r.older = ""
+		r.restart(place)
+		r.awaitEntriesOrWarnings()
+	}
+}
+
+func (n neighbour) awaitReady() {
+	wait.For(n.t, n.code+" to be ready", func() bool {
+		s, err := n.admin.NodeStatus(n.t.Context())
+		return err == nil && s.Ready && s.Raft.Leader != ""
+	})
+}
+
+func (r *onwardRun) restart(place int) {
+	r.must(r.Start(r.t.Context(), r.Node(r.route[place].code)))
+	r.route[place].awaitReady()
+}
+
+func (n neighbour) grantsHIVToHead() {
+	me, err := n.head.Me(n.t.Context())
+	n.ok(nil, err)
+	grant := map[string]any{"user": me.User, "group": "HIV", "until": time.Now().AddDate(0, 1, 0), "why": "rujukan yang rahasia"}
+	n.ok(nil, n.head.Do(n.t.Context(), client.Request{Method: http.MethodPost, Path: client.Prefix + "/grants", Body: grant}, nil))
+}
+
+// mark leaves a case as it is if an earlier release refuses to make it confidential during a transfer.
+func (r *onwardRun) mark(moment markMoment, place int) {
+	n, ctx := r.route[place], r.t.Context()
+	for _, p := range r.people {
+		if p.moment != moment {
+			continue
+		}
+		var err error
+		wait.For(r.t, "a case that stays as it was read", func() bool {
+			err = n.makesConfidential(p.cases[place])
+			return !client.IsStatus(err, http.StatusPreconditionFailed)
+		})
+		if err != nil && n.code == r.older {
+			continue
+		}
+		n.ok(nil, err)
+		n.ok(n.worker.AddNote(ctx, p.cases[place], client.NoteInput{Kind: "progress", Text: "Hasil tes " + markerWord, Addendum: true}))
+		p.isMarked = true
+	}
+}
+
+func (n neighbour) makesConfidential(id string) error {
+	was, err := n.head.GetCase(n.t.Context(), id)
+	if err != nil {
+		return err
+	}
+	_, err = n.head.EditCase(n.t.Context(), id, was.Case.Version, client.Patch{Secrecy: &[]string{"HIV"}})
+	return err
+}
+
+// send offers people from one place of the route to the next, and returns when their files are there.
+func (r *onwardRun) send(leg int, people []*onwardPerson) {
+	from, to, ctx := r.route[leg], r.route[leg+1], r.t.Context()
+	terms := client.Terms{To: to.code, Reason: "uji", Wanted: "layanan", Basis: "vital interest", BasisWhy: "darurat"}
+	for _, p := range people {
+		wait.For(r.t, "a file that stays as it was packed", func() bool {
+			h, err := from.head.OfferTransfer(ctx, p.cases[leg], terms)
+			if p.handoffs[leg] = h.ID; !client.IsStatus(err, http.StatusConflict) {
+				from.ok(nil, err)
+			}
+			return err == nil
+		})
+	}
+	worker, err := to.worker.Me(ctx)
+	to.ok(nil, err)
+	for _, p := range people {
+		to.awaitStage(p.handoffs[leg], "offered")
+		to.ok(to.head.ActOnHandoff(ctx, p.handoffs[leg], "accept", client.Said{Worker: worker.User}))
+	}
+	for _, p := range people {
+		from.awaitStage(p.handoffs[leg], "accepted")
+		p.cases[leg+1] = string(to.awaitHandoff(p.handoffs[leg], "the file", func(h referral.Handoff) bool { return h.Packet == "here" }).Case)
+	}
+}
+
+func (r *onwardRun) act(leg int, act string, people []*onwardPerson) {
+	by, said, stage := r.route[leg], client.Said{}, "departed"
+	if act == "receive" {
+		by, said, stage = r.route[leg+1], client.Said{Form: nodetest.Record}, "received"
+	}
+	for _, p := range people {
+		by.ok(by.head.ActOnHandoff(r.t.Context(), p.handoffs[leg], act, said))
+	}
+	for _, p := range people {
+		by.awaitStage(p.handoffs[leg], stage)
+	}
+}
+
+func (r *onwardRun) cancelOthers() {
+	first, second, ctx := r.route[0], r.route[1], r.t.Context()
+	for _, p := range r.people {
+		if p.end() == 0 {
+			first.ok(first.head.ActOnHandoff(ctx, p.handoffs[0], "cancel", client.Said{Reason: referral.ActReasons("cancel")[0]}))
+			second.awaitStage(p.handoffs[0], "cancelling")
+			second.ok(second.head.ActOnHandoff(ctx, p.handoffs[0], "confirm-cancel", client.Said{}))
+			first.awaitStage(p.handoffs[0], "cancelled")
+		}
+	}
+}
+
+// hasMarker fails if the word is in an ordinary case. A case that has left shows no notes.
+func (n neighbour) hasMarker(p *onwardPerson, id string) bool {
+	notes, _ := n.head.ListNotes(n.t.Context(), id, client.ListNotesQuery{})
+	if !slices.ContainsFunc(notes.Items, func(note client.Note) bool { return strings.Contains(note.Text, markerWord) }) {
+		return false
+	}
+	if o, err := n.head.GetCase(n.t.Context(), id); err == nil && !slices.Contains(o.Case.Secrecy, "HIV") {
+		n.t.Fatalf("%s has the marker in an ordinary case: %+v", n.code, *p)
+	}
+	return true
+}
+
+func (r *onwardRun) checkNoLeak(places ...int) {
+	for _, p := range r.people {
+		for _, place := range places {
+			if p.cases[place] != "" {
+				r.route[place].hasMarker(p, p.cases[place])
+			}
+		}
+	}
+}
+
+func (n neighbour) isAskedToPhone(id string) bool {
+	var tasks json.RawMessage
+	err := n.head.Do(n.t.Context(), client.Request{Path: client.Prefix + "/cases/" + id + "/tasks"}, &tasks)
+	return err == nil && strings.Contains(string(tasks), "Telepon hari ini")
+}
+
+// awaitEntriesOrWarnings lets only an earlier release do with the task to phone.
+func (r *onwardRun) awaitEntriesOrWarnings() {
+	arrived, held := 0, 0
+	for _, p := range r.people {
+		n, id := r.route[p.end()], p.cases[p.end()]
+		wait.For(r.t, fmt.Sprintf("the note of %+v at %s", *p, n.code), func() bool {
+			switch {
+			case !p.isMarked:
+			case n.hasMarker(p, id):
+				arrived++
+			case n.code == r.older && n.isAskedToPhone(id):
+				held++
+			default:
+				return false
+			}
+			return true
+		})
+	}
+	r.checkNoLeak(0, 1, 2)
+	r.t.Logf("of %d people, %d notes have arrived and %d wait", len(r.people), arrived, held)
+}
