@@ -141,8 +141,20 @@ func playOnward(f fiveProcesses, codes [3]string, older string) {
 		f.UseProgram(nil)
 		r.older = ""
 		r.restart(place)
+		r.offerAgain()
 		r.awaitEntriesOrWarnings()
 	}
+}
+
+// offerAgain causes a ledger event once all know of the upgrade. Without one, held entries wait for up to ten minutes.
+func (r *onwardRun) offerAgain() {
+	for _, n := range r.route {
+		wait.For(r.t, n.code+" to know of the upgrade", func() bool {
+			members, err := n.admin.ListMembers(r.t.Context())
+			return err == nil && !slices.ContainsFunc(members.Items, func(m client.Member) bool { return m.Version != members.Items[0].Version })
+		})
+	}
+	r.send(0, []*onwardPerson{{cases: [3]string{r.route[0].opens("Warga Sesudah Pembaruan")}}})
 }
 
 func (n neighbour) awaitReady() {
