@@ -58,6 +58,7 @@ LONG_DOORS := $(LONG_DOORS)|TestTenOrdinaryQuestionsTakeFewClicks|TestBothHeadsA
 LONG_DOORS := $(LONG_DOORS)|TestAWeekInTheVillages|TestThePilotPageFromFirstStepToLast
 LONG_DOORS := $(LONG_DOORS)|TestTheStoriesOfTheDemo|TestTheMainPathsInOtherBrowsers
 LONG_LEAKS := TestEveryPageAndLetterNamesItsBalai|TestACopyKeepsTheClassOfItsSource|TestACopyKeepsTheGroupOfItsSource|TestAMovedEntryKeepsItsOwner
+LONG_LEAKS := $(LONG_LEAKS)|TestNoExtremeValueFailsInsideTheNode
 LONG       := $(LONG_DOORS)|$(LONG_LEAKS)|TestWeeksOfOffices|TestTheDamageMatrix
 ## The quick packages run one by one beside the whole nodes, the longest first. The tests that start
 ## processes come afterwards, because they run on the wall clock.

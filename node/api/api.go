@@ -12,6 +12,8 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 	"github.com/danielgtaylor/huma/v2/validation"
+
+	"serasi/node/internal/inputlimit"
 )
 
 // An API is the REST interface of a node. It starts no goroutine, needs no closing, and is safe for concurrent use.
@@ -96,7 +98,7 @@ func (a *API) asProblem(ctx huma.Context, _ string, v any) (any, error) {
 		if len(e.Errors) == 0 || e.Errors[0].Message != "unknown query parameter" { // which is refused first, alone
 			p.Errors = req.pathFaults
 		}
-		for _, d := range e.Errors {
+		for _, d := range e.Errors[:min(len(e.Errors), inputlimit.MaxFaults)] {
 			p.Errors = append(p.Errors, plainFault(d))
 		}
 		return req.forCaller(p), nil

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"serasi/node/casework"
+	"serasi/node/internal/inputlimit"
 )
 
 // titles are the short names of the kinds. They do not change from one
@@ -47,7 +48,7 @@ type Problem struct {
 	Status   int            `json:"status"`
 	Detail   string         `json:"detail,omitempty" doc:"Words for the person at the screen"`
 	Instance string         `json:"instance,omitempty" doc:"Names this request in the node's log"`
-	Errors   []ProblemError `json:"errors,omitempty" doc:"The fields at fault"`
+	Errors   []ProblemError `json:"errors,omitempty" doc:"The first 100 fields at fault"`
 	Current  any            `json:"current,omitempty" doc:"Of a stale edit: what is stored"`
 	Yours    any            `json:"yours,omitempty" doc:"Of a stale edit: what you wanted to store"`
 	StepUp   bool           `json:"stepUp,omitempty" doc:"To sign in again would lift the refusal"`
@@ -93,6 +94,7 @@ func httpProblem(status int, detail string, faults ...ProblemError) *Problem {
 	if status == http.StatusUnprocessableEntity {
 		title = titles[casework.Invalid]
 	}
+	faults = faults[:min(len(faults), inputlimit.MaxFaults)]
 	return &Problem{Type: "urn:serasi:problem:" + kind, Title: title, Status: status, Detail: detail, Errors: faults}
 }
 

@@ -119,7 +119,11 @@ func (r route) respond(c call, result any) (*huma.StreamResponse, error) {
 		return &huma.StreamResponse{Body: func(huma.Context) { r.api.stream(w, c.request, result) }}, nil
 	}
 	var body bytes.Buffer
-	if err := jsonFormat.Marshal(&body, bodyOf(result)); err != nil {
+	err := jsonFormat.Marshal(&body, bodyOf(result))
+	if err != nil { // the encoder writes all or nothing
+		err = jsonFormat.Marshal(&body, withoutUnwritableTimes(bodyOf(result)))
+	}
+	if err != nil {
 		return nil, fmt.Errorf("encode the answer: %w", err)
 	}
 	return &huma.StreamResponse{Body: func(huma.Context) {

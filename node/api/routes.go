@@ -167,6 +167,12 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 			return nil, err
 		}
 	}
+	if r.method != http.MethodGet {
+		var faults []ProblemError
+		if in, faults = plausibleDates(in); len(faults) > 0 {
+			return nil, invalid(faults...)
+		}
+	}
 	c.ran = true
 	if r.checkedHere {
 		if err := r.api.cfg.Access.Allow(c, c.by, r.rights[0]); err != nil {

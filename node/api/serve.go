@@ -170,6 +170,16 @@ func (a *API) run(w *recorder, r *http.Request, req *request) {
 		limit = casework.MaxDocument + 64<<10 // the form around it
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, limit)
+	if req.route.method != http.MethodGet && !req.route.streams {
+		control := http.NewResponseController(w)
+		_ = control.SetReadDeadline(time.Now().Add(bodyTime)) // a test's recorder has none
+		p := checkBodyLimits(r)
+		_ = control.SetReadDeadline(time.Time{})
+		if p != nil {
+			a.fail(w, req, p)
+			return
+		}
+	}
 	req.body = r.Body
 	ctx, cancel := context.WithValue(r.Context(), requestKey{}, req), func() {}
 	switch {

@@ -44,6 +44,8 @@ type Mark struct {
 	Person uint64 `json:"person"` // Person.Version
 
 	Records uint64 `json:"records,omitempty"` // sum of the versions in Care.More, whichever room wrote them
+
+	Again bool `json:"again,omitempty" hidden:"true"` // it was imported as a further stay, and Person is of its own row
 }
 
 // Mark returns the mark of what b holds.

@@ -3,6 +3,7 @@ package caseload
 import (
 	"errors"
 	"slices"
+	"sort"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -27,7 +28,11 @@ func (f *caseTx) putEpisode(own casework.Person, earlier casework.Episodes) erro
 	for _, e := range earlier {
 		own.Cases = append(own.Cases, e.Case.ID)
 	}
-	own.Cases = append(own.Cases, f.c.ID)
+	place := len(earlier)
+	if !f.c.Ended.IsZero() { // an import may bring an old stay last
+		place = sort.Search(place, func(i int) bool { return earlier[i].Case.Opened.After(f.c.Ended) })
+	}
+	own.Cases = slices.Insert(own.Cases, place, f.c.ID)
 	for _, e := range earlier {
 		e.Own.Cases = own.Cases
 		if err := put(f.tx, table.Persons, e.Case.ID, string(own.ID), e.Own); err != nil {

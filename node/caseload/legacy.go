@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -66,7 +67,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
-	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)
+	f, err := beginCase(cs, tx, by, cs.newCase(by, in), now)
 	if err != nil {
 		return casework.Case{}, Mark{}, err
 	}
@@ -108,6 +109,9 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 		return f.c, Mark{}, err
 	}
 	err = cs.record(tx, by, casework.Import, ofImport, f.c)
+	if in.Again != "" {
+		return f.c, Mark{Case: f.c.Revision, Person: f.own.Version, Again: true}, err
+	}
 	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
 }
 
@@ -175,6 +179,34 @@ const (
 	keptKnown   = "the person has another case by now"
 )
 
+// whyKept is "" for an entered case that nobody has touched.
+func whyKept(tx casework.Tx, c casework.Case, mark Mark) (string, error) {
+	all, err := casework.EpisodesWithSecret(tx, c)
+	if err != nil {
+		return "", err
+	}
+	relations, err := stored.Rows[Relation](tx, table.Relations, c.ID)
+	if err != nil {
+		return "", err
+	}
+	own, err := stored.Row[casework.Person](tx, table.Persons, c.ID, c.Person)
+	if err != nil {
+		return "", err
+	}
+	isAsEntered := c.State == casework.Open || c.State == casework.Closed && mark.Case == c.Revision
+	switch {
+	case !isAsEntered, c.Epoch > 0, c.Handoff != "":
+		return keptMoved, nil
+	case !mark.Again && len(all.PersonOf(c.ID).Cases) != 1:
+		return keptKnown, nil
+	case !mark.Again && len(all) > 1: // a secret episode rests on its claims, and is not told of
+		return keptChanged, nil
+	case mark.Case != c.Revision, mark.Person != own.Version, len(relations) > 0:
+		return keptChanged, nil
+	}
+	return "", nil
+}
+
 // Withdraw takes back a case that Enter opened, inside a transaction, if nobody
 // has touched it since; otherwise it changes nothing and says why. Its register
 // number stays, as cancelled. The caller shreds what is left of the case, and
@@ -186,17 +218,8 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	if err != nil || !found {
 		return "", err // erased already: there is nothing to take back
 	}
-	all, err := casework.EpisodesWithSecret(tx, c)
-	if err != nil {
-		return "", err
-	}
-	switch p := all.PersonOf(id); {
-	case c.State != casework.Open && !(c.State == casework.Closed && mark.Case == c.Revision), c.Epoch > 0, c.Handoff != "":
-		return keptMoved, nil
-	case len(p.Cases) != 1:
-		return keptKnown, nil
-	case len(all) > 1, mark != Mark{Case: c.Revision, Person: p.Version}: // a secret episode rests on its claims, and is not told of
-		return keptChanged, nil
+	if why, err := whyKept(tx, c, mark); why != "" || err != nil {
+		return why, err
 	}
 	f := cs.caseIn(tx, c, by.User)
 	if err := f.freeImportedBed(); err != nil {

@@ -9,6 +9,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"serasi/node/internal/inputlimit"
 )
 
 // Limits on what one field may hold. They are generous for a person and small
@@ -53,12 +55,14 @@ type Checker []Fault
 
 // Addf notes a fault in words for the person.
 func (f *Checker) Addf(field, format string, args ...any) {
-	*f = append(*f, Fault{Field: field, Words: fmt.Sprintf(format, args...)})
+	if len(*f) < inputlimit.MaxFaults {
+		*f = append(*f, Fault{Field: field, Words: fmt.Sprintf(format, args...)})
+	}
 }
 
 // Within adds the faults of a nested field.
 func (f *Checker) Within(field string, inner []Fault) {
-	for _, in := range inner {
+	for _, in := range inner[:min(len(inner), max(inputlimit.MaxFaults-len(*f), 0))] {
 		in.Field = field + "." + in.Field
 		*f = append(*f, in)
 	}

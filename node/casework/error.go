@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"serasi/node/internal/inputlimit"
 )
 
 // Kind says what can be done about an error. It is an error itself, so that
@@ -84,7 +86,7 @@ func Faulty(faults ...Fault) error {
 	if len(faults) == 0 {
 		return nil
 	}
-	return &reason{kind: Invalid, words: "some fields need a correction", faults: faults}
+	return &reason{kind: Invalid, words: "some fields need a correction", faults: faults[:min(len(faults), inputlimit.MaxFaults)]}
 }
 
 // Stale is a Conflict that carries both versions of what was edited: current is

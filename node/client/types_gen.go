@@ -3443,7 +3443,7 @@ type ImportForecast struct {
 type ImportQuestion struct {
 	Key        string         `json:"key"`           // Names it in answers
 	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result, day, served, worker or region
-	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered
+	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts
 	Field      string         `json:"field,omitempty"`
 	Columns    []int          `json:"columns,omitempty"`    // From 0
 	Groups     []string       `json:"groups,omitempty"`     // The secrecy groups that it is about
@@ -3490,10 +3490,13 @@ type ImportRow struct {
 	Aside      string      `json:"aside,omitempty"`    // Why it is nobody: title, headings, numbers, group, total, signature, remark, example, sheet or file
 	Group      string      `json:"group,omitempty"`    // The group or house that it stands under
 	House      *RowHouse   `json:"house,omitempty"`    // Where the person gets a bed
-	For        string      `json:"for,omitempty"`      // The case that a goal or a document goes to
+	For        string      `json:"for,omitempty"`      // The case that a goal or a document goes to, or that a known person has
 	File       *RowFile    `json:"file,omitempty"`
 	Made       []string    `json:"made,omitempty"` // What the node needs to take the row back
 	Understood *Understood `json:"understood,omitempty"`
+	Known      string      `json:"known,omitempty"` // Of a known person: unchanged, news, not compared (you may not open the case), or again (another stay)
+	News       []RowNews   `json:"news,omitempty"`
+	FirstRow   int         `json:"firstRow,omitempty"` // Of another stay: the row that has the person first
 }
 
 // ImportSheet is the schema ImportSheet of the OpenAPI document.
@@ -4573,6 +4576,7 @@ type Mark struct {
 	Case    uint64 `json:"case"`
 	Person  uint64 `json:"person"`
 	Records uint64 `json:"records,omitempty"`
+	Again   bool   `json:"again,omitempty"`
 }
 
 // Matter is the schema Matter of the OpenAPI document.
@@ -5722,7 +5726,7 @@ type PastedSection struct {
 	Choices   string            `json:"choices,omitempty"`  // One on each line, with points as in 'Sering = 2'; for questions without their own
 	Kind      string            `json:"kind,omitempty"`     // Left out: a choice if there are choices, else text
 	Questions string            `json:"questions"`          // One on each line, as copied from Word or Excel
-	Readings  map[string]string `json:"readings,omitempty"` // Decides what is unclear in the text. A refusal lists the keys and their values
+	Readings  map[string]string `json:"readings,omitempty"` // Without it, an unclear line is a question. With it, even empty, a refusal lists what is unclear, as keys and their values
 	Required  bool              `json:"required,omitempty"`
 	Title     string            `json:"title"`
 }
@@ -7016,6 +7020,12 @@ type RowHouse struct {
 	Name string `json:"name"`
 }
 
+// RowNews is the schema RowNews of the OpenAPI document.
+type RowNews struct {
+	Kind string `json:"kind"` // danger, allergy, death, secret or other. All but the last give a task for today
+	Text string `json:"text"`
+}
+
 // RunImportInput is the schema RunImportInBody of the OpenAPI document.
 type RunImportInput struct {
 	Doubles   bool `json:"doubles,omitempty"`   // Open those too who may be registered already
@@ -8177,6 +8187,8 @@ type Upload struct {
 	Presence      []int            `json:"presence,omitempty"`      // Columns, from 0, that say who is still here
 	Year          int              `json:"year,omitempty"`          // Of results: the earlier year that the file seems to be of
 	Programmes    []string         `json:"programmes,omitempty"`    // The balai's own, as they were at the dry run
+	News          int              `json:"news,omitempty"`          // Of the possible duplicates, those whose worker gets a task
+	Unchanged     int              `json:"unchanged,omitempty"`     // Of the possible duplicates, those that say nothing new
 	Leads         []Colleague      `json:"leads,omitempty"`         // Who could lead a case at the dry run
 	Forecast      ImportForecast   `json:"forecast,omitzero"`
 }

@@ -201,6 +201,11 @@ func (d *Directory) Profile(_ context.Context, by casework.Actor) (Profile, erro
 func (d *Directory) SetProfile(ctx context.Context, by casework.Actor, version uint64, p Profile) (Profile, error) {
 	p.Code, p.Region, p.Areas = d.cfg.Balai, casework.RegionCode(p.Region), expandAreas(p.Areas)
 	p.Registers = Registers{}
+	if len(p.Areas) > maxAreas { // before each name is looked up
+		var f casework.Checker
+		f.Addf("areas", "has %d rows; at most %d are possible", len(p.Areas), maxAreas)
+		return Profile{}, casework.Faulty(f...)
+	}
 	for i, a := range p.Areas {
 		p.Areas[i] = casework.RegionCode(a)
 	}

@@ -26,6 +26,8 @@ type Cases interface {
 	// why it stays.
 	Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID, mark caseload.Mark) (why string, err error)
 
+	PassOnNews(tx casework.Tx, by casework.Actor, id casework.CaseID, row string, news []caseload.LegacyFact) error
+
 	// These do the same for beds, goals and documents. Each Withdraw takes the receipt of its Enter.
 	EnterBeds(casework.Tx, care.House) (receipt []string, err error)
 	WithdrawBeds(tx casework.Tx, receipt []string) error

@@ -169,6 +169,8 @@ func (u Upload) Findings(r ImportRow, l casework.Language) (out []string) {
 		out = append(out, text)
 	}
 	switch {
+	case r.State == RowDouble && r.hasKnownCase():
+		out = append(out, r.newsFindings(l)...)
 	case r.Same != 0:
 		out = append(out, casework.Label{ID: "sama dengan baris ", EN: "the same as row "}.In(l)+u.RowName(r.Same))
 	case r.State == RowDouble:

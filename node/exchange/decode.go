@@ -297,6 +297,9 @@ func (t parsedTable) describe(u *Upload, taught taughtWords, today time.Time) {
 		u.judgeRows(t.rows, today)
 		taught.recallLayout(u) // for the questions that only those answers raise
 	}
+	if u.OfPeople() && u.Format.Type != formatArchive && u.askAboutContradictions(t.rows, today) {
+		u.judgeRows(t.rows, today)
+	}
 }
 
 // judgeRows works out all that follows from the targets of u and from its rows together.

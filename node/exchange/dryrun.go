@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
@@ -24,6 +25,7 @@ type dryRun struct {
 	cases    map[string][]casework.CaseID // by number, NIK and folded name
 	words    wordTally
 	forecast ImportForecast
+	people   knownPeople
 
 	houses      map[string][]*houseWithRoom // by bareHouseName
 	houseColumn int
@@ -54,12 +56,18 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 		taught, err := loadTaught(tx)
 		d.reader = svc.reader(u)
 		d.reader.taught = taught.Codes
-		return cmp.Or(err, d.loadExisting(tx, rows))
+		if err != nil {
+			return err
+		}
+		if d.people, err = newKnownPeople(svc, tx, by, u); err != nil {
+			return err
+		}
+		return d.loadExisting(tx, rows)
 	})
 	if err != nil {
 		return err
 	}
-	u.Good, u.Marked, u.Bad, u.Doubles, u.Aside, u.Done = 0, 0, 0, 0, 0, 0
+	u.resetCounts()
 	left := len(rows)
 	for some := range slices.Chunk(rows, batch) {
 		changed = changed[:0]
@@ -86,6 +94,11 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 	return nil
 }
 
+func (u *Upload) resetCounts() {
+	u.Good, u.Marked, u.Bad, u.Doubles, u.Aside, u.Done = 0, 0, 0, 0, 0, 0
+	u.News, u.Unchanged = 0, 0
+}
+
 // count adds n to the figures that a checked row belongs to.
 func (u *Upload) count(r ImportRow, n int) {
 	switch r.State {
@@ -95,6 +108,12 @@ func (u *Upload) count(r ImportRow, n int) {
 		}
 	case RowDouble:
 		u.Doubles += n
+		switch r.Known {
+		case knownWithNews:
+			u.News += n
+		case knownUnchanged:
+			u.Unchanged += n
+		}
 	case RowAside:
 		u.Aside += n
 	case RowBad:
@@ -168,6 +187,7 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 		return nil
 	}
 	r.State, r.Faults, r.Doubts, r.Twins, r.Same, r.For, r.House = RowAside, nil, nil, nil, 0, "", nil
+	r.Known, r.News, r.FirstRow = "", nil, 0
 	if r.Aside != "" {
 		return nil
 	}
@@ -183,6 +203,7 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 	}
 	d.words.add(read.unlisted)
 	if r.State, r.Faults, r.Doubts = RowBad, read.faults, read.doubts; len(r.Faults) > 0 {
+		r.withdrawPromises()
 		return nil
 	}
 	known := false
@@ -192,32 +213,50 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 			d.firstRow[key] = cmp.Or(d.firstRow[key], r.No)
 		}
 	}
+	var matches []caseload.Match
 	if d.reader.OfPeople() {
-		r.Twins, err = d.svc.visibleTwins(tx, d.by, read.person())
+		if matches, err = d.svc.visibleMatches(tx, d.by, read.person()); err != nil {
+			return err
+		}
+		r.Twins = casesOf(matches)
 	}
 	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
 		r.State = RowDouble
+	}
+	if d.reader.OfPeople() && d.reader.Format.Type != formatArchive {
+		if err := d.people.compare(tx, read, r, matches); err != nil {
+			return err
+		}
 	}
 	if r.State == RowGood {
 		d.forecast.add(read)
 	}
 	r.House = d.findHouse(read, r.State == RowGood)
-	r.Doubts = read.doubts
-	return err
+	if r.Doubts = read.doubts; r.State == RowDouble {
+		r.withdrawPromises()
+	}
+	return nil
 }
 
-// visibleTwins leaves out the cases that the importer may not find, and must not learn of.
-func (svc *Service) visibleTwins(tx casework.Tx, by casework.Actor, p casework.Person) (out []casework.CaseID, err error) {
+// visibleMatches leaves out the cases that the importer may not find, and must not learn of.
+func (svc *Service) visibleMatches(tx casework.Tx, by casework.Actor, p casework.Person) (out []caseload.Match, err error) {
 	for _, m := range svc.cfg.Doubles(p, 5) {
 		c, err := casework.UnopenedCase(tx, m.Case)
 		if err != nil && !errors.Is(err, casework.NotFound) {
 			return nil, err
 		}
 		if err == nil && c.May(tx, svc.cfg.Gate, by, casework.Find) == nil {
-			out = append(out, m.Case)
+			out = append(out, m)
 		}
 	}
 	return out, nil
+}
+
+func casesOf(matches []caseload.Match) (ids []casework.CaseID) {
+	for _, m := range matches {
+		ids = append(ids, m.Case)
+	}
+	return ids
 }
 
 // findCase returns the one case that fits all that a row says. A paper in the wrong file is a leak, so it never guesses.

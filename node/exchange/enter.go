@@ -75,6 +75,15 @@ func (svc *Service) enterPerson(tx casework.Tx, by casework.Actor, read *rowRead
 	if l.Note = read.noteWithMarks(); read.row.House != nil {
 		l.House = read.row.House.ID
 	}
+	if read.row.Known == knownAgain {
+		former, err := caseOfKnown(tx, read.ID, read.row)
+		if err != nil {
+			return casework.Case{}, caseload.Mark{}, err
+		}
+		if former != "" && svc.may(tx, by, casework.ReadCase, former) { // otherwise the search for duplicates finds the two
+			l.Intake.Again = former
+		}
+	}
 	return svc.cfg.Cases.Enter(tx, by, l)
 }
 

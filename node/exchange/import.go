@@ -69,6 +69,9 @@ type Upload struct {
 	Year       int      `json:"year,omitempty" doc:"Of results: the earlier year that the file seems to be of"`
 	Programmes []string `json:"programmes,omitempty" doc:"The balai's own, as they were at the dry run"`
 
+	News      int `json:"news,omitempty" doc:"Of the possible duplicates, those whose worker gets a task"`
+	Unchanged int `json:"unchanged,omitempty" doc:"Of the possible duplicates, those that say nothing new"`
+
 	Leads    []casework.Colleague `json:"leads,omitempty" doc:"Who could lead a case at the dry run"`
 	Forecast ImportForecast       `json:"forecast,omitzero" required:"false"`
 }
@@ -239,6 +242,7 @@ const (
 const (
 	RowsReady  = "ready"  // good, without a mark
 	RowsMarked = "marked" // good or imported, with a mark
+	RowsNews   = "news"   // held, and with news for a case
 )
 
 // An ImportRow is one row of an uploaded table. Once its case is open only the
@@ -268,10 +272,14 @@ type ImportRow struct {
 	Aside      string          `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, example, sheet or file"`
 	Group      string          `json:"group,omitempty" doc:"The group or house that it stands under"`
 	House      *RowHouse       `json:"house,omitempty" doc:"Where the person gets a bed"`
-	For        casework.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to"`
+	For        casework.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to, or that a known person has"`
 	File       *RowFile        `json:"file,omitempty"`
 	Made       []string        `json:"made,omitempty" doc:"What the node needs to take the row back"`
 	Understood *Understood     `json:"understood,omitempty"`
+
+	Known    string    `json:"known,omitempty" doc:"Of a known person: unchanged, news, not compared (you may not open the case), or again (another stay)"`
+	News     []RowNews `json:"news,omitempty"`
+	FirstRow int       `json:"firstRow,omitempty" doc:"Of another stay: the row that has the person first"`
 }
 
 func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).At(column) }
@@ -280,7 +288,7 @@ func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).A
 // so: the dry run need not write them again.
 func (r *ImportRow) isPlain() bool {
 	return r.State == RowGood && r.Aside == "" && r.Group == "" && !r.Stray && r.Same == 0 && r.For == "" && r.House == nil &&
-		len(r.Faults)+len(r.Doubts)+len(r.Twins)+len(r.Signs) == 0
+		len(r.Faults)+len(r.Doubts)+len(r.Twins)+len(r.Signs)+len(r.Known) == 0
 }
 
 // is reports whether r belongs in a list of rows; "" lists all below the headings.
@@ -290,6 +298,8 @@ func (r ImportRow) is(state string) bool {
 		return !r.outsideTable()
 	case RowsReady:
 		return r.State == RowGood && len(r.Doubts) == 0
+	case RowsNews:
+		return r.State == RowDouble && r.Known == knownWithNews
 	case RowsMarked:
 		return (r.State == RowGood || r.State == RowOpened) && len(r.Doubts) > 0
 	}

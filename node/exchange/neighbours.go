@@ -106,7 +106,7 @@ func (j *columnJudge) holdAgainstNeighbours() map[int]suspicion {
 			}
 		case j.beforeSomebodyElse(i):
 			suspect[i] = suspicion{why: WhyNeighbour}
-		case j.afterOrganisation(i):
+		case j.beforeParent(i), j.afterOrganisation(i):
 			suspect[i] = suspicion{WhyNeighbour, true}
 		}
 	}
@@ -117,6 +117,17 @@ func (j *columnJudge) holdAgainstNeighbours() map[int]suspicion {
 func (j *columnJudge) beforeSomebodyElse(i int) bool {
 	return j.columns[i].target == "nik" && i+1 < j.name && j.namesSomebody(i+1) && namesSomebodyElse(j.columns[i+1].words) &&
 		!j.agreesWithPerson(i, i+1)
+}
+
+// beforeParent finds the NIK of "Nama, NIK, Nama Ibu" if no birth date or age stands there to check it against.
+func (j *columnJudge) beforeParent(i int) bool {
+	if j.columns[i].target != "nik" || i+1 == len(j.columns) {
+		return false
+	}
+	saysAge := func(c tableColumn) bool {
+		return c.whole() && (c.target == "born" || c.target == "age") && len(c.cells) > 0
+	}
+	return j.namesSomebody(i+1) && family.any(j.columns[i+1].words) && !slices.ContainsFunc(j.columns[:i], saysAge)
 }
 
 // afterOrganisation finds "Sekolah, Alamat, Telp".
@@ -159,10 +170,9 @@ func (j *columnJudge) afterSomebodyElse(i, owner int, before map[int]suspicion) 
 	return suspicion{WhyNeighbour, (kin || guessed && !ofHousehold) && !rival && c.target != "nik" && owner > j.name}, true
 }
 
-// cannotBeOf reports whether the cells rule out that a column is about the name before it: a parent would be
-// a child, or a few people look after many who differ in it.
+// cannotBeOf reports whether the cells rule out that a column is about the name before it, because a parent would be a child.
 func (j *columnJudge) cannotBeOf(i, owner int) bool {
-	c, name := &j.columns[i], j.columns[owner]
+	c := &j.columns[i]
 	isChild := func(s string) bool {
 		if c.target == "born" {
 			return yearIn(strings.NewReplacer("-", " ", "/", " ").Replace(s)) > j.year-15
@@ -170,42 +180,9 @@ func (j *columnJudge) cannotBeOf(i, owner int) bool {
 		_, months, ok := parseAge(s)
 		return ok && months <= 15*12
 	}
-	if (c.target == "born" || c.target == "age") && grownUps.any(name.words) && len(c.cells) > 0 && c.most(isChild) {
-		return true
-	}
-	if c.target == "nik" || c.target == "born" { // these identify the person, so a repeated name is too little proof
-		return false
-	}
-	// Offenders often share a description for a name, so this holds only for parents and staff.
-	return grownUps.any(name.words) && j.variesWithinNames(i, owner)
+	saysAge := (c.target == "born" || c.target == "age") && len(c.cells) > 0
+	return saysAge && grownUps.any(j.columns[owner].words) && c.most(isChild)
 }
-
-// variesWithinNames reports whether one name usually stands in several rows, with different values in column i.
-// A few repeated names show nothing, because every long register has namesakes.
-func (j *columnJudge) variesWithinNames(i, owner int) bool {
-	valueOf, same, other := map[string]string{}, 0, 0
-	for _, cells := range j.rows[:min(len(j.rows), enoughCells)] {
-		who, value := foldKey(cellAt(cells, owner)), foldKey(cellAt(cells, i))
-		switch had := valueOf[who]; {
-		case value == "" || namesNobody(cellAt(cells, owner)):
-		case had == "":
-			valueOf[who] = value
-		case had == value:
-			same++
-		default:
-			other++
-		}
-	}
-	return other > 0 && 3*other >= same && same+other >= len(valueOf)
-}
-
-// namesNobody finds the cells that many people share in place of a name, such as "Ibu kandung" and "Tidak diketahui".
-func namesNobody(cell string) bool {
-	isName := func(w string) bool { return !family[w] && !strangers[w] && !relationWords[w] }
-	return standsForNoName(cell) || !slices.ContainsFunc(foldWords(cell), isName)
-}
-
-var relationWords = wordsOf("orang anak cucu paman bibi om tante kerabat tetangga teman kandung tiri angkat asuh")
 
 var grownUps = wordsOf("ibu ayah bapak wali ortu tua pendamping petugas peksos penanggung pengasuh")
 

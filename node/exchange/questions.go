@@ -32,6 +32,7 @@ const (
 	WhyOtherCells  = "other cells"
 	WhyHidden      = "hidden"
 	WhyRemembered  = "remembered"
+	WhyContradicts = "contradicts"
 )
 
 const (
@@ -47,7 +48,7 @@ type ImportQuestion struct {
 
 	About string `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker or region"`
 
-	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden or remembered"`
+	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts"`
 	Field      Target             `json:"field,omitempty"`
 	Columns    []int              `json:"columns,omitempty" doc:"From 0"`
 	Groups     []casework.Secrecy `json:"groups,omitempty" doc:"The secrecy groups that it is about"`
@@ -119,10 +120,16 @@ var whyAsked = map[string]casework.Label{
 	WhyPartlyKnown: {ID: "Judul kolom %s hanya dikenali sebagian. Apa isinya?", EN: "The heading of column %s is only partly known. What does it hold?"},
 	WhyUnknown:     {ID: "Judul kolom %s tidak dikenali. Apa isinya?", EN: "The heading of column %s is not known. What does it hold?"},
 	WhyTwoMeanings: {ID: "Tanggal di kolom %s mungkin bukan tentang balai ini. Apa isinya?", EN: "The days in column %s may not be about this balai. What does it hold?"},
-	WhyNeighbour:   {ID: "Kolom %s ada sesudah nama orang lain. Apa isinya?", EN: "Column %s stands after the name of somebody else. What does it hold?"},
-	WhyOtherCells:  {ID: "Isi kolom %s tidak cocok dengan judulnya. Apa isinya?", EN: "The cells of column %s do not fit its heading. What does it hold?"},
-	WhyHidden:      {ID: "Kolom %s disembunyikan di berkas. Apa isinya?", EN: "Column %s is hidden in the file. What does it hold?"},
-	WhyRemembered:  {ID: "Apa isi kolom %s?", EN: "What does column %s hold?"},
+	WhyNeighbour: {ID: "Kolom %s ada di dekat nama orang lain. Apa isinya?",
+		EN: "Column %s stands beside the name of somebody else. What does it hold?"},
+	WhyOtherCells: {ID: "Isi kolom %s tidak cocok dengan judulnya. Apa isinya?",
+		EN: "The cells of column %s do not fit its heading. What does it hold?"},
+	WhyHidden: {ID: "Kolom %s disembunyikan di berkas. Apa isinya?", EN: "Column %s is hidden in the file. What does it hold?"},
+	WhyContradicts: {
+		ID: "Isi kolom %s tidak cocok dengan data lain penerima manfaat, jadi mungkin milik orang lain. Apa isinya?",
+		EN: "Column %s does not fit the beneficiary's other columns, so it may be somebody else's. What does it hold?",
+	},
+	WhyRemembered: {ID: "Apa isi kolom %s?", EN: "What does column %s hold?"},
 }
 
 // worded gives a question about columns its key and its words, once its columns have their places in u.

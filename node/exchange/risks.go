@@ -12,9 +12,11 @@ import (
 // A column of risks marks the person of an open case as in danger. Words in a note may be about anybody, so they
 // only mark the row and give a task.
 const (
-	markRisk    = "marks this person as at high risk; the supervisor is told, and a safety plan is asked for"
-	markDanger  = "may tell of a risk; this sets no mark of high risk, but the worker gets a task to check it today"
-	markAllergy = "may tell of an allergy that is not recorded; enter it with the person's medicines"
+	markRisk       = "marks this person as at high risk; the supervisor is told, and a safety plan is asked for"
+	markDanger     = "may tell of a risk; this sets no mark of high risk, but the worker gets a task to check it today"
+	markPastDanger = "may tell of a risk; the stay has ended, so nobody gets a task"
+	markUntold     = "may tell of a risk, and nobody is told while the row is held; tell the person's worker yourself"
+	markAllergy    = "may tell of an allergy that is not recorded; enter it with the person's medicines"
 )
 
 var (
@@ -87,8 +89,31 @@ func (r *rowReader) readDanger(cell string) {
 
 // doubtDanger marks the row, and has the worker of its case check it on the day of the import.
 func (r *rowReader) doubtDanger() {
+	if !r.legacy.Ended.IsZero() {
+		r.doubt(markPastDanger)
+		return
+	}
 	r.doubt(markDanger)
 	r.legacy.Doubtful = true
+}
+
+// promises reports whether a mark says what importing its row will do about a danger.
+func promises(d CellFault) bool { return d.Words == markRisk || d.Words == markDanger }
+
+func isAboutDanger(d CellFault) bool {
+	return promises(d) || d.Words == markPastDanger || d.Words == markUntold
+}
+
+// withdrawPromises is for a row that is not imported. If it was compared with a case, its news says what will happen.
+func (r *ImportRow) withdrawPromises() {
+	if r.Known != "" && r.Known != knownAgain {
+		r.Doubts = slices.DeleteFunc(r.Doubts, func(d CellFault) bool { return isAboutDanger(d) || d.Words == markAllergy })
+	}
+	for i, d := range r.Doubts {
+		if promises(d) {
+			r.Doubts[i].Words = markUntold
+		}
+	}
 }
 
 func (r *rowReader) readAlert(cell string) {

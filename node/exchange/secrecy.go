@@ -40,11 +40,11 @@ func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, 
 		read := reader.read(r)
 		p := protectionOf(r, read)
 		if u.OfPeople() && lacksAny(by, grants) { // the dry run may be older than a case, or still to come
-			twins, err := svc.visibleTwins(tx, uploader, read.person())
+			twins, err := svc.visibleMatches(tx, uploader, read.person())
 			if err != nil {
 				return err
 			}
-			p.Cases = append(p.Cases, twins...)
+			p.Cases = append(p.Cases, casesOf(twins)...)
 		}
 		opens, err := p.OpensTo(tx, svc.cfg.Gate, by)
 		if err != nil {

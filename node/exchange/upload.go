@@ -274,7 +274,7 @@ const rowsPage = 25
 // in a state, or all if it is "".
 func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string, limit int) (page casework.Page[ImportRow], err error) {
 	limit = cmp.Or(limit, rowsPage)
-	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked}
+	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked, RowsNews}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
 		faults = append(faults, casework.Fault{
@@ -374,7 +374,7 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 			}
 		}
 		u.Defaults, u.DayOrder, u.State = m.Defaults, cmp.Or(m.DayOrder, u.DayOrder), ImportChecking
-		u.Good, u.Marked, u.Bad, u.Doubles, u.Aside = 0, 0, 0, 0, 0
+		u.resetCounts()
 		return nil
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
@@ -67,5 +68,6 @@ func (u Upload) valueHeading(t Target) casework.Label {
 
 // TellsOfRisk reports whether the dry run found that the person of r is, or may be, in danger.
 func (r ImportRow) TellsOfRisk() bool {
-	return slices.ContainsFunc(r.Doubts, func(d CellFault) bool { return d.Words == markRisk || d.Words == markDanger })
+	return slices.ContainsFunc(r.Doubts, isAboutDanger) ||
+		slices.ContainsFunc(r.News, func(n RowNews) bool { return n.Kind == caseload.FactDanger })
 }

@@ -116,11 +116,17 @@ func (svc *Service) saveProgress(ctx context.Context, u *Upload, rows []ImportRo
 	})
 }
 
-// open imports the rows of one batch.
+// imports reports whether the run opens a checked row.
+func (u Upload) imports(r ImportRow) bool {
+	isChosen := r.State == RowGood || u.Also && r.State == RowDouble
+	return isChosen && (!u.OnlyReady || len(r.Doubts)+len(r.News) == 0)
+}
+
+// open imports the rows of one batch, and passes on the news of those that are held.
 func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error {
 	reader := svc.reader(u)
 	wanted := func(r ImportRow) bool {
-		return (r.State == RowGood || u.Also && r.State == RowDouble) && (!u.OnlyReady || len(r.Doubts) == 0)
+		return u.imports(r) || r.mayHaveNews() || slices.ContainsFunc(r.Doubts, promises)
 	}
 	var rows []ImportRow
 	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
@@ -143,6 +149,12 @@ func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for i, r := range rows {
+			if !u.imports(r) {
+				if err := holdRow(svc, tx, by, &u, read[i], r); err != nil {
+					return fmt.Errorf("hold row %d: %w", r.No, err)
+				}
+				continue
+			}
 			err := failed[i]
 			if err == nil {
 				err = svc.enterRow(tx, by, read[i], &r)
@@ -153,10 +165,16 @@ func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error
 				r = rows[i]
 				u.count(r, -1)
 				r.State, r.Faults = RowBad, []CellFault{{Column: -1, Words: words}}
+				r.withdrawPromises()
 				u.Bad++
 			case err != nil:
 				return fmt.Errorf("import row %d: %w", r.No, err)
 			default:
+				if r.State == RowDouble && u.OfPeople() {
+					u.count(r, -1)
+					r.Known, r.News, r.For, r.Doubts = "", nil, "", read[i].doubts
+					u.count(r, 1)
+				}
 				r.State, r.Cells, r.Group, r.House = RowOpened, nil, "", nil
 				r.Signs = casework.StringsOf(read[i].legacy.Intake.Secrecy...) // its marks say that the case is secret
 				u.Opened++
@@ -190,7 +208,9 @@ func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) e
 				return err
 			}
 		}
-		for _, r := range rows {
+		for len(rows) > 0 {
+			r := rows[0]
+			rows = rows[1:]
 			why, err := svc.withdrawRow(tx, by, u.Kind, r, inUse)
 			if err != nil {
 				return fmt.Errorf("take back row %d: %w", r.No, err)
@@ -201,6 +221,9 @@ func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) e
 				gone = append(gone, r.Case)
 			}
 			if err := putRow(tx, u.ID, r); err != nil {
+				return err
+			}
+			if rows, err = withKeptFirstRow(tx, u.ID, r, rows); err != nil {
 				return err
 			}
 		}
@@ -219,6 +242,18 @@ func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) e
 		return nil
 	}
 	return svc.shred(ctx, u)
+}
+
+// withKeptFirstRow adds to rows the first stay of a person, which stayed while the further stay r was there.
+func withKeptFirstRow(tx casework.Tx, id ImportID, r ImportRow, rows []ImportRow) ([]ImportRow, error) {
+	if r.FirstRow == 0 || r.State != RowUndone {
+		return rows, nil
+	}
+	first, err := stored.Row[ImportRow](tx, table.ImportRows, id, rowID(r.FirstRow))
+	if first.State == RowKept {
+		rows = slices.Insert(rows, 0, first)
+	}
+	return rows, err
 }
 
 func partnersInUse(tx casework.Tx) (map[casework.BalaiCode]bool, error) {

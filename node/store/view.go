@@ -186,6 +186,9 @@ func (v *view) check(t table.Name, owner, id string) error {
 }
 
 func (v *view) Get(t table.Name, owner, id string, into any) (bool, error) {
+	if len(owner) > maxOwner || len(id) > maxID { // a caller may name any id, and no such row can exist
+		return false, nil
+	}
 	if err := v.check(t, owner, id); err != nil {
 		return false, err
 	}

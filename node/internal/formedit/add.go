@@ -15,6 +15,14 @@ import (
 const (
 	maxQuestions = 80
 	maxChoices   = 200
+	maxHint      = 2 * casework.MaxValue
+)
+
+// The limits of a pasted text, which are checked before it is read.
+const (
+	maxPastedBytes   = 64 << 10
+	maxPastedLines   = 1000
+	maxPastedChoices = maxQuestions * maxChoices // of all its questions
 )
 
 // PastedQuestions are one or many questions, as they were typed or pasted.
@@ -24,7 +32,9 @@ type PastedQuestions struct {
 	Kind      forms.FieldKind `json:"kind,omitempty" doc:"Left out: a choice if there are choices, else text"`
 	Required  bool            `json:"required,omitempty"`
 
-	Readings map[string]string `json:"readings,omitempty" doc:"Decides what is unclear in the text. A refusal lists the keys and their values"`
+	Readings map[string]string `json:"readings,omitempty" doc:"Without it, an unclear line is a question. With it, even empty, a refusal lists what is unclear, as keys and their values"`
+
+	defaults map[DoubtKind]bool // the doubts that are settled as release 0.5 read them
 }
 
 // A PastedSection is a new section, or a new form.
@@ -47,14 +57,54 @@ func newKey(text string) string {
 	return cmp.Or(start[:min(len(start), 16)], "x") + "_" + strings.ToLower(rand.Text()[:6])
 }
 
-// AddSection appends a section, and one more for each heading in the text. A heading in the first line replaces in.Title.
-func AddSection(f *forms.Form, in PastedSection) error {
-	if err := in.CheckTitle(); err != nil {
+// A Paste is pasted text that has been read, so that a transaction only has to add it.
+type Paste struct {
+	Questionnaire
+	in      PastedSection
+	refusal error
+}
+
+// Read never fails. What is wrong with the text is the error of adding it.
+func Read(in PastedSection) Paste {
+	if err := in.checkSize(); err != nil {
+		return Paste{in: in, refusal: err}
+	}
+	p := Paste{Questionnaire: ReadQuestionnaire(in.PastedQuestions), in: in}
+	choices := 0
+	for _, part := range p.Sections {
+		for _, q := range part.Questions {
+			choices += len(q.Choices)
+		}
+	}
+	if choices > maxPastedChoices {
+		var faults casework.Checker
+		faults.Addf("questions", "have more than %d choices in all; paste them in parts", maxPastedChoices)
+		return Paste{in: in, refusal: casework.Faulty(faults...)}
+	}
+	return p
+}
+
+func (in PastedQuestions) checkSize() error {
+	var faults casework.Checker
+	check := func(field, text string) {
+		lines := max(strings.Count(text, "\n"), strings.Count(text, "\r"))
+		if len(text) > maxPastedBytes || lines > maxPastedLines {
+			faults.Addf(field, "is longer than %d KiB or %d lines; paste it in parts", maxPastedBytes>>10, maxPastedLines)
+		}
+	}
+	check("questions", in.Questions)
+	check("choices", in.Choices)
+	return casework.Faulty(faults...)
+}
+
+// AddSection appends a section, and one more for each heading in the text. A heading in the first line replaces the title.
+func (p Paste) AddSection(f *forms.Form) error {
+	if err := p.in.CheckTitle(); err != nil {
 		return err
 	}
-	key := newKey(in.Title)
-	f.Sections = append(f.Sections, forms.Section{Key: key, Title: casework.Label{ID: in.Title}})
-	err := AddQuestions(f, key, in.PastedQuestions)
+	key := newKey(p.in.Title)
+	f.Sections = append(f.Sections, forms.Section{Key: key, Title: casework.Label{ID: p.in.Title}})
+	err := p.AddQuestions(f, key)
 	f.Sections = slices.DeleteFunc(f.Sections, func(s forms.Section) bool { return s.Key == key && len(s.Fields) == 0 })
 	return err
 }
@@ -68,12 +118,15 @@ func (in PastedSection) CheckTitle() error {
 
 // AddQuestions appends questions to a section. Those with points count in its score. Each heading in the text begins
 // a section behind it, which is as confidential and is asked of the same people. It refuses a text with an open doubt.
-func AddQuestions(f *forms.Form, sectionKey string, in PastedQuestions) error {
+func (p Paste) AddQuestions(f *forms.Form, sectionKey string) error {
 	at := slices.IndexFunc(f.Sections, func(s forms.Section) bool { return s.Key == sectionKey })
 	if at < 0 {
 		return errNoPart
 	}
-	pasted := ReadQuestionnaire(in)
+	if p.refusal != nil {
+		return p.refusal
+	}
+	in, pasted := p.in.PastedQuestions, p.Questionnaire
 	if err := pasted.OpenDoubts(); err != nil {
 		return err
 	}
@@ -102,7 +155,7 @@ func addPart(faults *casework.Checker, f *forms.Form, section *forms.Section, pa
 	}
 	if part.Hint != "" {
 		section.Hint = casework.Label{ID: singleSpaced(section.Hint.ID + " " + part.Hint)}
-		faults.Text("questions", section.Hint.ID, 2*casework.MaxValue)
+		faults.Text("questions", section.Hint.ID, maxHint)
 	}
 	for _, q := range part.Questions {
 		if len(*faults) > 0 {

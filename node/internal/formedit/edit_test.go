@@ -115,7 +115,8 @@ func TestWhatAChangeDoes(t *testing.T) {
 			return formedit.RetireQuestion(f, formedit.Place{Section: "anak", Field: "ampk"})
 		}, formedit.SecrecyWeakened},
 		"one more scored question": {"F3", func(f *forms.Form) error {
-			return formedit.AddQuestions(f, "keberfungsian", formedit.PastedQuestions{Questions: "Memasak", Choices: "Ya=2\nTidak=0"})
+			in := formedit.PastedQuestions{Questions: "Memasak", Choices: "Ya=2\nTidak=0"}
+			return formedit.Read(formedit.PastedSection{PastedQuestions: in}).AddQuestions(f, "keberfungsian")
 		}, formedit.FunctioningChanged},
 	} {
 		was, own := inUseAndCopy(t, c.code)

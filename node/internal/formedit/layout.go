@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 var (
@@ -18,6 +19,7 @@ var (
 type layoutReader struct {
 	Questionnaire
 	readings map[string]string
+	defaults map[DoubtKind]bool
 	asked    map[string]bool
 
 	rows       []row
@@ -27,6 +29,7 @@ type layoutReader struct {
 	columns     []Choice // the choices in the heading of the table
 	head        row      // that heading
 	question    row      // the question that may get further choices; zero: none
+	current     row
 	previous    row
 	was         Reading // what the previous row was
 	number      int     // of the last numbered question
@@ -35,7 +38,8 @@ type layoutReader struct {
 }
 
 func newLayoutReader(in PastedQuestions) *layoutReader {
-	r := &layoutReader{Questionnaire: Questionnaire{Sections: []Part{{}}}, readings: in.Readings, asked: map[string]bool{}}
+	r := &layoutReader{readings: in.Readings, defaults: in.defaults, asked: map[string]bool{}}
+	r.Sections = []Part{{}}
 	for _, one := range pastedRows(in.Questions) {
 		r.rows = append(r.rows, one.withChoicesApart())
 		r.isNumbered = r.isNumbered || one.marker == numbered && one.indent == 0
@@ -52,6 +56,7 @@ func (r *layoutReader) readRows() {
 		if i+1 < len(r.rows) {
 			next = r.rows[i+1]
 		}
+		r.current = this
 		reading := r.ask(doubtLine, this.line, this.text, nil, r.readingsOf(this, next)...)
 		r.take(this, reading)
 		r.previous, r.was = this, reading
@@ -234,7 +239,14 @@ func (r *layoutReader) take(this row, reading Reading) {
 	r.question = row{}
 }
 
-func (r *layoutReader) addHint(text string) { r.part().Hint = singleSpaced(r.part().Hint + " " + text) }
+// addHint stops at a length that is refused anyway.
+func (r *layoutReader) addHint(text string) {
+	if len(r.part().Hint) > utf8.UTFMax*maxHint {
+		r.leaveOut(text)
+		return
+	}
+	r.part().Hint = strings.TrimSpace(r.part().Hint + " " + singleSpaced(text))
+}
 
 func (r *layoutReader) readHead(this row) {
 	cells := this.allCells()
@@ -247,7 +259,7 @@ func (r *layoutReader) readHead(this row) {
 		r.head = this
 		cells = r.withoutQuestionColumn(this, cells)
 	}
-	r.columns = choicePerCell(slices.DeleteFunc(slices.Clone(cells), columnName.MatchString))
+	r.columns = fewChoices(choicePerCell(slices.DeleteFunc(slices.Clone(cells), columnName.MatchString)))
 	if len(r.columns) < 2 {
 		r.leaveOut(textsOf(r.columns)...)
 		r.columns = nil

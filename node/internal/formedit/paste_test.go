@@ -58,7 +58,7 @@ func wantRead(t *testing.T, want string, layouts ...layout) {
 		if got := outline(read); got != want || read.OpenDoubts() != nil || len(read.Doubts) != len(in.Readings) {
 			t.Errorf("%q\ngives %s\nwant  %s\ndoubts %+v", l.text, got, want, read.Doubts)
 		}
-		err := formedit.AddSection(&forms.Form{}, formedit.PastedSection{Title: "Uji", PastedQuestions: decided(l.text, "")})
+		err := formedit.Read(formedit.PastedSection{Title: "Uji", PastedQuestions: decided(l.text, "")}).AddSection(&forms.Form{})
 		if errors.Is(err, casework.Invalid) != (l.readings != "") {
 			t.Errorf("%q without decisions: %v", l.text, err)
 		}
@@ -168,7 +168,7 @@ func TestTheLayoutOfTheBarthelIndex(t *testing.T) {
 func TestPastedSectionsAreScoredAsShownAndStayConfidential(t *testing.T) {
 	f := forms.Form{Sections: []forms.Section{{Key: "hiv", Class: casework.Secret, Secrecy: casework.SecretHIV}, {Key: "last"}}}
 	in := decided("1. Nama klinik\nB. OBAT\n2. Lupa minum\tJarang = 1\tSering = 3\n3. Mual\tTidak = 0\tYa = 2", "")
-	if err := formedit.AddQuestions(&f, "hiv", in); err != nil {
+	if err := formedit.Read(formedit.PastedSection{PastedQuestions: in}).AddQuestions(&f, "hiv"); err != nil {
 		t.Fatal(err)
 	}
 	added := f.Sections[1]
@@ -245,7 +245,7 @@ func wantSavedAsShown(t *testing.T, text string, pick uint8) {
 	}
 	wantWords(t, formedit.ParseChoices(text))
 	var form forms.Form
-	err := formedit.AddSection(&form, formedit.PastedSection{Title: "Uji", PastedQuestions: in})
+	err := formedit.Read(formedit.PastedSection{Title: "Uji", PastedQuestions: in}).AddSection(&form)
 	if saved := questionsOf(form); err == nil && !slices.Equal(saved, shown) {
 		t.Errorf("%q shows %q and saves %q", text, shown, saved)
 	}

@@ -1,8 +1,8 @@
 package formedit
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -90,7 +90,7 @@ const (
 func ReadQuestionnaire(in PastedQuestions) Questionnaire {
 	r := newLayoutReader(in)
 	r.readRows()
-	shared := ParseChoices(in.Choices)
+	shared := fewChoices(ParseChoices(in.Choices))
 	for _, part := range r.Sections {
 		for i := range part.Questions {
 			r.completeChoices(&part.Questions[i], shared)
@@ -115,16 +115,30 @@ func (q Questionnaire) OpenDoubts() error {
 	return casework.Faulty(faults...)
 }
 
-// withoutPointsByDefault keeps what released programs send valid: choices in words that name no points have none.
-func (in PastedQuestions) withoutPointsByDefault() map[string]string {
-	readings := map[string]string{}
-	for _, d := range ReadQuestionnaire(in).Doubts {
-		if d.Kind == doubtPoints && !slices.Contains(d.Readings, ownNumbers) {
-			readings[d.ID] = string(noPoints)
-		}
+// withDefaults keeps what released programs send valid. Without readings nothing is asked, and choices in words
+// that name no points always have none.
+func (in PastedQuestions) withDefaults() PastedQuestions {
+	asksNothing := in.Readings == nil
+	in.defaults = map[DoubtKind]bool{
+		doubtLine: asksNothing, doubtCells: asksNothing, doubtSingle: asksNothing, doubtScores: asksNothing, doubtPoints: true,
 	}
-	maps.Copy(readings, in.Readings)
-	return readings
+	return in
+}
+
+// plainReading is that of release 0.5, which took each line for a question unless it had a letter or a bullet.
+func (r *layoutReader) plainReading(kind DoubtKind, readings []Reading) Reading {
+	isListed := r.current.marker == lettered || r.current.marker == bulleted
+	switch {
+	case !r.defaults[kind], !r.defaults[doubtLine] && slices.Contains(readings, ownNumbers):
+		return ""
+	case kind == doubtLine && isListed && slices.Contains(readings, asChoice):
+		return asChoice
+	case kind == doubtLine:
+		return asQuestion
+	case kind == doubtCells:
+		return fromCells
+	}
+	return readings[0]
 }
 
 // Range returns the lowest and highest sum of the points, and whether there are any.
@@ -149,7 +163,7 @@ func (r *layoutReader) ask(kind DoubtKind, line int, text string, choices []Choi
 		return readings[0]
 	}
 	id := fmt.Sprint(kind, line)
-	chosen := Reading(r.readings[id])
+	chosen := cmp.Or(Reading(r.readings[id]), r.plainReading(kind, readings))
 	open := !slices.Contains(readings, chosen)
 	if !r.asked[id] {
 		r.asked[id] = true
@@ -274,6 +288,9 @@ func (r *layoutReader) askForOneScore() {
 	}
 	r.Sections = []Part{all}
 }
+
+// fewChoices cuts a list that each question gets a copy of. What is left is still refused as too long.
+func fewChoices(all []Choice) []Choice { return all[:min(len(all), maxChoices+1)] }
 
 func textsOf(choices []Choice) (texts []string) {
 	for _, c := range choices {

@@ -200,12 +200,14 @@ func (s *Service) Get(ctx context.Context, by casework.Actor, code string) (d Fo
 // Create drafts a new form from pasted text. Its code begins with the balai's, so that the next balai
 // does not take it for a form of its own.
 func (s *Service) Create(ctx context.Context, by casework.Actor, in PastedSection) (FormDraft, error) {
+	f := forms.Form{Title: casework.Label{ID: in.Title}, Signed: true}
+	in.PastedQuestions = in.withDefaults()
+	refusal := Read(in).AddSection(&f)
 	return s.write(ctx, by, func(_ *casework.Reader, st *state) (string, error) {
-		f := forms.Form{Code: st.freeCode(), Title: casework.Label{ID: in.Title}, Signed: true}
-		in.Readings = in.withoutPointsByDefault()
-		if err := AddSection(&f, in); err != nil {
-			return "", err
+		if refusal != nil { // only now, because a missing right is told first
+			return "", refusal
 		}
+		f.Code = st.freeCode()
 		return f.Code, st.put(f)
 	})
 }

@@ -25,8 +25,11 @@ type List struct{ casewrite.File }
 func Of(f casewrite.File) List { return List{f} }
 
 // Ask gives the lead a task for today, once for each matter.
-func (l List) Ask(matter, what string) error {
-	task := l.NewTask(care.Task{What: what, Kind: care.DueTask, Due: l.Day(l.Now)})
+func (l List) Ask(matter, what string) error { return l.AskBy(matter, what, l.Day(l.Now)) }
+
+// AskBy is Ask for any day.
+func (l List) AskBy(matter, what string, due casework.Day) error {
+	task := l.NewTask(care.Task{What: what, Kind: care.DueTask, Due: due})
 	task.ID, task.By = care.ID(IDAbout(*l.Case, matter)), ""
 	if asked, err := l.Tx.Get(table.Tasks, string(l.Case.ID), string(task.ID), new(struct{})); err != nil || asked {
 		return err

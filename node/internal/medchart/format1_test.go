@@ -1,6 +1,7 @@
 package medchart_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -55,5 +56,14 @@ func TestRowsOfEarlierReleasesKeepTheirMeaning(t *testing.T) {
 		if got := strings.Join(open, ", "); got != tt.open {
 			t.Errorf("%s: open are %q, want %q", name, got, tt.open)
 		}
+	}
+}
+
+func TestAFarEndOfAnEarlierReleaseIsNoEnd(t *testing.T) {
+	now := january(20, 7)
+	step := oldStep("a", 1, 2, "07:00", func(m *care.Medicine) { m.Until = "9999-12-31" })
+	status := medchart.New(medchart.History{UTCOffset: 7 * 60, Upgraded: now, Steps: []medchart.Step{step}}).Status(now)
+	if _, err := json.Marshal(status); err != nil || !status.Lines[0].Orders[0].EndsAt.IsZero() || !status.Lines[0].Next.Offered {
+		t.Errorf("%+v: %v", status, err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework/care"
+	"serasi/node/internal/inputlimit"
 )
 
 const (
@@ -77,9 +78,10 @@ func (l *Line) newOrder(s *step) *order {
 	if s.isFormat1() {
 		start, o.askedFrom = max(start, o.impliedStart()), o.firstAskedAfterUpgrade()
 	}
-	if !p.EndsAt.IsZero() {
+	switch { // earlier releases accepted a far end
+	case !p.EndsAt.IsZero() && p.EndsAt.Year() <= inputlimit.LastYear:
 		end = instantOf(p.EndsAt)
-	} else if p.Until != "" {
+	case p.Until != "" && p.Until.In(time.UTC).Year() <= inputlimit.LastYear:
 		end = o.midnightOf(dateOf(p.Until) + 1)
 	}
 	o.start, o.ownEnd = c.boundary(s, start), c.boundary(s, end)

@@ -204,6 +204,9 @@ func (s Service) Add(ctx context.Context, by casework.Actor, id casework.CaseID,
 func (s Service) Change(
 	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, version uint64, in NewPrescription,
 ) (medchart.Step, error) {
+	if err := checkLength(in.Prescription); err != nil {
+		return medchart.Step{}, err
+	}
 	return s.writeStep(ctx, by, id, line, version, func(d *draft) error { return d.prescribe(in) })
 }
 
@@ -211,6 +214,9 @@ func (s Service) Change(
 func (s Service) Preview(
 	ctx context.Context, by casework.Actor, id casework.CaseID, line care.ID, in NewPrescription,
 ) (preview medchart.Preview, err error) {
+	if err := checkLength(in.Prescription); err != nil {
+		return preview, err
+	}
 	err = s.base.ForReading().ReadCase(ctx, by, access.Assist, ofMedicines, id, func(r *casework.Reader, c casework.Case) error {
 		ch, err := s.begin(r, by, c, scope{what: ofMedicines})
 		if err != nil {

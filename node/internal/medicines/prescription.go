@@ -105,6 +105,7 @@ func firstDay(p, was care.Prescription, line *medchart.Line, now time.Time) case
 
 var (
 	timesADay  = regexp.MustCompile(`(?i)\b[1-6] ?(?:x|×|dd|kali) ?(?:[1-4½](?:\b|\s|$)|sehari|/ ?hari)`)
+	size       = regexp.MustCompile(`(?i)\d ?[x×] ?[\d,.]+ ?(?:cm|mm|m|inci|inch)\b`)
 	everyHours = regexp.MustCompile(`(?i)(?:tiap|every) (\d{1,3}) ?(?:jam|hours?)\b`)
 	whenNeeded = regexp.MustCompile(`(?i)\b(?:bila|jika|kalau|saat|perlu|prn|p\.r\.n|k/p|maks\w*|max\w*|needed|paling banyak)\b`)
 )
@@ -121,8 +122,30 @@ func checkWording(faults *casework.Checker, p care.Prescription) {
 	switch {
 	case hours > 0 && 24%hours != 0 && hours%24 != 0:
 		faults.Addf("dose", "names hours that do not repeat at the same times of day, which the chart cannot schedule; ask the prescriber for fixed times")
-	case len(p.Times) == 0 && (hours > 0 || timesADay.MatchString(p.Dose)):
+	case len(p.Times) == 0 && (hours > 0 || timesADay.MatchString(size.ReplaceAllString(p.Dose, ""))):
 		faults.Addf("times", "are missing although the dose says how often; choose the times, or say what it is needed for")
+	}
+}
+
+// checkLength comes before the transaction, which compares each word of a name with the whole chart.
+func checkLength(p care.Prescription) error {
+	var faults casework.Checker
+	faults.Text("name", p.Name, casework.MaxValue)
+	faults.Text("dose", p.Dose, casework.MaxValue)
+	return casework.Faulty(faults...)
+}
+
+// maxYearsAhead is how far ahead an order may begin.
+const maxYearsAhead = 5
+
+// checkStart lets a change keep the first day that its line has.
+func checkStart(faults *casework.Checker, p, was care.Prescription, now time.Time) {
+	latest := now.AddDate(maxYearsAhead, 0, 0)
+	if !p.StartsAt.IsZero() && (p.StartsAt.Before(now.Add(-maxBackdating)) || p.StartsAt.After(latest)) {
+		faults.Addf("startsAt", "must not lie more than 31 days back, or five years ahead")
+	}
+	if p.From != was.From && p.From.Valid() && p.From > casework.DayOf(latest) {
+		faults.Addf("from", "must not lie more than five years ahead")
 	}
 }
 
@@ -132,9 +155,7 @@ func (c *change) checkPrescription(m care.Medicine, was care.Prescription) casew
 	if p.Dose != was.Dose || len(p.Times) != len(was.Times) {
 		checkWording(&faults, p)
 	}
-	if !p.StartsAt.IsZero() && (p.StartsAt.Before(now.Add(-maxBackdating)) || p.StartsAt.After(now.AddDate(5, 0, 0))) {
-		faults.Addf("startsAt", "must not lie more than 31 days back, or five years ahead")
-	}
+	checkStart(&faults, p, was, now)
 	if p.MaxPer24h > 0 && p.MaxPer24h < len(p.Times) {
 		faults.Addf("maxPer24h", "is less than the number of times")
 	}

@@ -30,6 +30,7 @@ var caseworkParts = []string{
 	"node/internal/copies",
 	"node/internal/medchart",
 	"node/internal/namematch",
+	"node/internal/inputlimit",
 	"node/internal/writehook",
 	"node/casework/auditbatch",
 	"node/casework/listing",

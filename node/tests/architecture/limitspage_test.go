@@ -39,6 +39,7 @@ func TestLimitsPageIsCurrent(t *testing.T) {
 	}
 	guidepage.Check(t, "reference/limits.md", template.FuncMap{
 		"count":    as(withCommas),
+		"year":     as(func(n int64) string { return strconv.FormatInt(n, 10) }),
 		"size":     as(byteSize),
 		"duration": as(func(n int64) string { return guidepage.Duration(time.Duration(n)) }),
 	}, nil, *update)

@@ -135,6 +135,9 @@ func (a *account) send(method, address string, header http.Header, body []byte) 
 		a.t.Errorf("%s %s by %s: %v", method, address, a.name, err)
 		return answer{}
 	}
+	if resp.StatusCode == http.StatusInternalServerError {
+		a.t.Errorf("%s %s by %s failed inside the node", method, address, a.name)
+	}
 	return answer{resp.StatusCode, resp.Header, body, asked, time.Now()}
 }
 

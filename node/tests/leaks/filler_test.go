@@ -32,6 +32,7 @@ type filling struct {
 const (
 	leftOut = "-"                      // the value of a field that is not sent
 	longer  = " dan seterusnya begitu" // follows a marker that was too short
+	deepest = 6                        // levels of a body; a form's conditions can contain themselves
 )
 
 // A spot is a place in a body under its three names.
@@ -50,6 +51,8 @@ func (at spot) below(name string) spot {
 // null leaves a part out, and "*":null all parts that have no hint.
 func (f *filling) fill(s *schema, at spot, hint any, required bool) any {
 	switch s = f.w.document.resolve(s); {
+	case hint == nil && strings.Count(at.place, ".") > deepest:
+		return nil
 	case s.kind() == "object":
 		return f.fillObject(s, at, hint, required)
 	case s.kind() == "array":
@@ -172,6 +175,9 @@ func (f *filling) send(by *account, address string, hints map[string]any) answer
 		}
 		body := f.encode(header, hints)
 		got := by.send(f.call.method, address, header, body)
+		if got.ok() {
+			f.w.noteAccepted(acceptedCall{f.call, by, address, body})
+		}
 		if got.ok() && f.w.knocked != nil && !f.w.knocked[f.call.Name] {
 			f.w.knocked[f.call.Name] = true
 			f.knock(by, address, header, body)

@@ -41,6 +41,7 @@ type world struct {
 	sideCases map[string]bool     // those that a ticket, a trip or the like has opened beside the main one
 	filled    map[string]bool     // calls that succeeded, and the text fields that they had
 	knocked   map[string]bool     // calls that roles without their right have tried; nil: none are tried
+	accepted  []acceptedCall      // the first of each call
 	sent      int
 	begun     time.Time
 

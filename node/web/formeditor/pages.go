@@ -144,7 +144,8 @@ func (v *visit) showNew(form *ui.Form) error {
 
 func (v *visit) create() error {
 	form := v.Form()
-	if !v.isConfirmed(form, func() error { return formedit.AddSection(&forms.Form{}, pasted(form)) }) {
+	paste := formedit.Read(pasted(form))
+	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
 		return v.showNew(form)
 	}
 	d, err := v.editor.Create(v.Ctx, v.By, pasted(form))

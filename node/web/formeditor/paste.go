@@ -47,12 +47,11 @@ func digestOf(read formedit.Questionnaire) string {
 
 // isConfirmed reports whether the user has seen exactly what would be saved. Otherwise it chooses the next step: the result,
 // or the text if the user asked for it or if it has a fault. try adds the text to a form that is thrown away.
-func (v *visit) isConfirmed(form *ui.Form, try func() error) bool {
+func (v *visit) isConfirmed(form *ui.Form, paste formedit.Paste, try func() error) bool {
 	if form.Value(fieldBack) != "" {
 		return false
 	}
-	in := pasted(form)
-	read := formedit.ReadQuestionnaire(in.PastedQuestions)
+	in, read := pasted(form), paste.Questionnaire
 	isDecided := read.OpenDoubts() == nil
 	if v.section.Key == "" && v.MarkFaults(form, in.CheckTitle()) || isDecided && v.MarkFaults(form, try()) {
 		return false

@@ -20,12 +20,11 @@ func (v *visit) showNewQuestions(form *ui.Form) error {
 }
 
 func (v *visit) addQuestions(form *ui.Form) error {
-	add := func(f *forms.Form) error {
-		return formedit.AddQuestions(f, v.section.Key, pasted(form).PastedQuestions)
-	}
+	paste := formedit.Read(pasted(form))
+	add := func(f *forms.Form) error { return paste.AddQuestions(f, v.section.Key) }
 	section := v.section
 	section.Fields = slices.Clone(section.Fields)
-	if !v.isConfirmed(form, func() error { return add(&forms.Form{Sections: []forms.Section{section}}) }) {
+	if !v.isConfirmed(form, paste, func() error { return add(&forms.Form{Sections: []forms.Section{section}}) }) {
 		return v.showNewQuestions(form)
 	}
 	return v.save(form, v.showNewQuestions, v.formPath(), add)

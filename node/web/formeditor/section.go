@@ -19,10 +19,11 @@ func (v *visit) showNewSection(form *ui.Form) error {
 }
 
 func (v *visit) addSection(form *ui.Form) error {
-	if !v.isConfirmed(form, func() error { return formedit.AddSection(&forms.Form{}, pasted(form)) }) {
+	paste := formedit.Read(pasted(form))
+	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
 		return v.showNewSection(form)
 	}
-	return v.save(form, v.showNewSection, v.formPath(), func(f *forms.Form) error { return formedit.AddSection(f, pasted(form)) })
+	return v.save(form, v.showNewSection, v.formPath(), paste.AddSection)
 }
 
 func (v *visit) showSection(form *ui.Form) error {

@@ -57,6 +57,7 @@ func importCounts(u exchange.Upload) []importCount {
 		{exchange.RowKept, ui.Wait, u.Kept},
 		{exchange.RowsReady, ui.Good, ready},
 		{exchange.RowsMarked, ui.Wait, marked},
+		{exchange.RowsNews, ui.Wait, u.News},
 		{exchange.RowDouble, ui.Wait, doubles},
 		{exchange.RowBad, ui.Bad, u.Bad},
 		{exchange.RowAside, ui.Plain, u.Aside},

@@ -35,7 +35,7 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 		switch c.state {
 		case exchange.RowAside:
 			continue
-		case exchange.RowsMarked:
+		case exchange.RowsMarked, exchange.RowsNews:
 			limit = searchedForRisk
 		}
 		page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, c.state, "", limit)
@@ -45,7 +45,9 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 		rows[c.state] = page.Items
 	}
 	marked := sliceutil.Take(riskFirst(rows[exchange.RowsMarked]), previewRows)
-	doubtful := riskFirst(slices.Concat(rows[exchange.RowBad], rows[exchange.RowDouble], marked))
+	news := sliceutil.Take(riskFirst(rows[exchange.RowsNews]), previewRows)
+	held := sliceutil.Filter(rows[exchange.RowDouble], func(r exchange.ImportRow) bool { return len(r.News) == 0 })
+	doubtful := riskFirst(slices.Concat(news, rows[exchange.RowBad], held, marked))
 	return preview{doubtful: doubtful, others: rows[exchange.RowsReady]}, nil
 }
 
@@ -118,6 +120,8 @@ func rowOutcome(ctx context.Context, u exchange.Upload, r exchange.ImportRow) (k
 	switch {
 	case r.State == exchange.RowBad:
 		return ui.Bad, words.T(ctx, "preview.outcome.bad")
+	case len(r.News) > 0:
+		return ui.Wait, words.T(ctx, "import.row.news")
 	case r.State == exchange.RowDouble && toRun:
 		return ui.Wait, words.T(ctx, "preview.outcome.double")
 	case r.State == exchange.RowGood && toRun:

@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"serasi/node/casework"
+	"serasi/node/internal/inputlimit"
 )
 
 // A Form is what stands in a form: what was typed, and what is wrong with it.
@@ -65,10 +66,15 @@ func (f *Form) SetDate(name, iso string) {
 }
 
 // Date returns what stands in a date field as 2006-01-02, or only as much of it
-// as was filled in. What is no number comes back as typed, to be refused.
+// as was filled in. What is no number, or no plausible year, comes back as typed, to be refused.
 func (f *Form) Date(name string) string {
 	y, m, d := f.Trim(name+".y"), f.Trim(name+".m"), f.Trim(name+".d")
+	year, _ := strconv.Atoi(y) // no number is refused like year 0
 	switch {
+	case strings.HasSuffix(strings.ToLower(name), "until") && y+"-"+m+"-"+d == inputlimit.NoEnd:
+		return ""
+	case len(y) == len("2006") && !inputlimit.IsPlausibleYear(year):
+		return d + "/" + m + "/" + y + "?"
 	case y == "" && m == "" && d == "":
 		return ""
 	case m == "" && d == "":

@@ -3,8 +3,9 @@
 import {button, checkedValues, choice, el, labelled, labelText, t} from './dom.js';
 import {answersTo, choices, clean, isShown, maxRows, notYet, one, rowsOf} from './rules.js';
 
-/** Reads 12,5 and Rp 1.500.000 as Indonesians mean them. @param {Field} field @param {string} text */
-function plainNumber(field, text) {
+/** Reads 12,5 and Rp 1.500.000 as Indonesians mean them. @param {Field} field @param {string} typed */
+function plainNumber(field, typed) {
+  const text = field.unit === 'Rp' || field.kind === 'scale' ? typed.replace(/^rp\.?\s*|[.,]?-+$|,00$/gi, '') : typed;
   const isGrouped = (field.unit === 'Rp' || field.kind === 'scale') && /^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(text);
   return (isGrouped ? text.replaceAll('.', '') : text).replace(',', '.');
 }

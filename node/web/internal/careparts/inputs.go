@@ -95,7 +95,7 @@ func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 		case InPeople:
 			fields[in.Name] = ReadPeople(f)
 		case InNumber, InLevel:
-			n, err := strconv.ParseInt(strings.NewReplacer(".", "", " ", "", "Rp", "").Replace(typed), 10, 64)
+			n, err := strconv.ParseInt(format.PlainAmount(typed), 10, 64)
 			if err != nil && typed != "" {
 				faults = append(faults, casework.Fault{Field: in.Name, Words: "is not a number"})
 			}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/web"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -112,6 +113,9 @@ var groupedThousands = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$`)
 
 // plainNumber reads 12,5 and Rp 1.500.000 as Indonesians mean them, as the field page does.
 func plainNumber(f forms.Field, typed string) string {
+	if f.Unit == "Rp" {
+		typed = format.PlainAmount(typed)
+	}
 	if f.Unit == "Rp" && groupedThousands.MatchString(typed) {
 		typed = strings.ReplaceAll(typed, ".", "")
 	}
