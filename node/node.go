@@ -26,6 +26,7 @@ import (
 	"serasi/node/monitor"
 	"serasi/node/port"
 	"serasi/node/room"
+	"serasi/node/store"
 	"serasi/node/trace"
 	"serasi/node/training"
 	"serasi/replication"
@@ -270,6 +271,9 @@ func (n *Node) linkPort() *link.Port {
 
 // Status is the node as an operator sees it.
 func (n *Node) Status(ctx context.Context) (Status, error) { return n.monitor.Status(ctx) }
+
+// StoreStats returns what the store has done since the start.
+func (n *Node) StoreStats() store.Stats { return n.folder.DB.Stats() }
 
 // Checkup is how the node finds itself and the others.
 func (n *Node) Checkup(ctx context.Context) Checkup { return n.monitor.Checkup(ctx) }

@@ -64,7 +64,7 @@ func (b *book) command(s *stack, e *raft.Log) (a answer, err error) {
 	}()
 	defer recoverDamage(&err, trapFaults())
 	state := ledger.New(s, b.check)
-	state.View = state.With(b.roster.Load().decoded)
+	state.View = state.With(b.roster.Load().decoded).Remembering(&b.vetted)
 	r, err := state.Apply(e.Data)
 	return answer{Result: r}, err
 }

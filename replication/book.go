@@ -54,13 +54,14 @@ func checkFormat(tx *bbolt.Tx) error {
 // they were applied, in one transaction, so that what is on disk is always a
 // true prefix of the log. A crash loses only what raft will hand over again.
 type book struct {
-	path  string
-	owner []byte
-	check ledger.Verify
-	point func(string) error
-	dog   *watchdog
-	fail  func(error) // fail-stop: nothing is written afterwards
-	rang  func()      // called after each flush
+	path   string
+	owner  []byte
+	check  ledger.Verify
+	vetted ledger.Vetted
+	point  func(string) error
+	dog    *watchdog
+	fail   func(error) // fail-stop: nothing is written afterwards
+	rang   func()      // called after each flush
 
 	promises *promises
 	suspect  func() // a read has met damage

@@ -55,7 +55,7 @@ func (g *guard) signatures(cmd any) error {
 }
 
 func (g *guard) vet(e *raft.Log, members *roster, applied uint64) error {
-	known, err := members.view().Vet(e.Data, g.verified.check)
+	known, err := members.view().Remembering(&g.book.vetted).Vet(e.Data, g.verified.checkOnce)
 	if err != nil || known {
 		return err
 	}

@@ -133,7 +133,7 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 // screen keeps out of the log what every guard would refuse to store.
 func (l *Log) screen(entry []byte) ledger.Reason {
 	members := l.book.roster.Load()
-	known, err := members.view().Vet(entry, l.verified.check)
+	known, err := members.view().Remembering(&l.book.vetted).Vet(entry, l.verified.checkOnce)
 	switch {
 	case errors.Is(err, ledger.ErrMalformed):
 		return ledger.Malformed

@@ -6,9 +6,8 @@ import (
 	"sync"
 )
 
-// signatureCache remembers good signatures, so that one is checked once: at intake or
-// before the log stores it, and not again when it is applied. Bad ones are not
-// remembered; nobody needs to be quick with them.
+// signatureCache remembers good signatures, so that a replay checks each only once. Bad ones are not
+// remembered; nobody needs to be quick with them. New entries do not need it, because ledger.Vetted has them.
 //
 // It holds two generations of at most half its size each and drops the older
 // when the younger is full.
@@ -40,6 +39,11 @@ func (v *signatureCache) check(pub ed25519.PublicKey, msg, sig []byte) bool {
 	}
 	v.keep(key)
 	return true
+}
+
+// checkOnce is check for a signature that will not be asked for again.
+func (v *signatureCache) checkOnce(pub ed25519.PublicKey, msg, sig []byte) bool {
+	return len(pub) == ed25519.PublicKeySize && len(sig) == ed25519.SignatureSize && v.verifier.verify(pub, msg, sig)
 }
 
 func (v *signatureCache) knows(key [32]byte) bool {

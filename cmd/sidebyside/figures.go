@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ import (
 const (
 	ledgerFigure       = "ledger commit, 5 nodes"
 	caseFigure         = "open a case, doubles looked for"
+	restFigure         = "open a case through REST"
 	listFigure         = "filter and count"
 	postgresListFigure = "the same in PostgreSQL"
 	backupFigure       = "daily backup"
@@ -40,7 +42,8 @@ func (s *session) bench(ctx context.Context, env []string, args ...string) ([]fi
 	return parseFigures(text)
 }
 
-func (s *session) throughput(ctx context.Context, benchmark, name string, clients []int) ([]figure, error) {
+// throughput returns the figures of a name, and then those of each further name that the program has printed.
+func (s *session) throughput(ctx context.Context, benchmark string, clients []int, name string, further ...string) ([]figure, error) {
 	var counts []string
 	for _, n := range clients {
 		counts = append(counts, strconv.Itoa(n))
@@ -49,7 +52,21 @@ func (s *session) throughput(ctx context.Context, benchmark, name string, client
 	if err != nil {
 		return nil, err
 	}
-	return pick(all, name, len(clients))
+	figures, err := pick(all, name, len(clients))
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range further {
+		if !slices.ContainsFunc(all, func(f figure) bool { return f.Name == name }) {
+			continue
+		}
+		more, err := pick(all, name, len(clients))
+		if err != nil {
+			return nil, err
+		}
+		figures = append(figures, more...)
+	}
+	return figures, nil
 }
 
 func parseFigures(text string) ([]figure, error) {

@@ -77,7 +77,7 @@ func TestTheGuideHasTheSameColumns(t *testing.T) {
 	rounds := []round{{[]figure{{}}, []figure{{}}}}
 	for _, text := range []string{
 		throughputTable("commits", "etcd", nil, nil), throughputTable("cases", "PostgreSQL", nil, nil),
-		listTable(1, rounds), backupTable(1, rounds),
+		throughputTable("cases through REST", "PostgreSQL", nil, nil), listTable(1, rounds), backupTable(1, rounds),
 	} {
 		if columns, _, _ := strings.Cut(text, "\n"); !strings.Contains(string(page), columns) {
 			t.Errorf("the page lacks the table %s", columns)

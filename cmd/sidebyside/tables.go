@@ -29,7 +29,7 @@ var tables = []table{
 func (s *session) ledger(ctx context.Context, program string) (string, error) {
 	clients := s.clientsOr(1, 16, 64, 256)
 	rounds, err := s.alternate(
-		func() ([]figure, error) { return s.throughput(ctx, "ledger", ledgerFigure, clients) },
+		func() ([]figure, error) { return s.throughput(ctx, "ledger", clients, ledgerFigure) },
 		func() ([]figure, error) { return s.putIntoEtcd(ctx, program, clients) })
 	if err != nil {
 		return "", err
@@ -45,12 +45,19 @@ func (s *session) cases(ctx context.Context, program string) (string, error) {
 	}
 	defer pg.stop()
 	rounds, err := s.alternate(
-		func() ([]figure, error) { return s.throughput(ctx, "cases", caseFigure, clients) },
+		func() ([]figure, error) { return s.throughput(ctx, "cases", clients, caseFigure, restFigure) },
 		func() ([]figure, error) { return pg.insert(ctx, clients, s.seconds) })
 	if err != nil {
 		return "", err
 	}
-	return throughputTable("cases", "PostgreSQL", clients, rounds), nil
+	text := throughputTable("cases", "PostgreSQL", clients, rounds)
+	if len(rounds[0].ours) == len(clients) { // a release before 0.7 measures no REST
+		return text, nil
+	}
+	for i := range rounds {
+		rounds[i].ours = rounds[i].ours[len(clients):]
+	}
+	return text + "\n" + throughputTable("cases through REST", "PostgreSQL", clients, rounds), nil
 }
 
 // list leaves both sides to serasi, which gives PostgreSQL the same people and compares the counts.

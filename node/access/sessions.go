@@ -10,6 +10,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"serasi/node/casework"
+	"serasi/node/casework/auditbatch"
 	"serasi/node/casework/table"
 )
 
@@ -333,7 +334,21 @@ func (s *Sessions) KeepDisplay(ctx context.Context, by casework.Actor, d casewor
 // Put keeps a small thing with a session: at most 4 KiB under one key. The error
 // is Unknown if the session is over, Invalid if it is too much.
 func (s *Sessions) Put(ctx context.Context, cookie, key, value string) error {
-	return s.change(ctx, cookie, func(_ casework.Tx, one *session) error {
+	return s.change(ctx, cookie, keeping(key, value))
+}
+
+// PutInBatch is Put within the auditbatch.Batch of ctx. A session that is over by then keeps nothing, and that is no error.
+func (s *Sessions) PutInBatch(ctx context.Context, cookie, key, value string) error {
+	return auditbatch.Write(ctx, s.a.store, func(tx casework.Tx) error {
+		if err := s.changeIn(ctx, tx, cookie, keeping(key, value)); !errors.Is(err, casework.Unknown) {
+			return err
+		}
+		return nil
+	})
+}
+
+func keeping(key, value string) func(casework.Tx, *session) error {
+	return func(_ casework.Tx, one *session) error {
 		_, had := one.Kept[key]
 		if len(value) > maxKeptSize || !had && len(one.Kept) >= maxKept {
 			return casework.Invalid.Because("this is more than a session keeps")
@@ -343,7 +358,7 @@ func (s *Sessions) Put(ctx context.Context, cookie, key, value string) error {
 		}
 		one.Kept[key] = value
 		return nil
-	})
+	}
 }
 
 // Get returns what Put kept under key, without a write; "" if there is nothing.

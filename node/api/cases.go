@@ -34,7 +34,7 @@ func (a caseCalls) caseRoutes() {
 	openedETag := etag(func(o openedCase) uint64 { return o.Case.Version })
 	openedURL := location(func(o openedCase) string { return "/cases/" + string(o.Case.ID) })
 	overviewETag := etag(func(o caseload.Overview) uint64 { return o.Case.Version })
-	r.post("/cases", "openCase", casework.Register, created, openedETag, openedURL).does(
+	r.post("/cases", "openCase", casework.Register, created, openedETag, openedURL, answerOfOpening).does(
 		"Open a case (form F1); only urgency and basis are required", withBody(a.openCase))
 	r.get("/cases", "listCases", casework.Find).does(
 		"Cases, newest change first; q finds by number (names belong in POST /cases/search)",
@@ -119,6 +119,17 @@ func (a caseCalls) caseRoutes() {
 		withBody(func(c call, b judgeInBody) (casework.PairDecision, error) {
 			return cases.Judge(c, c.by, c.caseID(), casework.CaseID(c.param("other")), into[casework.Judgement](b))
 		}))
+}
+
+// answerOfOpening knows the answer inside the transaction if the caller leads the case. Who else is told, the tasks say afterwards.
+func answerOfOpening(r *route) {
+	r.early = func(c call, result any) any {
+		o, isOpening := result.(caseload.Opening)
+		if !isOpening || o.Case.Lead != c.by.User {
+			return nil
+		}
+		return openedCase{Case: o.Case, Person: o.Person, Warnings: orEmpty(o.Warnings)}
+	}
 }
 
 func (a caseCalls) openCase(c call, b intakeInput) (o openedCase, err error) {

@@ -10,13 +10,18 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
+	"reflect"
+	"slices"
 	"strings"
 
+	"serasi/node/access"
+	"serasi/node/casework"
 	"serasi/node/once"
 )
 
-// The node does a write with an Idempotency-Key once per day and account, even if somebody changes the clock. It
-// reserves the key durably before the write and stores the answer after it. A second request finds one of these:
+// The node does a write with an Idempotency-Key once per day and account, even if somebody changes the clock. The
+// key is durable no later than the write's first effect, and the answer before it is sent. For casework the key is
+// part of the use case's transaction, and so is the answer where it is known by then. A second request finds one of these:
 //
 //   - The write was refused and changed nothing: the key is free again.
 //   - It succeeded: the same request gets the stored answer, and a different one is refused.
@@ -38,7 +43,9 @@ func (a *API) serveOnce(w http.ResponseWriter, r *http.Request, req *request, ne
 		a.fail(w, req, fault("header."+keyHeader, "must be one key of 1 to 200 printable characters"))
 		return
 	}
-	old, found, err := a.cfg.Replays.Reserve(r.Context(), req.by.User, key[0], req.route.pattern())
+	sum := sha256.New()
+	digest := func() string { return requestDigest(r, req.digest, sum.Sum(nil)) }
+	ctx, old, found, err := a.reserve(r.Context(), req, key[0], digest)
 	switch {
 	case err != nil:
 		a.fail(w, req, a.refuse(req, fmt.Errorf("reserve an idempotency key: %w", err)))
@@ -48,8 +55,7 @@ func (a *API) serveOnce(w http.ResponseWriter, r *http.Request, req *request, ne
 		return
 	}
 	// A caller who hangs up must not leave a write with an unknown outcome.
-	ctx := context.WithoutCancel(r.Context())
-	sum := sha256.New()
+	ctx = context.WithoutCancel(ctx)
 	r = r.WithContext(ctx)
 	r.Body = struct {
 		io.Reader
@@ -66,8 +72,49 @@ func (a *API) serveOnce(w http.ResponseWriter, r *http.Request, req *request, ne
 	next.ServeHTTP(kept, r)
 	_, _ = io.Copy(io.Discard, r.Body) // so that sum covers all of it
 	settled = true
-	a.settle(ctx, req, key[0], kept.outcome(req, requestDigest(r, req.digest, sum.Sum(nil))))
+	a.settle(ctx, req, key[0], kept.outcome(req, digest()))
 	kept.send(w)
+}
+
+func (a *API) reserve(ctx context.Context, req *request, key string, digest func() string) (context.Context, once.Outcome, bool, error) {
+	if !req.route.isCasework() {
+		old, found, err := a.cfg.Replays.Reserve(ctx, req.by.User, key, req.route.pattern())
+		return ctx, old, found, err
+	}
+	return a.cfg.Replays.ReserveWithin(ctx, req.by.User, key, req.route.pattern(), func(result any) (once.Outcome, bool) {
+		answer := &answerBuffer{header: http.Header{}}
+		if !req.route.answerEarly(call{Context: ctx, request: req}, answer, result) {
+			return once.Outcome{}, false
+		}
+		return answer.outcome(req, digest()), true
+	})
+}
+
+// isCasework reports whether the call's first effect is a transaction of the store, under the request's context.
+func (r route) isCasework() bool {
+	chapter, _, _ := strings.Cut(strings.TrimPrefix(r.path, prefix+"/"), "/")
+	isAboutPeople := slices.Contains([]string{"cases", "assisted", "houses"}, chapter)
+	isDailyWork := slices.Contains([]casework.Action{casework.Register, casework.WriteCase, casework.AddToCase, access.Assist}, r.rights[0])
+	return isAboutPeople && isDailyWork && !r.streams
+}
+
+// answerEarly writes the answer that the call will give for the result of its use case, if that is known.
+func (r route) answerEarly(c call, w http.ResponseWriter, result any) bool {
+	if r.early != nil {
+		result = r.early(c, result)
+	}
+	if reflect.TypeOf(result) != r.result {
+		return false
+	}
+	if _, isEmpty := result.(noContent); isEmpty {
+		w.WriteHeader(r.status)
+		return true
+	}
+	body, err := encodeResult(result)
+	if err == nil {
+		r.writeResult(c, w, result, body)
+	}
+	return err == nil
 }
 
 func goodKey(key string) bool {

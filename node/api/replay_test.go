@@ -109,29 +109,58 @@ func TestTwoAtOnceDoAThingOnce(t *testing.T) {
 	}
 }
 
+// endAfter lets so many more commits reach the disk.
+func (w *world) endAfter(commits int) {
+	w.do("budi", "POST", base+"/cases", `{`, withKey("sweep")).want(400) // the first key of a process sweeps old ones
+	w.store.Fail = func() error {
+		if commits--; commits < 0 {
+			return errors.New("the process has ended")
+		}
+		return nil
+	}
+}
+
+// A save whose answer is known inside its transaction is never in doubt: after a crash it is done, or answered again.
+func TestASaveSurvivesACrashAtEachCommit(t *testing.T) {
+	for commits := range 3 {
+		for path, body := range map[string]string{"": intake, "/notes": `{"kind":"progress","text":"Latihan berjalan"}`} {
+			w := newWorld(t)
+			if path == "" {
+				path = base + "/cases"
+			} else {
+				path = w.open() + path
+			}
+			before := w.disk.changed()
+			w.endAfter(commits)
+			first := w.do("budi", "POST", path, body, withKey(key))
+			w.store.Fail = nil
+			w.restart()
+			second := w.do("budi", "POST", path, body, withKey(key)).want(201)
+			isReplayed := second.Header().Get("Idempotency-Replayed") == "true"
+			if n := w.disk.changed() - before; n != 1 || isReplayed != (commits > 0) {
+				t.Errorf("after %d commits it is done %d times; replayed: %v", commits, n, isReplayed)
+			}
+			if isReplayed && first.Body.String() != second.Body.String() {
+				t.Errorf("the second answer is another one: %s", second.Body)
+			}
+		}
+	}
+}
+
 // TestNobodyKnows ends the process between the effect and its answer, and lets an
 // internal error hide what happened. The thing must not be done again.
 func TestNobodyKnows(t *testing.T) {
 	t.Run("the process ended", func(t *testing.T) {
 		w := newWorld(t)
-		w.disk.enter, w.disk.leave = make(chan struct{}), make(chan struct{})
-		done := make(chan struct{})
-		old := w.api
-		go func() {
-			defer close(done)
-			r := httptest.NewRequest("POST", base+"/cases", strings.NewReader(intake))
-			r.Header.Set("Authorization", "Bearer "+w.tokens["budi"])
-			r.Header.Set("Idempotency-Key", key)
-			old.Handler().ServeHTTP(httptest.NewRecorder(), r)
-		}()
-		<-w.disk.enter
+		at := w.open()
+		w.endAfter(1)
+		w.do("budi", "PATCH", at, `{"need":"a"}`, ifMatch(`"1"`), withKey(key))
+		w.store.Fail = nil
 		w.restart()
-		a := w.do("budi", "POST", base+"/cases", intake, withKey(key)).want(http.StatusConflict)
-		if p := a.problem(); !strings.Contains(p.Detail, "nobody knows") || a.Header().Get("Location") != base+"/cases" {
+		a := w.do("budi", "PATCH", at, `{"need":"a"}`, ifMatch(`"1"`), withKey(key)).want(http.StatusConflict)
+		if p := a.problem(); !strings.Contains(p.Detail, "nobody knows") || a.Header().Get("Location") != at {
 			t.Errorf("%+v %v", p, a.Header())
 		}
-		close(w.disk.leave)
-		<-done
 	})
 	t.Run("a fault of ours", func(t *testing.T) {
 		w := newWorld(t)

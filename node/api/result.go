@@ -13,10 +13,11 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"serasi/node/casework"
+	"serasi/node/internal/writehook"
 )
 
 // noContent is the result of a call that answers 204.
-type noContent struct{}
+type noContent = writehook.Nothing
 
 func done(err error) (noContent, error) { return noContent{}, err }
 
@@ -118,22 +119,29 @@ func (r route) respond(c call, result any) (*huma.StreamResponse, error) {
 	case download:
 		return &huma.StreamResponse{Body: func(huma.Context) { r.api.stream(w, c.request, result) }}, nil
 	}
+	body, err := encodeResult(result)
+	if err != nil {
+		return nil, fmt.Errorf("encode the answer: %w", err)
+	}
+	return &huma.StreamResponse{Body: func(huma.Context) { r.writeResult(c, w, result, body) }}, nil
+}
+
+func encodeResult(result any) ([]byte, error) {
 	var body bytes.Buffer
 	err := jsonFormat.Marshal(&body, bodyOf(result))
 	if err != nil { // the encoder writes all or nothing
 		err = jsonFormat.Marshal(&body, withoutUnwritableTimes(bodyOf(result)))
 	}
-	if err != nil {
-		return nil, fmt.Errorf("encode the answer: %w", err)
-	}
-	return &huma.StreamResponse{Body: func(huma.Context) {
-		for _, h := range r.headers {
-			if value := h.value(c, result); value != "" {
-				w.Header().Set(h.name, value)
-			}
+	return body.Bytes(), err
+}
+
+func (r route) writeResult(c call, w http.ResponseWriter, result any, body []byte) {
+	for _, h := range r.headers {
+		if value := h.value(c, result); value != "" {
+			w.Header().Set(h.name, value)
 		}
-		w.Header().Set("Content-Type", jsonType)
-		w.WriteHeader(r.status)
-		_, _ = body.WriteTo(w) // fails only if the caller has gone
-	}}, nil
+	}
+	w.Header().Set("Content-Type", jsonType)
+	w.WriteHeader(r.status)
+	_, _ = w.Write(body) // fails only if the caller has gone
 }

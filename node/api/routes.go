@@ -35,7 +35,9 @@ type route struct {
 	status       int               // of success
 	rights       []casework.Action // it asks for one of them
 	headers      []resultHeader
-	form         *huma.Schema // of a multipart body, which the handler reads itself
+	result       reflect.Type
+	early        func(c call, ofUseCase any) any // the result, or nil if it is not known yet; nil: that of the use case
+	form         *huma.Schema                    // of a multipart body, which the handler reads itself
 
 	public, checkedHere, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
 }
@@ -119,6 +121,7 @@ func (r route) does(summary string, h handler) {
 	if isPage(h.result) {
 		r.headers = append(r.headers, nextPageLink)
 	}
+	r.result = h.result
 	r.add()
 	if r.api.forDocument {
 		r.register(r.api.huma, summary, h)

@@ -286,3 +286,21 @@ func misspeltQueries(people, queries int) (asked []query) {
 	}
 	return asked
 }
+
+// CasesBefore is how many invented cases a node should have for OpenThrough.
+func (Bench) CasesBefore() int { return casesBefore }
+
+// OpenThrough measures a function that opens cases at a running node, with the intakes that Cases uses.
+func (b Bench) OpenThrough(ctx context.Context, name string, writers []int, open func(context.Context, casework.Intake) error) error {
+	people := inventPeople(150_000)
+	var opened atomic.Int64
+	for _, w := range writers {
+		err := b.measure(ctx, name, w, func(ctx context.Context, _, _ int) error {
+			return open(context.WithoutCancel(ctx), intakeOf(people[(casesBefore+int(opened.Add(1)))%len(people)]))
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -9,7 +9,7 @@ import (
 )
 
 // FillOldNotes gives each of some cases of a stopped node a note for each of so many days. It writes the rows itself,
-// because the use case would read all earlier notes each time.
+// in one transaction for each case.
 func (Bench) FillOldNotes(ctx context.Context, cfg folder.Config, cases []string, days int) error {
 	_, err := folder.Use(cfg, func(f *folder.Folder) (struct{}, error) {
 		return struct{}{}, inParallel(len(cases), func(i int) error {

@@ -50,7 +50,6 @@ func (Bench) FillResident(ctx context.Context, cfg folder.Config, days int, lead
 			}
 			lines = append(lines, line.ID)
 		}
-		// The doses come first, because each write reads the case's notes to derive its stage.
 		if err := writeDoses(ctx, f.CaseConfig(index), by, c.ID, lines, casework.DayOf(today).Plus(-days)); err != nil {
 			return "", err
 		}

@@ -16,6 +16,8 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/lostdocs"
+	"serasi/node/internal/noteindex"
+	"serasi/node/internal/writehook"
 )
 
 // additionMode says whether an addition to a case is an addendum, and to which transfer.
@@ -68,6 +70,7 @@ func (cs *Cases) addNote(
 	}
 	by.OnlyAdds = true
 	err := cs.write(ctx, by, casework.AddToCase, ofNotes, id, func(f *caseTx) error {
+		writehook.Returns(ctx, func() casework.Note { return n })
 		how, err := cs.lateAddition(f.c, n.Addendum)
 		if err != nil {
 			return err
@@ -96,20 +99,20 @@ func mayCorrect(tx casework.Tx, n *casework.Note) error {
 	if n.Corrects == "" {
 		return nil
 	}
-	list, err := stored.Rows[casework.Note](tx, table.Notes, n.Case)
+	index, err := noteindex.Of(tx, n.Case)
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(list, func(old casework.Note) bool { return old.ID == n.Corrects })
+	old := index.Find(n.Corrects)
 	switch {
-	case i < 0:
+	case old == nil:
 		return casework.Faulty(casework.Fault{Field: "corrects", Words: "is no note of this case"})
-	case list[i].By != n.By || list[i].Balai != n.Balai:
+	case old.By != n.By || old.Balai != n.Balai:
 		return casework.Forbidden.Because("only who wrote a note corrects it; add a note of your own")
-	case casework.Corrections(list)[n.Corrects] != "":
+	case index.CorrectedBy(n.Corrects) != "":
 		return casework.Conflict.Because("this note was corrected already; correct the newer one")
 	}
-	n.Confidential = n.Confidential || list[i].Confidential
+	n.Confidential = n.Confidential || old.Confidential
 	return nil
 }
 

@@ -16,6 +16,8 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
+	"serasi/node/internal/writehook"
 )
 
 // Assistance holds the use cases of the professions that help with a case and do not read its
@@ -244,17 +246,23 @@ func accountOf(tx casework.Tx, id casework.UserID) (u casework.User, err error) 
 }
 
 func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error {
-	notes, err := stored.Rows[casework.Note](tx, table.Notes, b.Case)
+	index, err := noteindex.Of(tx, b.Case)
 	if err != nil {
 		return err
 	}
-	corrected, authors := casework.Corrections(notes), map[casework.UserID]casework.User{}
-	key := func(n casework.Note) listing.Key { return listing.By.Newest(n.At).Text(string(n.ID)) }
-	page, err := listing.CutCounted(notes, key, cursor, briefNotes, func(n casework.Note) (_ bool, err error) {
-		authors[n.By], err = accountOf(tx, n.By)
-		return corrected[n.ID] == "" && needsToKnow[b.As].reads(by, n, authors[n.By]), err
+	authors := map[casework.UserID]casework.User{}
+	key := func(n *noteindex.Outline) listing.Key { return listing.By.Newest(n.At).Text(string(n.ID)) }
+	page, err := listing.CutCounted(index.Newest(), key, cursor, briefNotes, func(n *noteindex.Outline) (_ bool, err error) {
+		if _, isKnown := authors[n.By]; !isKnown {
+			authors[n.By], err = accountOf(tx, n.By)
+		}
+		return index.CorrectedBy(n.ID) == "" && needsToKnow[b.As].reads(by, n.WithoutWords(), authors[n.By]), err
 	})
-	for _, n := range page.Items {
+	if err != nil {
+		return err
+	}
+	notes, err := index.Read(tx, page.Items...)
+	for _, n := range notes {
 		b.Notes = append(b.Notes, briefNote(n, authors[n.By].Name, by))
 	}
 	b.Next, b.AllNotes = page.Next, page.Total
@@ -270,6 +278,7 @@ func briefNote(n casework.Note, author string, reader casework.Actor) BriefNote 
 func (a Assistance) AddNote(ctx context.Context, by casework.Actor, id casework.CaseID, in OwnNote) (BriefNote, error) {
 	var n casework.Note
 	err := a.cs.write(ctx, by, access.Assist, ofNotes, id, func(f *caseTx) (err error) {
+		writehook.Returns(ctx, func() BriefNote { return briefNote(n, by.Name, by) })
 		n, err = f.addOwnNote(by, in)
 		return err
 	})

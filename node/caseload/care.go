@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
 )
 
 // Words of the audit trail for the records of care. They are stored: add, never rename. Reads are
@@ -124,6 +125,7 @@ func dated[T any](field string, day func(*T) casework.Day) func(*caseTx, *T) ([]
 func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework.CaseID, data T) (care.Record[T], error) {
 	var r care.Record[T]
 	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
+		writehook.Returns(ctx, func() care.Record[T] { return r })
 		if err := s.open(f.c); err != nil {
 			return err
 		}
@@ -156,6 +158,7 @@ func (s *recordSheet[T]) check(f *caseTx, data *T) error {
 func (s *recordSheet[T]) Edit(ctx context.Context, by casework.Actor, id casework.CaseID, row care.ID, version uint64, data T) (care.Record[T], error) {
 	var r care.Record[T]
 	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
+		writehook.Returns(ctx, func() care.Record[T] { return r })
 		if err := s.open(f.c); err != nil {
 			return err
 		}

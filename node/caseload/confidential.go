@@ -4,14 +4,15 @@ import (
 	"errors"
 
 	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
-// notesFor are the notes of a case as by may read them. A confidential note that by may not read
+// notesFor reads some notes of a case as by may read them. A confidential note that by may not read
 // is listed without its text: a gap nobody can see would mislead whoever decides about the case.
-func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, c casework.Case) ([]casework.Note, error) {
-	list, err := stored.Rows[casework.Note](tx, table.Notes, c.ID)
+func (cs *Cases) notesFor(
+	tx casework.Tx, by casework.Actor, c casework.Case, index *noteindex.List, some []*noteindex.Outline,
+) ([]casework.Note, error) {
+	list, err := index.Read(tx, some...)
 	if err != nil {
 		return nil, err
 	}
@@ -19,10 +20,7 @@ func (cs *Cases) notesFor(tx casework.Tx, by casework.Actor, c casework.Case) ([
 	if cs.cfg.Went != nil && c.State == casework.HandedOver {
 		went = cs.cfg.Went(tx, c)
 	}
-	corrected := casework.Corrections(list)
 	for i, n := range list {
-		n.Corrected = corrected[n.ID]
-		list[i] = n
 		if n.Addendum && n.Balai == cs.cfg.Balai {
 			list[i].Went = went
 		}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/internal/noteindex"
 )
 
 // A HistorySearch narrows the history of a case. An entry must meet all that is given.
@@ -62,4 +64,23 @@ func (m Moment) texts() []string {
 		return []string{m.Outside.Name}
 	}
 	return nil
+}
+
+// notesToRead returns the notes that can be on the page, and how many others are sure to match.
+func (q HistorySearch) notesToRead(index *noteindex.List, zone *time.Location) (some []*noteindex.Outline, unread int, err error) {
+	if q.Kind != "" && q.Kind != (Moment{Note: new(casework.Note)}).Kind() {
+		return nil, 0, nil
+	}
+	if q.Words != "" || q.From != "" || q.Until != "" {
+		return index.Where(func(n *noteindex.Outline) bool {
+			day := casework.DayOf(n.At.In(zone))
+			return day >= q.From && (q.Until == "" || day <= q.Until)
+		}), 0, nil
+	}
+	limit, err := listing.Limit(q.Limit)
+	if err != nil {
+		return nil, 0, err
+	}
+	some, err = index.After(q.Cursor, limit)
+	return some, len(index.All) - len(some), err
 }

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
 // An incident is kept as a note of that kind, which every profession can write, an older node can read and
@@ -182,23 +183,11 @@ func (f *caseTx) putNote(n casework.Note, fears danger.Kind) error {
 	if n.Kind != incidentNote && fears == "" {
 		return nil
 	}
-	notes, err := stored.Rows[casework.Note](f.tx, table.Notes, f.c.ID)
+	index, err := noteindex.Of(f.tx, f.c.ID)
 	if err != nil {
 		return err
 	}
-	return f.incidentWaits(string(firstWording(notes, n)), n.Event, fears)
-}
-
-// firstWording is the id of the note that n corrects, through all corrections.
-func firstWording(notes []casework.Note, n casework.Note) casework.NoteID {
-	for range len(notes) { // notes from elsewhere could correct each other in a circle
-		older, found := casework.First(notes, func(old casework.Note) bool { return old.ID == n.Corrects })
-		if !found {
-			break
-		}
-		n = older
-	}
-	return n.ID
+	return f.incidentWaits(string(index.FirstWording(n.ID)), n.Event, fears)
 }
 
 // incidentWaits has an incident wait for somebody, and marks the person if anything is feared. The caller saves the case.
@@ -254,19 +243,29 @@ func incidentOfNote(n casework.Note) ReportedIncident {
 }
 
 func (cs *Cases) incidentsFor(tx casework.Tx, by casework.Actor, c casework.Case) ([]ReportedIncident, error) {
-	notes, err1 := cs.notesFor(tx, by, c)
+	index, err := noteindex.Of(tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
 	register, err2 := records[care.Incident](tx, table.CareIncidents, c.ID)
 	entries, err3 := records[danger.Entry](tx, table.Dangers, c.ID)
 	tasks, err4 := records[care.Task](tx, table.Tasks, c.ID)
+	reported := map[casework.NoteID]bool{}
+	for _, e := range entries {
+		reported[casework.NoteID(e.Data.Reported)] = true
+	}
+	notes, err1 := cs.notesFor(tx, by, c, index, index.Where(func(n *noteindex.Outline) bool {
+		first := n.ID
+		if n.Corrects != "" {
+			first = index.FirstWording(n.ID)
+		}
+		return (n.Kind == incidentNote || reported[first]) && index.CorrectedBy(n.ID) == ""
+	}))
 	list := []ReportedIncident{}
 	for _, n := range notes {
-		first := string(firstWording(notes, n))
-		reported := slices.ContainsFunc(entries, func(r care.Record[danger.Entry]) bool { return r.Data.Reported == first })
-		if n.Corrected == "" && (n.Kind == incidentNote || reported) {
-			i := incidentOfNote(n)
-			i.ID, i.Day = first, casework.DayOf(n.At.In(cs.cfg.Zone))
-			list = append(list, i)
-		}
+		i := incidentOfNote(n)
+		i.ID, i.Day = string(index.FirstWording(n.ID)), casework.DayOf(n.At.In(cs.cfg.Zone))
+		list = append(list, i)
 	}
 	for _, r := range register {
 		d := r.Data

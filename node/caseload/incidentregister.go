@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
 // incidentRegister is the register of incidents, for the programs that know no other.
@@ -24,11 +25,15 @@ func (cs *Cases) incidentSheet() incidentRegister {
 // List returns the rows of the register and, in their shape, the notes of incidents that by may read; newest first.
 func (s incidentRegister) List(ctx context.Context, by casework.Actor, id casework.CaseID) ([]care.Record[care.Incident], error) {
 	return read(ctx, s.cs, by, string(s.table), id, func(r *casework.Reader, c casework.Case) ([]care.Record[care.Incident], error) {
+		index, err := noteindex.Of(r, id)
+		if err != nil {
+			return nil, err
+		}
 		list, err1 := records[care.Incident](r, s.table, id)
-		notes, err2 := s.cs.notesFor(r, by, c)
+		notes, err2 := s.cs.notesFor(r, by, c, index, index.Where(func(n *noteindex.Outline) bool { return n.Kind == incidentNote }))
 		for _, n := range notes {
-			if n.Kind == incidentNote && n.Corrected == "" && !n.Hidden {
-				list = append(list, s.rowOf(n, firstWording(notes, n)))
+			if n.Corrected == "" && !n.Hidden {
+				list = append(list, s.rowOf(n, index.FirstWording(n.ID)))
 			}
 		}
 		slices.Reverse(list)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
 // formerNumberLead begins the line of an import's note that has the number in the old register. Releases
@@ -58,7 +59,7 @@ func formerNumberInNote(tx casework.Tx, c casework.Case) (string, error) {
 	if !wasImported {
 		return "", nil
 	}
-	notes, err := stored.Rows[casework.Note](tx, table.Notes, c.ID)
+	index, err := noteindex.Of(tx, c.ID)
 	if err != nil {
 		return "", err
 	}
@@ -67,10 +68,17 @@ func formerNumberInNote(tx casework.Tx, c casework.Case) (string, error) {
 		return "", err
 	}
 	// The day of intake may have been corrected since, and a case from another balai lacks the time of its import.
-	note, _ := casework.First(notes, func(n casework.Note) bool {
+	first, found := casework.First(index.All, func(n *noteindex.Outline) bool {
 		return n.By == opening.By && !n.Confidential && (n.At.Equal(opening.At) || n.Written.Equal(importedAt))
 	})
-	for line := range strings.Lines(note.Text) {
+	if !found {
+		return "", nil
+	}
+	notes, err := index.Read(tx, first)
+	if err != nil {
+		return "", err
+	}
+	for line := range strings.Lines(notes[0].Text) {
 		if number, found := strings.CutPrefix(strings.TrimSpace(line), formerNumberLead); found {
 			var faults casework.Checker
 			faults.Text("number", number, casework.MaxValue)

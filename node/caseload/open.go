@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/internal/writehook"
 	"serasi/node/room"
 )
 
@@ -38,18 +39,28 @@ func (cs *Cases) Open(ctx context.Context, by casework.Actor, in casework.Intake
 	if err != nil {
 		return casework.Case{}, casework.Person{}, nil, err
 	}
-	var f *caseTx
-	var p casework.Person
-	err = cs.cfg.WriteVia(ctx, by, casework.Register, ofCase, func(r *casework.Reader) (err error) {
-		if f, p, err = cs.openCase(r, by, in, now, unseen); err == nil {
-			r.Line.Case, r.Line.Person = f.c.ID, p.ID
+	var o Opening
+	err = cs.cfg.WriteVia(ctx, by, casework.Register, ofCase, func(r *casework.Reader) error {
+		f, p, err := cs.openCase(r, by, in, now, unseen)
+		if err != nil {
+			return err
 		}
-		return err
+		r.Line.Case, r.Line.Person = f.c.ID, p.ID
+		o = Opening{f.c, p, slices.Concat(casework.Doubts(f.c, p, now.In(cs.cfg.Zone)), casework.UnclearPlace(unclear), doubles)}
+		writehook.Returns(ctx, func() Opening { return o })
+		return nil
 	})
 	if err != nil {
 		return casework.Case{}, casework.Person{}, nil, err
 	}
-	return f.c, p, slices.Concat(casework.Doubts(f.c, p, now.In(cs.cfg.Zone)), casework.UnclearPlace(unclear), doubles), nil
+	return o.Case, o.Person, o.Warnings, nil
+}
+
+// An Opening is what Open returns.
+type Opening struct {
+	Case     casework.Case
+	Person   casework.Person
+	Warnings []casework.Warning
 }
 
 // openCase asks the gate, writes the case of an intake, and tells the leads of the cases that may be

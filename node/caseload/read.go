@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 	"serasi/node/internal/stagework"
 )
 
@@ -69,10 +70,15 @@ func (cs *Cases) overview(tx casework.Tx, by casework.Actor, c casework.Case, wh
 	if o.Likely, err = cs.countLikelyDoubles(tx, by, c); err != nil {
 		return o, err
 	}
+	notes, err := noteindex.Of(tx, c.ID)
+	if err != nil {
+		return o, err
+	}
+	o.Notes = len(notes.All)
 	for _, part := range []struct {
 		t table.Name
 		n *int
-	}{{table.Notes, &o.Notes}, {table.Documents, &o.Documents}, {table.Consents, &o.Consents}} {
+	}{{table.Documents, &o.Documents}, {table.Consents, &o.Consents}} {
 		if *part.n, err = count(tx, part.t, c.ID); err != nil {
 			return o, err
 		}
@@ -135,19 +141,34 @@ func withStepUp(by casework.Actor) casework.Actor {
 // Notes returns a page of the notes of a case, newest first. Of a case that was handed over it
 // returns only the addenda written here, without their text but with the balai that received them.
 func (cs *Cases) Notes(ctx context.Context, by casework.Actor, id casework.CaseID, cursor string, limit int) (casework.Page[casework.Note], error) {
-	key := func(n casework.Note) listing.Key { return newestFirst(n.At, string(n.ID)) }
-	return pageOf(cursor, limit, key, func() (list []casework.Note, err error) {
-		err = cs.readOrFollowUp(ctx, by, ofNotes, id, func(tx casework.Tx, c casework.Case, whole bool) (err error) {
-			if list, err = cs.notesFor(tx, by, c); !whole {
-				list = slices.DeleteFunc(list, func(n casework.Note) bool { return !n.Addendum || n.Balai != cs.cfg.Balai })
-				for i, n := range list {
-					list[i] = n.Veiled()
-				}
-			}
+	limit, err := listing.Limit(limit)
+	if err != nil {
+		return casework.Page[casework.Note]{}, err
+	}
+	var page casework.Page[casework.Note]
+	err = cs.readOrFollowUp(ctx, by, ofNotes, id, func(tx casework.Tx, c casework.Case, whole bool) error {
+		index, err := noteindex.Of(tx, id)
+		if err != nil {
 			return err
-		})
-		return list, err
+		}
+		all := index.Newest()
+		if !whole {
+			all = index.Where(func(n *noteindex.Outline) bool { return n.Addendum && n.Balai == cs.cfg.Balai })
+		}
+		shown, err := listing.Cut(all, (*noteindex.Outline).Key, cursor, limit)
+		if err != nil {
+			return err
+		}
+		page.Next, page.Total = shown.Next, shown.Total
+		page.Items, err = cs.notesFor(tx, by, c, index, shown.Items)
+		if !whole {
+			for i, n := range page.Items {
+				page.Items[i] = n.Veiled()
+			}
+		}
+		return err
 	})
+	return stored.UnlessFailed(page, err)
 }
 
 // Documents returns a page of the documents of a case, newest first.
@@ -226,19 +247,33 @@ func (cs *Cases) SearchHistory(ctx context.Context, by casework.Actor, id casewo
 		return casework.Page[Moment]{}, err
 	}
 	key := func(m placedMoment) listing.Key { return m.key }
+	unread := 0
 	placed, err := pageOf(q.Cursor, q.Limit, key, func() ([]placedMoment, error) {
 		return read(ctx, cs, by, ofTimeline, id, func(tx *casework.Reader, c casework.Case) ([]placedMoment, error) {
-			all, err := cs.moments(tx, by, c)
+			index, err := noteindex.Of(tx, id)
+			if err != nil {
+				return nil, err
+			}
+			var some []*noteindex.Outline
+			if some, unread, err = q.notesToRead(index, cs.cfg.Zone); err != nil {
+				return nil, err
+			}
+			notes, err := cs.notesFor(tx, by, c, index, some)
+			if err != nil {
+				return nil, err
+			}
+			all, err := cs.moments(tx, c, notes)
 			return slices.DeleteFunc(all, func(m placedMoment) bool { return !q.matches(m.Moment, cs.cfg.Zone) }), err
 		})
 	})
 	if err != nil {
 		return casework.Page[Moment]{}, err
 	}
+	placed.Total += unread
 	return listing.Map(placed, func(m placedMoment) (Moment, error) { return m.Moment, nil })
 }
 
-func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]placedMoment, error) {
+func (cs *Cases) moments(tx casework.Tx, c casework.Case, notes []casework.Note) ([]placedMoment, error) {
 	id := c.ID
 	var out []placedMoment
 	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
@@ -246,7 +281,6 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 	for _, s := range steps {
 		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: changedNames(s)})
 	}
-	notes, err2 := cs.notesFor(tx, by, c)
 	for _, n := range notes {
 		add(string(n.ID), Moment{At: n.At, Note: &n})
 	}
@@ -286,7 +320,7 @@ func (cs *Cases) moments(tx casework.Tx, by casework.Actor, c casework.Case) ([]
 			add(string(o.ID)+m.Outside.Answer, m)
 		}
 	}
-	return out, errors.Join(err1, err2, err3, err4, err5, err6, err7, err8, err9)
+	return out, errors.Join(err1, err3, err4, err5, err6, err7, err8, err9)
 }
 
 // WhoLooked returns a page of the audit lines about a case, newest first. The

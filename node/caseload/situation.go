@@ -8,13 +8,15 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
+	"serasi/node/internal/noteindex"
 )
 
 // A Situation gathers what somebody needs to take up a case. Other use cases give each
 // part by itself; this one needs a single transaction and a single audit line.
 type Situation struct {
 	Course
-	Moments  []Moment          // the whole history, newest first
+	Moments  []Moment          // the history with the newest notes only, newest first
+	Notes    *noteindex.List   `json:"-"` // all of them, without their words
 	Dues     []care.Due        // the soonest first
 	Contacts []Contact         // who may be invited or called: nobody barred, and no reporter who stays unnamed
 	Readers  []casework.UserID // the colleagues whom a note may be for
@@ -24,13 +26,25 @@ type Situation struct {
 	Earlier   *Summary // of the last case of somebody who has come back
 }
 
+// situationNotes is more than a page shows of them.
+const situationNotes = 10
+
 // Situation tells how a case stands, with relations in a language. The error is NotFound or Forbidden.
 func (cs *Cases) Situation(
 	ctx context.Context, by casework.Actor, id casework.CaseID, lang casework.Language,
 ) (Situation, error) {
 	var s Situation
 	err := cs.cfg.ReadCase(ctx, by, casework.ReadCase, ofTimeline, id, func(tx *casework.Reader, c casework.Case) error {
-		moments, err := cs.moments(tx, by, c)
+		var err error
+		if s.Notes, err = noteindex.Of(tx, id); err != nil {
+			return err
+		}
+		newest := s.Notes.Newest()
+		notes, err := cs.notesFor(tx, by, c, s.Notes, newest[:min(len(newest), situationNotes)])
+		if err != nil {
+			return err
+		}
+		moments, err := cs.moments(tx, c, notes)
 		if err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"serasi/node/casework/auditbatch"
 	"serasi/node/casework/table"
 )
 
@@ -60,4 +61,9 @@ func (o ownTx) Delete(t table.Name, owner, id string) error {
 		return fmt.Errorf("a row of table %q was deleted without the gate", t)
 	}
 	return o.tx.Delete(t, owner, id)
+}
+
+// UpdateOwnInBatch is UpdateOwn, but within an auditbatch.Batch f runs only when that is committed.
+func (g Guard) UpdateOwnInBatch(ctx context.Context, by Actor, f func(Tx) error) error {
+	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return f(ownTx{&Reader{tx: tx}, string(by.User)}) })
 }

@@ -267,3 +267,14 @@ func (r *Reader) UnchangedSince(t table.Name, moment uint64) bool {
 	h, ok := r.tx.(history)
 	return ok && r.gives(t, "\x00") == nil && h.UnchangedSince(t, moment)
 }
+
+// Version is that of the store's views, for the rows that Each gives.
+func (r *Reader) Version(t table.Name, owner string) (version [2]uint64, isKnown bool) {
+	v, ok := r.tx.(interface {
+		Version(table.Name, string) ([2]uint64, bool)
+	})
+	if !ok || r.gives(t, owner) != nil {
+		return version, false
+	}
+	return v.Version(t, owner)
+}

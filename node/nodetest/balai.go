@@ -18,6 +18,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/membership"
+	"serasi/node/store"
 )
 
 // Balai is one node under test, as one test sees it.
@@ -94,6 +95,9 @@ func (b *Balai) Status() (s api.Status, err error) {
 
 // Checkup returns the node's health checks, without a REST call.
 func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Background()) }
+
+// StoreStats returns what the store of the running node has done.
+func (b *Balai) StoreStats() store.Stats { return b.node.StoreStats() }
 
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*node.Config)) { f(&b.config) }

@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/auditbatch"
 	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
 )
 
 // keptFor is how long a number is remembered.
@@ -46,6 +48,9 @@ type Book struct {
 	up    func() time.Duration
 	boot  string // names this process among those that kept outcomes
 
+	held   sync.Map // the row ids that are taken in memory
+	within sync.Map // the *hold of each write that ReserveWithin has begun, by row id
+
 	mu     sync.Mutex    // guards the three below
 	before time.Duration // how long earlier processes of this node ran, once known
 	known  bool
@@ -71,56 +76,106 @@ func rowID(user casework.UserID, number string) string {
 // Reserve takes a number durably before its write runs, or returns what is known
 // of it. Whoever took it must Settle it.
 func (b *Book) Reserve(ctx context.Context, user casework.UserID, number, route string) (old Outcome, found bool, err error) {
-	if err := b.sweepIfDue(ctx); err != nil {
-		return old, false, err
+	h, old, err := b.take(ctx, user, number, route)
+	if h == nil {
+		return old, err == nil, err
 	}
-	err = b.store.Update(ctx, func(tx casework.Tx) error {
-		var lived int64
-		if old, lived, found, err = b.lookUp(tx, user, number); err != nil || found {
-			return err
-		}
-		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), Outcome{
-			State: Running,
-			Boot:  b.boot,
-			At:    b.clock(),
-			Lived: lived,
-			Route: route,
-		})
+	defer b.held.Delete(h.id) // from then on the row keeps others away
+	return Outcome{}, false, b.store.Update(ctx, func(tx casework.Tx) error {
+		return b.put(tx, h.id, Outcome{State: Running, Route: route})
 	})
-	return old, found, err
+}
+
+// An Answerer returns the outcome of a write from the result of its use case, if that is all it takes.
+type Answerer func(result any) (o Outcome, isKnown bool)
+
+// ReserveWithin is Reserve without a commit of its own: the first transaction under within stores the number. So the
+// write must have no effect before that transaction. If the use case calls writehook.Returns and answer knows the
+// outcome, that is stored too, and Settle commits nothing. answer may be nil.
+func (b *Book) ReserveWithin(
+	ctx context.Context, user casework.UserID, number, route string, answer Answerer,
+) (within context.Context, old Outcome, found bool, err error) {
+	h, old, err := b.take(ctx, user, number, route)
+	if h == nil {
+		return ctx, old, err == nil, err
+	}
+	h.answer = answer
+	b.within.Store(h.id, h)
+	return writehook.WithCompanion(ctx, h), Outcome{}, false, nil
+}
+
+// take holds a number in memory. If it returns no hold, the number is known or there is an error.
+func (b *Book) take(ctx context.Context, user casework.UserID, number, route string) (*hold, Outcome, error) {
+	if err := b.sweepIfDue(ctx); err != nil {
+		return nil, Outcome{}, err
+	}
+	h := &hold{book: b, id: rowID(user, number), route: route}
+	// A request that only looks up a finished write must not make another one wait, so the look comes first too.
+	if old, found, err := b.Known(user, number); err != nil || found {
+		return nil, old, err
+	}
+	if _, isHeld := b.held.LoadOrStore(h.id, true); isHeld {
+		return nil, Outcome{State: Running, Boot: b.boot, Route: route}, nil
+	}
+	if old, found, err := b.Known(user, number); err != nil || found {
+		b.held.Delete(h.id)
+		return nil, old, err
+	}
+	return h, Outcome{}, nil
 }
 
 // Known returns what is known of a number, and takes nothing.
 func (b *Book) Known(user casework.UserID, number string) (old Outcome, found bool, err error) {
 	err = b.store.View(func(tx casework.Tx) error {
-		old, _, found, err = b.lookUp(tx, user, number)
+		old, found, err = b.lookUp(tx, user, number)
 		return err
 	})
 	return old, found, err
 }
 
-func (b *Book) lookUp(tx casework.Tx, user casework.UserID, number string) (old Outcome, lived int64, found bool, err error) {
-	if found, err = tx.Get(table.Replays, casework.NodeOwner, rowID(user, number), &old); err != nil {
-		return old, 0, false, err
+func (b *Book) lookUp(tx casework.Tx, user casework.UserID, number string) (old Outcome, found bool, err error) {
+	if found, err = tx.Get(table.Replays, casework.NodeOwner, rowID(user, number), &old); err != nil || !found {
+		return old, false, err
 	}
-	lived, err = b.runningSeconds(tx)
-	return old, lived, found && !old.expired(lived), err
+	lived, err := b.runningSeconds(tx)
+	return old, !old.expired(lived), err
 }
 
 // Settle keeps what became of a number; one whose write changed nothing is free
 // again. If even that cannot be stored, the number stays as running, which is safe.
+// It commits the auditbatch.Batch of ctx, if there is one, together with the outcome.
 func (b *Book) Settle(ctx context.Context, user casework.UserID, number string, o Outcome) error {
-	return b.store.Update(ctx, func(tx casework.Tx) error {
-		if o.State == "" {
-			return tx.Delete(table.Replays, casework.NodeOwner, rowID(user, number))
+	id := rowID(user, number)
+	if h, isHeld := b.within.LoadAndDelete(id); isHeld {
+		defer b.held.Delete(id)
+		if h.(*hold).endWith(o) {
+			return auditbatch.CommitOpen[casework.Tx](ctx)
 		}
-		lived, err := b.runningSeconds(tx)
-		if err != nil {
-			return err
-		}
-		o.Boot, o.At, o.Lived = b.boot, b.clock(), lived
-		return tx.Put(table.Replays, casework.NodeOwner, rowID(user, number), o)
-	})
+	}
+	write := func(tx casework.Tx) error { return b.put(tx, id, o) }
+	if err := auditbatch.Write(ctx, b.store, write); err != nil {
+		return err
+	}
+	failed := auditbatch.CommitOpen[casework.Tx](ctx)
+	if failed == nil {
+		return nil
+	}
+	if err := b.store.Update(ctx, write); err != nil { // the outcome matters more than the rest of the batch
+		return err
+	}
+	return failed
+}
+
+func (b *Book) put(tx casework.Tx, id string, o Outcome) error {
+	if o.State == "" {
+		return tx.Delete(table.Replays, casework.NodeOwner, id)
+	}
+	lived, err := b.runningSeconds(tx)
+	if err != nil {
+		return err
+	}
+	o.Boot, o.At, o.Lived = b.boot, b.clock(), lived
+	return tx.Put(table.Replays, casework.NodeOwner, id, o)
 }
 
 // Runs reports whether a write is being done at this moment.

@@ -90,6 +90,8 @@ type Config struct {
 	Birthmark func() (string, error)
 	// AcceptLostCommits opens a store despite ErrLostCommits, with the commits before the first lost one.
 	AcceptLostCommits bool
+
+	asksSystem bool // Free is the default
 }
 
 // Check returns all that is wrong with c.
@@ -137,7 +139,7 @@ func (c Config) withDefaults() Config {
 	}
 	c.Mmap = max(c.Mmap, 0)
 	if c.Free == nil {
-		c.Free = diskFree
+		c.Free, c.asksSystem = diskFree, true
 	}
 	if c.Now == nil {
 		c.Now = time.Now

@@ -145,6 +145,25 @@ func (db *DB) SetMinFree(bytes uint64) {
 	db.minFree.Store(Reserve(bytes))
 }
 
+// While the disk has ampleRoom above the limit, the writer asks for it only once in roomKnownFor.
+// No disk of a balai fills by so much in that time.
+const (
+	ampleRoom    = 1 << 30
+	roomKnownFor = 100 * time.Millisecond
+)
+
+// lowBeforeCommit is low for the writer, which would ask thousands of times a second.
+func (db *DB) lowBeforeCommit() (bool, error) {
+	if time.Now().Before(db.ampleUntil) && db.figures.diskFree() >= db.minFree.Load()+ampleRoom {
+		return false, nil
+	}
+	if db.cfg.asksSystem {
+		db.ampleUntil = time.Now().Add(roomKnownFor)
+	}
+	defer db.figures.awaitDisk()()
+	return db.low()
+}
+
 // low reports whether the disk has less room than Config.MinFree.
 func (db *DB) low() (bool, error) {
 	free, err := db.cfg.Free(db.cfg.Dir)

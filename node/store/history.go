@@ -1,9 +1,11 @@
 package store
 
 import (
+	"hash/maphash"
 	"slices"
 	"sort"
 	"sync"
+	"sync/atomic"
 
 	"serasi/node/casework/table"
 )
@@ -16,6 +18,21 @@ type history struct {
 	mu       sync.Mutex // guards all below
 	tables   map[table.Name]*tableHistory
 	shredded uint64 // moment of the last erasure, which may have changed any table
+
+	// ranges has the moment of the last write to the rows of one owner in one table. Many share a slot.
+	ranges [rangeSlots]uint64
+	opened uint64 // tells the moments of this store from those of any other; see Version
+}
+
+const rangeSlots = 1 << 14
+
+var (
+	rangeSeed    = maphash.MakeSeed()
+	storesOpened atomic.Uint64
+)
+
+func rangeSlot(t table.Name, owner string) uint64 {
+	return (maphash.String(rangeSeed, string(t)) ^ maphash.String(rangeSeed, owner)) % rangeSlots
 }
 
 type tableHistory struct {
@@ -53,8 +70,9 @@ func (h *history) noteCommit(moment uint64, items []*item) {
 	defer h.mu.Unlock()
 	for _, it := range items {
 		if it.key[0] == inRows {
-			t, _, _ := partsOfKey(it.key[1:])
+			t, owner, _ := partsOfKey(it.key[1:])
 			h.of(t).add(moment, it.key[1:])
+			h.ranges[rangeSlot(t, owner)] = moment
 		}
 	}
 }
@@ -112,4 +130,18 @@ func (v *view) UnchangedSince(t table.Name, moment uint64) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return max(h.of(t).last, h.shredded) <= moment
+}
+
+// Version names the state of an owner's rows in a table: two views that give the same have the same rows. It is
+// not known in an update, in a damaged file, or if the rows may have changed since the view began.
+func (v *view) Version(t table.Name, owner string) (version [2]uint64, isKnown bool) {
+	h := &v.db.history
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.opened == 0 {
+		h.opened = storesOpened.Add(1)
+	}
+	written := max(h.ranges[rangeSlot(t, owner)], h.shredded)
+	isWhole := v.file.damage == nil && !v.ended
+	return [2]uint64{h.opened, written}, isWhole && v.moment != 0 && written <= v.moment
 }

@@ -53,6 +53,7 @@ type DB struct {
 	blobs   blobs
 	broke   atomic.Pointer[error] // why writing stopped
 	minFree atomic.Uint64         // Config.MinFree, or what SetMinFree said since
+	decoded atomic.Uint64         // see Stats
 	spent   atomic.Bool           // the ballast was given back, and is not there again
 	owned   sync.Map              // tables that have rows of cases
 	history history
@@ -68,13 +69,14 @@ type DB struct {
 	sums   atomic.Pointer[pages.Sums] // of the last commit to file
 	damage atomic.Pointer[Damage]     // of file
 
-	seal      *seal    // the store's own key; not changed once the store is open
-	outdated  bool     // an older program wrote the file last
-	journals  journals // of the writer
-	changes   changes  // of the writer
-	nextKey   uint64   // of the writer: number of the next data key
-	lastGroup int      // how many updates shared the last commit
-	capture   *capture // of the writer: what a running compaction must catch up with
+	seal       *seal     // the store's own key; not changed once the store is open
+	outdated   bool      // an older program wrote the file last
+	journals   journals  // of the writer
+	changes    changes   // of the writer
+	nextKey    uint64    // of the writer: number of the next data key
+	lastGroup  int       // how many updates shared the last commit
+	ampleUntil time.Time // see lowBeforeCommit
+	capture    *capture  // of the writer: what a running compaction must catch up with
 
 	ctx     context.Context // ends with Close, for the janitor
 	cancel  context.CancelFunc

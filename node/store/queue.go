@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/writehook"
 	"serasi/node/loop"
 )
 
@@ -155,7 +156,7 @@ func (q *queue) linger(expect int, long time.Duration) {
 //
 // f runs on the writer: it must not call Update, Shred or Backup of this store.
 func (db *DB) Update(ctx context.Context, f func(casework.Tx) error) error {
-	return db.wait(ctx, &job{f: f, done: make(chan struct{})})
+	return db.wait(ctx, &job{f: writehook.Accompany(ctx, f), done: make(chan struct{})})
 }
 
 // runExclusive runs f on the writer when no commit is under way, and waits for it.

@@ -19,6 +19,7 @@ type Stats struct {
 	Unsalvaged bool          // a reader has met damage, and the file could not be written anew
 	Commits    uint64        // since the start
 	Updates    uint64        // in these commits
+	Decoded    uint64        // rows read since the start
 	Compacted  uint64        // times the file was rewritten since the start
 	GroupP50   int           // updates in one commit, of the last 512 and of a quarter of an hour
 	GroupP99   int           //
@@ -132,6 +133,7 @@ func (f *figures) snapshot() Stats {
 // Stats returns the current figures.
 func (db *DB) Stats() Stats {
 	s := db.figures.snapshot()
+	s.Decoded = db.decoded.Load()
 	s.Stopped, s.MinFree = db.broken() != nil, db.minFree.Load()
 	tx, err := db.begin()
 	if err != nil {
@@ -144,4 +146,11 @@ func (db *DB) Stats() Stats {
 		s.FileBytes = info.Size()
 	}
 	return s
+}
+
+// diskFree returns the room on the disk when last asked.
+func (f *figures) diskFree() uint64 {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.stats.DiskFree
 }

@@ -167,7 +167,17 @@ func (v *view) unseal(c cell) (version byte, text []byte, err error) {
 	return h.version, text, err
 }
 
+// A stamp is read in place of a row. It changes whenever the row is written, and costs no decryption.
+type stamp interface{ SetStamp(tag [tagSize]byte) }
+
+const tagSize = 16 // of AES-GCM, at the end of a sealed row
+
 func (v *view) decode(t table.Name, c cell, into any) error {
+	if s, isStamp := into.(stamp); isStamp && len(c.value) >= tagSize {
+		s.SetStamp([tagSize]byte(c.value[len(c.value)-tagSize:]))
+		return nil
+	}
+	v.db.decoded.Add(1)
 	version, text, err := v.open(c)
 	if err != nil {
 		return fmt.Errorf("table %s: %w", t, err)

@@ -11,8 +11,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
 // The kinds of news. News has the shape of an Errand but asks nothing of its reader, and Since
@@ -85,15 +84,18 @@ func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
 		path := "/kasus/" + string(c.ID) + "/rencana"
 		tell(c.Lead, casework.ReadCase, Errand{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
 	}
-	notes, err := stored.Rows[casework.Note](r.tx, table.Notes, c.ID)
+	notes, err := noteindex.Of(r.tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
 	last := Errand{Kind: NewsNote}
-	for _, n := range notes {
+	for _, n := range notes.All {
 		if author, here := r.staff[n.By]; here && n.By != c.Lead && !n.Confidential && n.Written.After(last.Since) {
 			last.Words, last.Since = author.Name, n.Written
 		}
 	}
 	tell(c.Lead, casework.ReadCase, last)
-	return list, err
+	return list, nil
 }
 
 // newsFor returns the news for by, newest first, as far as their name and their roles tell.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"net/http"
 	"strings"
 )
@@ -11,6 +12,23 @@ const flashKey = "flash"
 func (v *Visit) Flash(told string) {
 	if told != "" {
 		keepFlash(v, told+savedMark(v))
+	}
+}
+
+// storedSessions are Sessions whose every write is a commit.
+type storedSessions interface {
+	PutInBatch(ctx context.Context, cookie, key, value string) error
+}
+
+// flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
+func (v *Visit) flashWithOutcome(told string) {
+	sessions, areStored := v.site.cfg.Sessions.(storedSessions)
+	if !areStored || v.lastCommit == nil {
+		v.Flash(told)
+		return
+	}
+	if told != "" && v.cookie != "" && !inBackground(v.Request) {
+		v.WarnIf(sessions.PutInBatch(v.lastCommit, v.cookie, flashKey, told+savedMark(v)), "a notice could not be kept")
 	}
 }
 

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"strconv"
@@ -127,13 +128,13 @@ func Unfilled[V interface{ Form() *ui.Form }](show func(V, *ui.Form) error) func
 func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.SignedIn() {
 		v.FormStored = !f.Values.Has("_versi") // else a stale edit is noticed
-		v.WarnIf(v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, f.Draft, f.Case), "a draft could not be dropped")
+		v.WarnIf(v.site.cfg.Cases.Drafts().Drop(cmp.Or(v.lastCommit, v.Ctx), v.By, f.Draft, f.Case), "a draft could not be dropped")
 	}
 	return v.Done(path, told)
 }
 
 // Done leads on to a page, which tells once what was done.
 func (v *Visit) Done(path, told string) error {
-	v.Flash(told)
+	v.flashWithOutcome(told)
 	return v.Redirect(path)
 }

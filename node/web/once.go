@@ -11,11 +11,13 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/auditbatch"
 	"serasi/node/once"
 	"serasi/node/web/ui"
 )
@@ -194,10 +196,10 @@ func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome,
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
 func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*Visit) error) error {
 	number = "form " + number // no program can name such a key
-	old, found, err := v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
+	old, found, err := v.reserve(user, number)
 	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
 		number += " " + s.digest // it led on, and another way was chosen after going back
-		old, found, err = v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
+		old, found, err = v.reserve(user, number)
 	}
 	if err != nil {
 		return fmt.Errorf("note that a form is being done: %w", err)
@@ -212,14 +214,29 @@ func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 		return v.answerResent(old, whole())
 	}
 	o, route := once.Outcome{State: once.Unknown}, v.route
+	v.lastCommit, _ = auditbatch.Begin[casework.Tx](v.Ctx)
 	defer func() { // also if p panics
 		o.Route, o.Digest = route, whole()
-		if err := v.site.cfg.Once.Settle(v.Ctx, user, number, o); err != nil {
+		if err := v.site.cfg.Once.Settle(v.lastCommit, user, number, o); err != nil {
 			v.Log.Error("what came of a form was not stored", "request", v.RequestID, "err", err)
 		}
 	}()
 	o, err = v.runAndObserve(s, p)
 	return err
+}
+
+// caseworkPages begin the addresses of the forms whose first effect is a transaction of the store, under Visit.Ctx.
+var caseworkPages = []string{"kasus", "dampingan", "wisma"}
+
+// reserve takes the number of a form. For casework, the use case's transaction stores it.
+func (v *Visit) reserve(user casework.UserID, number string) (old once.Outcome, found bool, err error) {
+	first, _, _ := strings.Cut(strings.TrimPrefix(v.route, "POST /"), "/")
+	if v.Upload != nil || !slices.Contains(caseworkPages, first) {
+		return v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
+	}
+	v.Ctx, old, found, err = v.site.cfg.Once.ReserveWithin(v.Ctx, user, number, v.route, nil)
+	v.Request = v.Request.WithContext(v.Ctx)
+	return old, found, err
 }
 
 // answerResent answers a form that was sent before.

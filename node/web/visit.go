@@ -46,6 +46,8 @@ type Visit struct {
 	ShownOnce  bool   // the page shows what was just made, and is shown this once
 	FormStored bool   // what was typed into a form with a draft is stored
 
+	lastCommit context.Context // collects what follows a save, for one commit with the outcome; nil unless a form is being done once
+
 	balaiNamer
 	site     *Site
 	session  access.Session

@@ -88,7 +88,8 @@ type turn struct {
 	signed  Signed
 	hash    Hash // of the signed command
 	payload []byte
-	replay  bool // from a snapshot: payloads of ended handoffs are gone
+	replay  bool           // from a snapshot: payloads of ended handoffs are gone
+	checked *vettedCommand // may be nil
 	realm   Realm
 	actor   Member
 }
@@ -148,7 +149,11 @@ func ruleFor(a Act) rule {
 
 // command judges one command that came with that stamp.
 func (s *State) command(stamp Time, p Proposal) Result {
-	cmd, err := decodeCommand(p.Bytes, s.upto())
+	upto := s.upto()
+	if c := s.vetted.take(p, upto); c != nil {
+		return s.judgeVetted(stamp, c.cmd, p, false, c)
+	}
+	cmd, err := decodeCommand(p.Bytes, upto)
 	if err != nil {
 		return Result{Refused: Malformed}
 	}
@@ -157,6 +162,11 @@ func (s *State) command(stamp Time, p Proposal) Result {
 
 // judge judges a command that was decoded from the proposal.
 func (s *State) judge(stamp Time, cmd Command, p Proposal, replay bool) Result {
+	return s.judgeVetted(stamp, cmd, p, replay, nil)
+}
+
+// judgeVetted is judge with what Vet has found of the proposal, which may be nil.
+func (s *State) judgeVetted(stamp Time, cmd Command, p Proposal, replay bool, checked *vettedCommand) Result {
 	last, _, then := s.Head()
 	x := &turn{
 		State:   s,
@@ -168,6 +178,7 @@ func (s *State) judge(stamp Time, cmd Command, p Proposal, replay bool) Result {
 		hash:    p.Hash(),
 		payload: p.Payload,
 		replay:  replay,
+		checked: checked,
 	}
 	var founded bool
 	if x.realm, founded = s.Realm(); !founded {
@@ -226,7 +237,7 @@ func (x *turn) identify() Reason {
 			continue
 		}
 		switch {
-		case !x.verify(k.Key, signedBytes(x.signed.Bytes), x.signed.Sig[:]):
+		case !x.checked.isSignedBy(k.Key) && !x.verify(k.Key, signedBytes(x.signed.Bytes), x.signed.Sig[:]):
 			return BadSignature
 		case k.Until != 0:
 			return KeyRetired
@@ -292,7 +303,7 @@ func (x *turn) payloadFits() Reason {
 	case x.cmd.Subject.Kind != OfHandoff || x.cmd.Act == Deliver || x.cmd.Act == Read:
 		return WrongPayload
 	case len(x.payload) == 0 && x.replay:
-	case len(x.payload) == 0, len(x.payload) > MaxPayload, sha256.Sum256(x.payload) != x.cmd.Payload:
+	case len(x.payload) == 0, len(x.payload) > MaxPayload, x.checked == nil && sha256.Sum256(x.payload) != x.cmd.Payload:
 		return WrongPayload
 	}
 	return NotRefused
@@ -324,7 +335,8 @@ func (v View) Vet(entry []byte, verify Verify) (known bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	cmd, err := decodeCommand(n.Bytes, v.upto())
+	upto := v.upto()
+	cmd, err := decodeCommand(n.Bytes, upto)
 	if err != nil {
 		return false, err
 	}
@@ -338,6 +350,7 @@ func (v View) Vet(entry []byte, verify Verify) (known bool, err error) {
 	m, _ := v.Member(NodeID(code))
 	for _, k := range m.Sign {
 		if KeyIDOf(k.Key) == cmd.Key && m.Code == cmd.Actor && verify(k.Key, signedBytes(n.Bytes), n.Sig[:]) {
+			v.vetted.keep(&vettedCommand{n.Proposal, upto, cmd, k.Key})
 			return true, nil
 		}
 	}

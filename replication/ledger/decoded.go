@@ -37,7 +37,7 @@ func (v View) Decode() *Decoded {
 
 // With returns a view that gives the same answers as v, sooner. The keys and certificates
 // in them are shared and must not be changed.
-func (v View) With(d *Decoded) View { return View{v.r, d} }
+func (v View) With(d *Decoded) View { return View{v.r, d, v.vetted} }
 
 func (d *Decoded) realmFrom(b []byte) (Realm, error) {
 	if d == nil || d.realm.from == nil || !bytes.Equal(d.realm.from, b) {

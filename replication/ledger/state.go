@@ -69,6 +69,7 @@ func be(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
 type View struct {
 	r       Reader
 	decoded *Decoded // nil: each row is decoded when it is asked for
+	vetted  *Vetted  // may be nil
 }
 
 // On returns a view on r.

@@ -163,6 +163,10 @@ func (w *world) applyAt(stamp ledger.Time, s ledger.Signed, payload []byte) ledg
 	// As on a node, the rules work on decoded members; they must leave them as they were.
 	before, untouched := ledger.On(w.rows).Decode(), ledger.On(w.rows).Decode()
 	w.state.View = w.state.With(before)
+	if len(w.entries)%2 == 0 { // every test thus checks that vetting an entry changes no answer
+		w.state.View = w.state.Remembering(new(ledger.Vetted))
+		_, _ = w.state.Vet(entry, ed25519.Verify)
+	}
 	r, err := w.state.Apply(entry)
 	if err != nil {
 		w.t.Fatal(err)

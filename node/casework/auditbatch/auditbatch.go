@@ -47,6 +47,14 @@ func Run[Tx any](ctx context.Context, f func(context.Context) error) error {
 	return failed
 }
 
+// CommitOpen commits the batch of ctx, if it has one.
+func CommitOpen[Tx any](ctx context.Context) error {
+	if b, ok := ctx.Value(batchKey{}).(*Batch[Tx]); ok {
+		return b.Commit(ctx)
+	}
+	return nil
+}
+
 func (b *Batch[Tx]) isOpen() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
 )
 
 // Key is where a row stands.
@@ -108,7 +109,7 @@ func (s *Store) Update(ctx context.Context, f func(casework.Tx) error) error {
 		return err
 	}
 	x := &tx{rows: s.snapshot(), wrote: s.Wrote}
-	if err := f(x); err != nil {
+	if err := writehook.Accompany(ctx, f)(x); err != nil {
 		return err
 	}
 	if s.Fail != nil {

@@ -9,8 +9,8 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/noteindex"
 )
 
 // A FieldPerson is all that a phone holds of somebody. It has no NIK, no document and no stored answer.
@@ -118,12 +118,19 @@ func openGoals(tx casework.Tx, id casework.CaseID) (goals []FieldGoal, _ error) 
 }
 
 func lastVisit(tx casework.Tx, id casework.CaseID) (last FieldVisit, _ error) {
-	notes, err := stored.Rows[casework.Note](tx, table.Notes, id)
-	corrected := casework.Corrections(notes)
+	index, err := noteindex.Of(tx, id)
+	if err != nil {
+		return last, err
+	}
+	newest, found := casework.First(index.Newest(), func(n *noteindex.Outline) bool {
+		return n.Kind == "visit" && !n.Confidential && index.CorrectedBy(n.ID) == ""
+	})
+	if !found {
+		return last, nil
+	}
+	notes, err := index.Read(tx, newest)
 	for _, n := range notes {
-		if n.Kind == "visit" && !n.Confidential && corrected[n.ID] == "" && n.At.After(last.At) {
-			last = FieldVisit{At: n.At, Text: n.Text, FollowUp: n.FollowUp}
-		}
+		last = FieldVisit{At: n.At, Text: n.Text, FollowUp: n.FollowUp}
 	}
 	return last, err
 }

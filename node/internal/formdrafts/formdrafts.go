@@ -139,7 +139,7 @@ func (s Service) Drop(ctx context.Context, by casework.Actor, form string, id ca
 	if _, there, err := s.ownDraft(by, form, id); err != nil || !there {
 		return err
 	}
-	return s.Guard.UpdateOwn(ctx, by, func(tx casework.Tx) error {
+	return s.Guard.UpdateOwnInBatch(ctx, by, func(tx casework.Tx) error {
 		return tx.Delete(table.Drafts, string(id), RowID(by.User, form))
 	})
 }

@@ -5,13 +5,14 @@ import (
 	"maps"
 	"math/bits"
 	"slices"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 )
 
 // A Digest stands in for the entries of one case before a day, so that a page need not read years of them. It is
-// void once a step of the case, or an entry of those days, is added or removed.
+// void once an entry of those days or a step of the case is added or removed, unless it Survives that step.
 //
 // A chart with a digest is exact from the day after Before on. To show an earlier day, it needs that day's entries.
 type Digest struct {
@@ -152,4 +153,26 @@ func (l *Line) entriesToKeep(id doseID, needed map[*entry]bool) (kept []Entry) {
 		kept = append(kept, e.Entry)
 	}
 	return kept
+}
+
+// Reach returns how many days before and after a day its flags can depend on. A rare dose is filed under the day on
+// which it was due, and may be given a whole interval later.
+func Reach(steps []Step) int {
+	const minutesADay, longestMonth, margin = 24 * 60, 31, 2
+	days := 0
+	for _, s := range steps {
+		interval := max(1, s.Data.EveryDays, longestMonth*s.Data.EveryMonths)
+		if len(s.Data.Weekdays) > 0 {
+			interval = len(care.Weekdays)
+		}
+		days = max(days, 2*interval+s.Data.MinGap/minutesADay)
+	}
+	return days + margin
+}
+
+// Survives reports whether a new step leaves the days of the digest as they are. The digest must then be computed
+// once more, with the entries of its last days: a new maximum counts those.
+func (d Digest) Survives(s Step, zone *time.Location) bool {
+	begins := cmp.Or(s.Data.StoppedAt, s.Data.StartsAt)
+	return d.Before != "" && (s.Data.Confirms || !begins.Before(d.Before.In(zone)))
 }

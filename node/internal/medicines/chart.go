@@ -105,8 +105,8 @@ func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, r
 	case !may.Reads:
 		return chart, nil
 	}
-	loader := s.loader(r, day)
-	loader.ForOnlooker = !may.Gives
+	loader := s.loader(r, "")
+	loader.Day, loader.ForOnlooker = day, !may.Gives
 	file, err := loader.Load(c)
 	if err != nil {
 		return chart, err

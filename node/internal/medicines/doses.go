@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/medchart"
+	"serasi/node/internal/writehook"
 )
 
 // A NewDose says what became of a dose, or corrects that.
@@ -87,6 +88,7 @@ func (in NewDose) earliestDay(zone *time.Location) casework.Day {
 func (s Service) WriteDose(ctx context.Context, by casework.Actor, id casework.CaseID, in NewDose) (slot care.Slot, err error) {
 	var single *draft
 	err = s.write(ctx, by, id, scope{ofDose, in.earliestDay(s.base.Zone)}, func(c *change) error {
+		writehook.Returns(ctx, func() care.Slot { return slot })
 		if in.Medicine == "" && in.Unlisted != "" {
 			if single, err = c.listSingleDose(&in); err != nil {
 				return err

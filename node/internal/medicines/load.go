@@ -38,6 +38,7 @@ type Loader struct {
 	Now  time.Time // in the balai's time zone
 
 	First, Last casework.Day // further days to show; their flags may be incomplete
+	Day         casework.Day // one earlier day to show, with its flags
 	Everything  bool         // use no digest
 
 	// ForOnlooker leaves confidential allergies out of the check. Somebody who gives no doses has no need to infer them.
@@ -65,8 +66,16 @@ func (l Loader) Load(c casework.Case) (File, error) {
 	if h.Upgraded.IsZero() || h.Upgraded.After(l.Now) {
 		h.Upgraded = l.Now
 	}
-	for _, one := range person.Cases {
-		if err := l.addMedicines(h, one, person.DeathNoted); err != nil {
+	steps, err := l.stepsOf(person.Cases)
+	if err != nil {
+		return File{}, err
+	}
+	if l.Day != "" && l.Day < digestDay(l.Now) {
+		reach := medchart.Reach(slices.Concat(steps...))
+		l.First, l.Last = l.Day.Plus(-reach), l.Day.Plus(reach)
+	}
+	for i, one := range person.Cases {
+		if err := l.addMedicines(h, one, steps[i], person.DeathNoted); err != nil {
 			return File{}, err
 		}
 		if err := l.addAbsences(h, one.ID); err != nil {
@@ -83,10 +92,21 @@ func (l Loader) Load(c casework.Case) (File, error) {
 	return File{medchart.New(*h), person}, nil
 }
 
-func (l Loader) addMedicines(h *medchart.History, c casework.Case, deathNoted time.Time) error {
-	steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
-	if err != nil || len(steps) == 0 {
-		return err
+func (l Loader) stepsOf(cases []casework.Case) ([][]medchart.Step, error) {
+	all := make([][]medchart.Step, len(cases))
+	for i, c := range cases {
+		steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		all[i] = steps
+	}
+	return all, nil
+}
+
+func (l Loader) addMedicines(h *medchart.History, c casework.Case, steps []medchart.Step, deathNoted time.Time) error {
+	if len(steps) == 0 {
+		return nil
 	}
 	h.Steps, h.Entries = append(h.Steps, steps...), slices.Grow(h.Entries, usualEntries)
 	if c.Died != "" {

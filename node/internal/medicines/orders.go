@@ -12,7 +12,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/internal/medchart"
 )
 
@@ -105,7 +104,7 @@ func (d *draft) save(version uint64) (medchart.Step, error) {
 	if err := casework.Faulty(row.Data.Check()...); err != nil {
 		return d.step, err
 	}
-	return d.step, caseload.PutRecords(d.writer, table.Medicines, row)
+	return d.step, d.putStep(row)
 }
 
 func (d *draft) saysNothingNew() bool {

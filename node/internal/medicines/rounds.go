@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/internal/medchart"
+	"serasi/node/internal/writehook"
 )
 
 // maxAtOnce is how many doses one call may name.
@@ -55,6 +56,7 @@ func (in GivenRound) check() error {
 // RecordRound writes all doses or none. The errors are those of WriteDose. Unlike that, it refuses a dose that an allergy names.
 func (s Service) RecordRound(ctx context.Context, by casework.Actor, id casework.CaseID, in GivenRound) error {
 	return s.write(ctx, by, id, scope{ofDose, in.Day}, func(c *change) error {
+		writehook.ReturnsNothing(ctx)
 		if err := in.check(); err != nil {
 			return err
 		}

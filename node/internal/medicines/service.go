@@ -134,9 +134,36 @@ func (l Loader) renewDigest(c casework.Case) error {
 	if err != nil || old.Before == digestDay(l.Now) {
 		return err
 	}
+	return l.putDigest(c)
+}
+
+func (l Loader) putDigest(c casework.Case) error {
 	file, err := l.Load(c)
 	if err != nil || len(file.Lines()) == 0 {
 		return err
 	}
 	return l.Tx.Put(table.DoseDigests, string(c.ID), string(c.ID), file.Digest(digestDay(l.Now)))
 }
+
+// putStep stores a step. One that changes no earlier day keeps the digest, so that no older dose is read.
+func (c *change) putStep(row medchart.Step) error {
+	l := c.loader
+	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, row.Case, row.Case)
+	if err != nil {
+		return err
+	}
+	if err := caseload.PutRecords(c.writer, table.Medicines, row); err != nil {
+		return err
+	}
+	if digest.Before > digestDay(l.Now) || !digest.Survives(row, l.Now.Location()) {
+		return nil
+	}
+	if err := l.Tx.Put(table.DoseDigests, string(row.Case), string(row.Case), digest); err != nil {
+		return err
+	}
+	l.First, l.Last = digest.Before.Plus(-countedDays), digest.Before
+	return l.putDigest(c.Person.Cases[0])
+}
+
+// countedDays cover the 24 hours of a maximum, also if a transfer has moved midnight.
+const countedDays = 3

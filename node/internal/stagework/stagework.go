@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/casewrite"
+	"serasi/node/internal/noteindex"
 )
 
 // A Deed is one piece of work that reaches a milestone. A time that is not known is zero.
@@ -200,8 +201,12 @@ func (rd Reader) readConsentWork(w Work) error {
 }
 
 func (rd Reader) readNoteWork(w Work) error {
-	notes, err := stored.Rows[casework.Note](rd.Tx, table.Notes, rd.Case.ID)
-	for _, n := range notes {
+	notes, err := noteindex.Of(rd.Tx, rd.Case.ID)
+	if err != nil {
+		return err
+	}
+	w[casework.Served] = slices.Grow(w[casework.Served], len(notes.All))
+	for _, n := range notes.All {
 		switch n.Kind {
 		case "rapid assessment":
 			w.add(casework.RapidAssessed, n.At, n.Written)
@@ -214,7 +219,7 @@ func (rd Reader) readNoteWork(w Work) error {
 			w.add(casework.TeamHeard, n.At, n.Written)
 		}
 	}
-	return err
+	return nil
 }
 
 func (rd Reader) readFormWork(w Work) error {

@@ -29,8 +29,9 @@ const sideBySide = "cmd/sidebyside"
 var caseworkParts = []string{
 	"node/internal/copies",
 	"node/internal/medchart",
-	"node/internal/namematch",
 	"node/internal/inputlimit",
+	"node/internal/namematch",
+	"node/internal/noteindex",
 	"node/internal/writehook",
 	"node/casework/auditbatch",
 	"node/casework/listing",

@@ -22,8 +22,6 @@ import (
 )
 
 // caseBody says how the case stands, what comes next, what is known of the person and what was written last.
-//
-//go:noinline
 func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -250,7 +248,6 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -332,7 +329,6 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
-//go:noinline
 func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -414,7 +410,6 @@ func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func latestHistory(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -432,7 +427,7 @@ func latestHistory(v *visit, f web.CaseFile) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		notes := f.MomentsOf("note")
+		notes := f.Notes.All
 		story, events := f.LatestStory()
 		events = withoutDoubles(events)
 		templ_7745c5c3_Var16 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -57,7 +57,7 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 		switch {
 		case d.Kind == care.DueStage, asksToRead(d, sliceutil.Take(notes, web.FrontNotes)): // the page shows these elsewhere
 		case d.Kind == care.DueConsent && d.Due > v.Today() && f.Next == casework.Agreed: // it is the work of the stage
-		case asksToRead(d, notes):
+		case f.Notes.Find(casework.NoteID(d.ID)) != nil:
 			messages = append(messages, v.dueTodo(f, d))
 		case d.Due <= v.Today() && d.For != "" && d.For != v.By.User && d.Late == 0: // it is a colleague's next step
 			ofOthers = append(ofOthers, v.dueTodo(f, d))

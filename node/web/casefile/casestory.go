@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/noteindex"
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/consentparts"
@@ -49,10 +50,10 @@ func (v *visit) historyFilters() []ui.NavItem {
 	})
 }
 
-func (v *visit) notesSummary(notes []caseload.Moment) string {
+func (v *visit) notesSummary(notes []*noteindex.Outline) string {
 	balai := map[casework.BalaiCode]bool{}
-	for _, m := range notes {
-		balai[m.Note.Balai] = true
+	for _, n := range notes {
+		balai[n.Balai] = true
 	}
 	switch len(balai) {
 	case 0:

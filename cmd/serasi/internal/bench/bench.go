@@ -27,8 +27,7 @@ type bench struct {
 func (a Commands) BenchCommand() *cobra.Command {
 	return a.Group("bench", a.T("Ukur komputer ini, dengan fsync sungguhan", "Measure this machine, with real fsync"),
 		a.benchOne("ledger", "1,16,64,256", a.T("komit catatan antarbalai, 5 server", "ledger commits, 5 nodes"), node.Bench.Ledger),
-		a.benchOne("cases", "1,16,64", a.T("membuka kasus di antara 20.000, dengan pencarian data ganda",
-			"opening cases among 20,000, with the search for duplicates"), node.Bench.Cases),
+		a.benchCases(),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
 		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing(),
 		a.benchList(), a.benchBackup(),

@@ -77,6 +77,10 @@ func (m *cheapMachine) round(ctx context.Context, o *benchOffice, long, think ti
 	}
 	endWatch := watchMemory(o.Processes[o.only.Code], m.memoryMiB)
 	pages, err := o.workingHours(ctx, long, think, func(context.Context) error { return nil })
+	var saves []finding
+	if err == nil {
+		saves, err = o.timeSaves(ctx)
+	}
 	memory, overLimit := endWatch()
 	for i := range memory {
 		if m.cgroup != "" {
@@ -85,7 +89,7 @@ func (m *cheapMachine) round(ctx context.Context, o *benchOffice, long, think ti
 			memory[i].Note += ", for Go only: the kernel gave no cgroup"
 		}
 	}
-	return slices.Concat(start, pages, memory), cmp.Or(err, overLimit, o.crash())
+	return slices.Concat(start, pages, saves, memory), cmp.Or(err, overLimit, o.crash())
 }
 
 // setUp builds the wrapper. Each command in it replaces itself with the next, so the node keeps the process id.

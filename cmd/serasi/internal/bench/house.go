@@ -25,6 +25,9 @@ import (
 // houseNurse is her login and her role.
 const houseNurse = "perawat"
 
+// workerLogin is that of demo.Worker, who leads the residents' cases.
+const workerLogin = "peksos"
+
 // A houseRun measures the pages of one house.
 type houseRun struct {
 	*benchOffice
@@ -83,6 +86,9 @@ func (r *houseRun) run(ctx context.Context) ([]finding, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := r.loadCasePage(ctx, cases[0]); err != nil {
+		return nil, err
+	}
 	return r.measure(ctx, "/wisma/"+house)
 }
 
@@ -123,6 +129,19 @@ func (r *houseRun) openHouse(ctx context.Context, nurse string, cases []string) 
 	}
 	_, err = head.AssignStaff(ctx, house.ID, client.NewAssignments{Staff: []client.Assignee{{User: nurse, As: houseNurse}}})
 	return house.ID, err
+}
+
+func (r *houseRun) loadCasePage(ctx context.Context, id string) error {
+	lead, err := r.signIn(ctx, workerLogin, ownList)
+	if err != nil {
+		return err
+	}
+	for range r.loads {
+		if err := lead.visit(ctx, "/kasus/"+id, nil); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (r *houseRun) measure(ctx context.Context, house string) ([]finding, error) {

@@ -183,12 +183,16 @@ func (o *benchOffice) search(ctx context.Context, v *benchVisitor) error {
 }
 
 func (o *benchOffice) openCase(ctx context.Context) error {
-	_, err := o.Session(o.only.Code, demo.Worker).OpenCase(ctx, client.IntakeInput{
+	_, err := o.Session(o.only.Code, demo.Worker).OpenCase(ctx, o.anyIntake())
+	return err
+}
+
+func (o *benchOffice) anyIntake() client.IntakeInput {
+	return client.IntakeInput{
 		Urgency: "normal",
 		Basis:   "vital interest",
 		Claims:  []client.ClaimInput{{Kind: "name", Value: anyOne(o.names), Standing: "stated"}},
-	})
-	return err
+	}
 }
 
 // The lists from which workers and their superiors pick cases.
