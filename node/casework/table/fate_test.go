@@ -26,7 +26,7 @@ func TestEveryTableDeclaresItsFate(t *testing.T) {
 }
 
 func TestGuideOfWhatAMergerLeavesBehind(t *testing.T) {
-	const file, header = "../../../deploy/guide/operators/merging.md", "| tables | why they stay |\n|---|---|\n"
+	const file, header = "../../internal/merger/DESIGN.md", "| tables | why they stay |\n|---|---|\n"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -52,6 +52,6 @@ func TestGuideOfWhatAMergerLeavesBehind(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if string(page) != want {
-		t.Error("operators/merging.md is out of date: run go test ./node/casework/table -update")
+		t.Error("the design of node/internal/merger is out of date: run go test ./node/casework/table -update")
 	}
 }

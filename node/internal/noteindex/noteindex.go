@@ -160,7 +160,8 @@ func newList(id casework.CaseID, all []*Outline) *List {
 
 // Find returns a note, or nil.
 func (l *List) Find(id casework.NoteID) *Outline {
-	i, found := slices.BinarySearchFunc(l.All, id, func(o *Outline, id casework.NoteID) int { return strings.Compare(string(o.ID), string(id)) })
+	i, found := slices.BinarySearchFunc(l.All, id,
+		func(o *Outline, id casework.NoteID) int { return strings.Compare(string(o.ID), string(id)) })
 	if !found {
 		return nil
 	}

@@ -33,7 +33,8 @@ func (a Commands) benchCases() *cobra.Command {
 		}
 		return a.openThroughREST(ctx, b, writers, "the same with the other program", program)
 	})
-	cmd.Flags().StringVar(&beside, "beside", "", a.T("berkas program serasi lain, untuk angka REST", "file of another serasi program, for REST"))
+	cmd.Flags().StringVar(&beside, "beside", "",
+		a.T("berkas program serasi lain, untuk angka REST", "file of another serasi program, for REST"))
 	return cmd
 }
 
