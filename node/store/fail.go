@@ -153,7 +153,7 @@ const (
 )
 
 // lowBeforeCommit is low for the writer, which would ask thousands of times a second.
-func (db *DB) lowBeforeCommit() (bool, error) {
+func lowBeforeCommit(db *DB) (bool, error) {
 	if time.Now().Before(db.ampleUntil) && db.figures.diskFree() >= db.minFree.Load()+ampleRoom {
 		return false, nil
 	}

@@ -21,7 +21,7 @@ type storedSessions interface {
 }
 
 // flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
-func (v *Visit) flashWithOutcome(told string) {
+func flashWithOutcome(v *Visit, told string) {
 	sessions, areStored := v.site.cfg.Sessions.(storedSessions)
 	if !areStored || v.lastCommit == nil {
 		v.Flash(told)

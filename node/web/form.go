@@ -135,6 +135,6 @@ func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 
 // Done leads on to a page, which tells once what was done.
 func (v *Visit) Done(path, told string) error {
-	v.flashWithOutcome(told)
+	flashWithOutcome(v, told)
 	return v.Redirect(path)
 }

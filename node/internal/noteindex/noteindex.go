@@ -67,7 +67,13 @@ type List struct {
 	of        casework.CaseID
 	version   version
 	corrected map[casework.NoteID]casework.NoteID
-	newest    func() []*Outline
+	newest    *order
+}
+
+// An order is made when it is first needed, because a write needs none.
+type order struct {
+	once   sync.Once
+	sorted []*Outline
 }
 
 // Of returns the list of a case as tx has it.
@@ -144,17 +150,12 @@ func (m *merge) add(id string, decode func(any) error) (bool, error) {
 }
 
 func newList(id casework.CaseID, all []*Outline) *List {
-	l := &List{All: all, of: id, corrected: map[casework.NoteID]casework.NoteID{}}
+	l := &List{All: all, of: id, corrected: map[casework.NoteID]casework.NoteID{}, newest: new(order)}
 	for _, o := range all {
 		if o.Corrects != "" {
 			l.corrected[o.Corrects] = o.ID
 		}
 	}
-	l.newest = sync.OnceValue(func() []*Outline {
-		sorted := slices.Clone(all)
-		listing.Sort(sorted, func(o **Outline) listing.Key { return (*o).Key() })
-		return sorted
-	})
 	return l
 }
 
@@ -179,7 +180,13 @@ func (l *List) Where(wanted func(*Outline) bool) (some []*Outline) {
 }
 
 // Newest returns all notes, the newest first.
-func (l *List) Newest() []*Outline { return l.newest() }
+func (l *List) Newest() []*Outline {
+	l.newest.once.Do(func() {
+		l.newest.sorted = slices.Clone(l.All)
+		listing.Sort(l.newest.sorted, func(o **Outline) listing.Key { return (*o).Key() })
+	})
+	return l.newest.sorted
+}
 
 // After returns the notes that can be on the page after a cursor, and one more if there is one. The error is listing.ErrCursor.
 func (l *List) After(cursor string, limit int) ([]*Outline, error) {

@@ -137,8 +137,8 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 	p.endsAbove(900, "main tbody tr")
 	for i, want := range [][]string{
 		{"Kartini Maryanto", "pernah percobaan bunuh diri", "Mungkin berisiko", "Ikut dimasukkan"},
+		{"Ani Contoh", "L/P: P", "Lihat kasus yang mungkin sama", "Hal baru untuk pekerja sosial"},
 		{"salah", "bukan L atau P", "Ditunda sampai diperbaiki"},
-		{"Ani Contoh", "Lihat kasus yang mungkin sama", "Ditunda"},
 	} {
 		row := p.textOf(fmt.Sprintf("main tbody tr:nth-child(%d)", i+1))
 		for _, words := range want {

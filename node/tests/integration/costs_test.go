@@ -66,10 +66,10 @@ func (s longStay) changeOrder() {
 func (s longStay) costOf(action func()) store.Stats {
 	action()
 	synctest.Wait()
-	before := s.StoreStats()
+	before := nodetest.StoreStats(s.Balai)
 	action()
 	synctest.Wait()
-	after := s.StoreStats()
+	after := nodetest.StoreStats(s.Balai)
 	return store.Stats{Decoded: after.Decoded - before.Decoded, Commits: after.Commits - before.Commits}
 }
 

@@ -22,6 +22,8 @@ import (
 )
 
 // caseBody says how the case stands, what comes next, what is known of the person and what was written last.
+//
+//go:noinline
 func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -248,6 +250,7 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -329,6 +332,7 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -410,6 +414,7 @@ func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func latestHistory(v *visit, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
