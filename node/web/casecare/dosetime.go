@@ -77,7 +77,7 @@ func readGivenAt(v *visit, f *ui.Form, in *medicines.NewDose) error {
 	case kind == proposedSaved:
 	case kind == proposedDue:
 		in.AtDueTime = true
-	case kind == proposedNow && v.Now().Sub(typed) < stillNow:
+	case kind == proposedNow && casework.Since(v.Now(), typed) < stillNow:
 		in.GivenAt = v.Now()
 	default:
 		in.GivenAt = typed

@@ -89,7 +89,8 @@ func (m *cheapMachine) round(ctx context.Context, o *benchOffice, long, think ti
 			memory[i].Note += ", for Go only: the kernel gave no cgroup"
 		}
 	}
-	return slices.Concat(start, pages, saves, memory), cmp.Or(err, overLimit, o.crash())
+	crashed := o.crash()
+	return slices.Concat(start, pages, saves, memory), cmp.Or(err, overLimit, crashed)
 }
 
 // setUp builds the wrapper. Each command in it replaces itself with the next, so the node keeps the process id.
