@@ -60,7 +60,10 @@ func (t *tableReader) about(r ImportRow) (w room.Who) {
 		w = room.WhoIs(read.person().Claims...)
 		w.Numbers, w.Resembles = []string{read.seek("case")}, r.Twins
 	}
-	if w.Cases = []casework.CaseID{r.For}; w.Numbers == nil || t.OfPeople() && len(w.Names)+len(w.NIKs) == 0 {
+	if !t.OfPeople() { // the case of a known person may have been found by the name alone, so the two who erase judge it
+		w.Cases = []casework.CaseID{r.For}
+	}
+	if w.Numbers == nil || t.OfPeople() && len(w.Names)+len(w.NIKs) == 0 {
 		w.Text = strings.Join(r.Cells, " ")
 	}
 	return w
