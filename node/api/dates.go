@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
 	"strconv"
 	"strings"
@@ -91,8 +90,7 @@ func plausibleDates(in any) (_ any, faults []ProblemError) {
 			return reflect.Zero(d.Type())
 		case day == inputlimit.NoEnd && d.isEnd(), !day.Valid(), inputlimit.IsPlausibleYear(day.In(time.UTC).Year()):
 		default:
-			faults = append(faults, ProblemError{d.location,
-				fmt.Sprintf("must lie in the years %d to %d", inputlimit.FirstYear, inputlimit.LastYear)})
+			faults = append(faults, ProblemError{d.location, inputlimit.YearsFault()})
 		}
 		return d.Value
 	})

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/internal/inputlimit"
 	"serasi/node/web/ui"
 )
 
@@ -88,6 +89,11 @@ func (v *Visit) MarkFaults(f *ui.Form, err error) bool {
 		return false
 	}
 	f.Faults = v.faults(err)
+	for i, fault := range f.Faults {
+		if f.HasImplausibleYear(fault.Field) { // the use case saw only that it is no date
+			f.Faults[i].Words = v.Lang.Words(inputlimit.YearsFault())
+		}
+	}
 	if len(f.Faults) == 0 {
 		f.Words = v.ErrorText(err)
 	}

@@ -1,6 +1,8 @@
 // Package inputlimit holds the limits that pages, calls and use cases all apply to input.
 package inputlimit
 
+import "fmt"
+
 // MaxFaults is how many faults one refusal names.
 const MaxFaults = 100
 
@@ -15,3 +17,6 @@ const NoEnd = "9999-12-31"
 
 // IsPlausibleYear reports whether a day of that year may be entered.
 func IsPlausibleYear(year int) bool { return FirstYear <= year && year <= LastYear }
+
+// YearsFault is the English sentence that refuses any other year.
+func YearsFault() string { return fmt.Sprintf("must lie in the years %d to %d", FirstYear, LastYear) }

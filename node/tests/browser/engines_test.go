@@ -2,6 +2,7 @@ package browser_test
 
 import (
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"slices"
@@ -40,8 +41,13 @@ func (p *tab) missedControls() (missed []string) {
 	return missed
 }
 
-// sampledRows is how far apart the rows are that are looked at without PROOF=1.
+// One in sampledRows is looked at without PROOF=1.
 const sampledRows = 12
+
+// isSampled goes by the name, so that a new row does not move the sample to a row that needs an earlier one's entry.
+func (r pageRow) isSampled() bool {
+	return crc32.ChecksumIEEE([]byte(r.name))%sampledRows == 0 || slices.Contains(withLinksInRows, r.path)
+}
 
 // withLinksInRows are looked at in any case: WebKit lays out what is positioned in a table in its own way.
 var withLinksInRows = []string{"/kasus", "/pengguna", "/pengaturan", "/meja"}
@@ -86,9 +92,8 @@ func (p *tab) becomeAtOrigin(login string) {
 
 func (p *tab) lookForCoveredControls(t *testing.T, w *world) {
 	signedIn := "nobody yet"
-	for i, row := range everyRow() {
-		isSampled := i%sampledRows == 0 || slices.Contains(withLinksInRows, row.path)
-		if !proof && (!isSampled || row.do != nil) {
+	for _, row := range everyRow() {
+		if !proof && (!row.isSampled() || row.do != nil) {
 			continue
 		}
 		t.Run(row.name, func(t *testing.T) {

@@ -246,7 +246,7 @@ func (h *fullHouse) returnAtNight(p *tab) {
 	p.pick("outcome", care.DoseTaken)
 	p.submit()
 	p.see("Catatan Anda tidak disimpan", "Terlalu dekat")
-	p.pick("despite", "1")
+	p.pick("despite", string(care.HoldGap))
 	p.submit()
 	p.see("Obat di luar aturan: 1")
 	h.inspect(p, "flagged")

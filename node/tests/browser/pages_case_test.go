@@ -12,7 +12,11 @@ var casePages = []pageRow{
 	{name: "stage", as: "worker", path: "/kasus/{case}/tahap", says: "Pindah ke tahap"},
 	{name: "stage, unready", as: "worker", path: "/kasus/{case}/tahap", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.pick("stage", "2"); p.submit() }},
 	{name: "day", as: "worker", path: "/kasus/{case}/tanggal", says: "Perbaiki tanggal"},
-	{name: "day, wrong", as: "worker", path: "/kasus/{case}/tanggal", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("day.y", "2100"); p.submit() }},
+	{name: "day, wrong", as: "worker", path: "/kasus/{case}/tanggal", says: "Ada yang perlu diperbaiki", do: func(p *tab) {
+		p.fill("day.y", "2100")
+		p.submit()
+		p.see("1900", "2099")
+	}},
 	{name: "case, whole history", as: "worker", path: "/kasus/{case}?semua=1", says: "Riwayat"},
 	{name: "note", as: "worker", path: "/kasus/{case}/catatan", says: "Pengamatan"},
 	{name: "note, wrong", as: "worker", path: "/kasus/{case}/catatan", says: "Ada yang perlu diperbaiki", do: (*tab).submit},

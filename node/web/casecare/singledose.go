@@ -24,7 +24,7 @@ func showSingleDose(v *visit, f *ui.Form, holds []care.DoseHold) error {
 	}
 	status := http.StatusOK
 	if len(holds) > 0 {
-		status = http.StatusConflict
+		status = http.StatusUnprocessableEntity // the holds are those of the name that was typed
 	}
 	slot := care.Slot{Name: f.Trim("unlisted"), Holds: holds}
 	prefillGivenAt(v, f, slot)

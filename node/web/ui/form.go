@@ -69,11 +69,10 @@ func (f *Form) SetDate(name, iso string) {
 // as was filled in. What is no number, or no plausible year, comes back as typed, to be refused.
 func (f *Form) Date(name string) string {
 	y, m, d := f.Trim(name+".y"), f.Trim(name+".m"), f.Trim(name+".d")
-	year, _ := strconv.Atoi(y) // no number is refused like year 0
 	switch {
 	case strings.HasSuffix(strings.ToLower(name), "until") && y+"-"+m+"-"+d == inputlimit.NoEnd:
 		return ""
-	case len(y) == len("2006") && !inputlimit.IsPlausibleYear(year):
+	case f.HasImplausibleYear(name):
 		return d + "/" + m + "/" + y + "?"
 	case y == "" && m == "" && d == "":
 		return ""
@@ -83,6 +82,13 @@ func (f *Form) Date(name string) string {
 		return y + "-" + two(m)
 	}
 	return y + "-" + two(m) + "-" + two(d)
+}
+
+// HasImplausibleYear reports whether a date field holds a year of four characters that may not be entered.
+func (f *Form) HasImplausibleYear(name string) bool {
+	typed := f.Trim(name + ".y")
+	year, _ := strconv.Atoi(typed) // no number is refused like year 0
+	return len(typed) == len("2006") && !inputlimit.IsPlausibleYear(year)
 }
 
 func two(s string) string {
