@@ -1,6 +1,8 @@
 package caseload_test
 
 import (
+	"encoding/json"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -313,4 +315,27 @@ func TestANoIsNotTakenBackDuringATransfer(t *testing.T) {
 	surely(d.WithdrawConsent(ctx, worker, c, consent.ID))
 	_, err := d.Retract(ctx, worker, c, inError(d.entryOf(c, caseload.ChangeWithdrawal).ID))
 	kind(t, err, casework.Frozen)
+}
+
+// The file has the rows of an absence and its return, as release 0.7 stores them. It must never change.
+func TestStoredChangesCanBeTakenBack(t *testing.T) {
+	d := newDormitory(t)
+	var rows []struct {
+		Table     table.Name
+		Owner, ID string
+		Row       json.RawMessage
+	}
+	ok(t, json.Unmarshal(surely(os.ReadFile("testdata/kept-changes-1.json")), &rows))
+	ok(t, d.store.Update(ctx, func(tx casework.Tx) error {
+		for _, r := range rows {
+			ok(t, tx.Put(r.Table, r.Owner, r.ID, r.Row))
+		}
+		return nil
+	}))
+	equal(t, d.stays()[0].Data.Away[0].Until, "2026-03-05")
+
+	surely(d.Retract(ctx, worker, d.c, inError(d.entryOf(d.c, caseload.ChangeReturn).ID)))
+	equal(t, d.stays()[0].Data.NowAway().Where, "RSUD")
+	surely(d.Retract(ctx, worker, d.c, inError(d.entryOf(d.c, caseload.ChangeAbsence).ID)))
+	equal(t, len(d.stays()[0].Data.Away), 0)
 }
