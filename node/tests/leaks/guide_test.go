@@ -21,7 +21,7 @@ func TestGuideOfLimits(t *testing.T) {
 	want := head + mark + "\nThis table lists the known limits. It is generated from " +
 		"[the leak test's exceptions](../../../node/tests/leaks/testdata/exceptions.txt).\n" +
 		"That file also lists what is visible by design, and to whom. " +
-		"[Testing](../development/testing.md#the-search-for-leaks) describes the test.\n\n" +
+		"[Its design](../../../node/tests/leaks/DESIGN.md) describes the test.\n\n" +
 		"| when a case is | what remains visible |\n|---|---|\n"
 	words := strings.NewReplacer("*", "", "restored: ", "", absence, "confidential", "later secret", "made confidential later",
 		"secret with", "confidential", "secret episode", "beside a confidential case of the same person", "secret", "confidential")
