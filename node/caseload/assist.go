@@ -169,11 +169,26 @@ func (a Assistance) casesOf(tx casework.Tx, by casework.Actor) ([]casework.CaseI
 
 // identify returns what every profession knows of a person.
 func (a Assistance) identify(tx casework.Tx, by casework.Actor, c casework.Case) (Assisted, casework.Person, error) {
-	p, err1 := PersonForTeam(tx, a.gate(), by, c)
-	alert, err2 := warningOf(tx, c)
-	mark, err3 := a.cs.markOf(tx, by, c)
-	age := casework.Card{}.Known(p, a.cs.cfg.Now()).Age
-	return Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), Age: age, Alert: alert, Danger: mark}, p, errors.Join(err1, err2, err3)
+	p, err := PersonForTeam(tx, a.gate(), by, c)
+	if err != nil {
+		return Assisted{}, p, err
+	}
+	who := Assisted{Case: c.ID, Number: c.Number, Name: p.Name(), Age: casework.Card{}.Known(p, a.cs.cfg.Now()).Age}
+	file, err := personFileOf(tx, c)
+	if err != nil {
+		return who, p, err
+	}
+	warnings, err := file.warnings()
+	if err != nil {
+		return who, p, err
+	}
+	who.Alert = Protection{Warnings: warnings}.Warning()
+	dangers, err := file.dangers(tx, c, a.cs.cfg.Balai)
+	if err != nil {
+		return who, p, err
+	}
+	who.Danger, err = a.cs.markFor(tx, by, dangers)
+	return who, p, err
 }
 
 // outline is a brief without facts, goals and notes.

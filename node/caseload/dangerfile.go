@@ -52,11 +52,15 @@ func isOrdinary(c casework.Case) bool { return (casework.Case{}).Covers(c) }
 // DangersOf reads the signs in the file of the person of c. With a Reader, a secret episode is read only for whoever
 // may read it, and so is a record that only a secret case has joined.
 func DangersOf(tx casework.Tx, c casework.Case, here casework.BalaiCode) (DangerFile, error) {
-	file := DangerFile{Case: c}
 	p, err := personFileOf(tx, c)
 	if err != nil {
-		return file, err
+		return DangerFile{Case: c}, err
 	}
+	return p.dangers(tx, c, here)
+}
+
+func (p personFile) dangers(tx casework.Tx, c casework.Case, here casework.BalaiCode) (_ DangerFile, err error) {
+	file := DangerFile{Case: c}
 	for _, one := range p.Cases {
 		e := episodeSigns{of: one.Case, apart: one.ID != c.ID && (!one.Known || !isOrdinary(one.Case)), bridges: one.Links}
 		opened := true

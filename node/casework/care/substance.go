@@ -131,7 +131,7 @@ type Substance struct {
 // it has no other, as in Vitamin B12.
 func SubstanceOf(name string) (s Substance) {
 	name = strings.ToLower(name)
-	for i, part := range joiningSign.Split(perUnit.ReplaceAllString(name, " "), -1) {
+	for i, part := range partsOf(name) {
 		words := slices.DeleteFunc(wordsOf(part), isUnit)
 		if i == 0 && len(words) > 0 && len(words[0]) == shortestSubstance-1 {
 			s.add(words[:1], true)
@@ -143,6 +143,14 @@ func SubstanceOf(name string) (s Substance) {
 		s.add([]string{foldSpelling(cmp.Or(strings.Join(words, " "), name))}, true)
 	}
 	return s
+}
+
+// partsOf splits the lower-case name of a combination. Each chart reads all its names, and few of them need the patterns.
+func partsOf(name string) []string {
+	if !strings.ContainsAny(name, "+&/") && !strings.Contains(name, "dan") {
+		return []string{name}
+	}
+	return joiningSign.Split(perUnit.ReplaceAllString(name, " "), -1)
 }
 
 func (s *Substance) addPart(words []string) {
