@@ -24,6 +24,7 @@ import (
 //
 //	in STATE...                 the states to begin from; without it: all
 //	before STEP                 for both people
+//	instead STEP                for the other person: what the slip has caused for good
 //	stays TEXT                  what may differ afterwards: a list item with this text is not compared
 //	worker: form /path a=b      opens a page, and sends its main form
 //	worker: back                follows "Salah input" in the notice of that form, and marks the entry
@@ -113,12 +114,17 @@ func (w *world) slipAndTakeBack(s story, state string, prepared map[string]strin
 		}
 		*vars = w.vars
 	}
+	w.vars = p.untouched
+	if err := w.doAll(linesAfter(s, "instead ")); err != nil {
+		return p, err
+	}
+	w.vars = p.fixed
 	before, err := w.figures()
 	if err != nil {
 		return p, err
 	}
 	for _, step := range s.steps {
-		if word, _, _ := strings.Cut(step.text, " "); word == "in" || word == "before" || word == "stays" {
+		if word, _, _ := strings.Cut(step.text, " "); slices.Contains([]string{"in", "before", "instead", "stays"}, word) {
 			continue
 		}
 		if err := w.doAll([]string{step.text}); err != nil {
