@@ -254,7 +254,11 @@ func mirror(from, to string, tree, copied map[string]glance) error {
 	return nil
 }
 
+// copyFile keeps a link as a link, because tests play an unreadable file with one.
 func copyFile(from, to string) error {
+	if target, err := os.Readlink(from); err == nil {
+		return os.Symlink(target, to)
+	}
 	in, err := os.Open(from)
 	if err != nil {
 		return err
