@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/nodetest"
 )
 
 // declined is a handoff that comes back with a reason, and a case that goes on.
@@ -174,7 +175,7 @@ func (p *tab) date(name string, day time.Time) {
 func (d *day) onwardAndBack() {
 	h := d.offer("Lina Contoh")
 	there, beyond := d.at(d.there, "head"), d.at(d.beyond, "head")
-	there.takeIn(h.ID)
+	there.takeIn(d.here, h.ID)
 	d.here.WaitStage(h.ID, "received")
 
 	there.visit("/rujukan/" + string(h.ID))
@@ -191,7 +192,7 @@ func (d *day) onwardAndBack() {
 	d.beyond.WaitStage(on, "offered")
 	beyond.visit("/rujukan/" + string(on))
 	beyond.see("bengkel alat bantu hanya ada di sana", "kursi roda")
-	beyond.takeIn(on)
+	beyond.takeIn(d.there, on)
 	d.there.WaitStage(on, "received")
 
 	beyond.visit("/rujukan/" + string(on))
@@ -204,7 +205,7 @@ func (d *day) onwardAndBack() {
 	beyond.see("Rujukan Anda sedang dikirim")
 	back := casework.HandoffID(beyond.part(2))
 	d.there.WaitStage(back, "offered")
-	there.takeIn(back)
+	there.takeIn(d.beyond, back)
 	d.beyond.WaitStage(back, "received")
 	there.visit("/rujukan/" + string(back))
 	there.click("Buka kasus")
@@ -217,16 +218,17 @@ func (d *day) onwardAndBack() {
 	beyond.see("Sudah diserahterimakan")
 }
 
-// takeIn accepts a handoff and notes the arrival.
-func (p *tab) takeIn(id casework.HandoffID) {
+// takeIn accepts a handoff and signs the handover. Without the departure, the sender would get an urgent task.
+func (p *tab) takeIn(from *nodetest.Balai, id casework.HandoffID) {
 	p.t.Helper()
 	at := "/rujukan/" + string(id)
 	p.visit(at)
 	p.click("Terima")
 	p.proveAgain()
-	p.b.WaitStage(id, "accepted")
-	p.visit(at)
-	p.click("Catat serah terima")
+	from.WaitStage(id, "accepted")
+	from.Act(id, "depart", nil)
+	p.b.WaitStage(id, "departed")
+	p.visit(at + "/serah-terima")
 	for _, k := range referral.RecordFields[:referral.RecordNeeded] {
 		if k == "time" { // it follows from the day and the hour
 			continue
@@ -236,9 +238,6 @@ func (p *tab) takeIn(id casework.HandoffID) {
 		if said == "" {
 			p.fill("form."+k, "seperti dalam surat")
 		}
-	}
-	if p.says("belum mencatat keberangkatan") {
-		p.pick("sure", "1")
 	}
 	p.submit()
 	p.proveAgain()
