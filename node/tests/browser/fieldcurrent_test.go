@@ -22,11 +22,12 @@ func reportViolence(b *nodetest.Balai, id casework.CaseID) {
 	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/incident-reports", in, nil)
 }
 
-// awaitSealedUpdate waits until a locked page has stored a changed card.
+// awaitSealedUpdate waits until a locked page has stored changed forms, and with them the cards that changed earlier.
+// A changed card alone may come from a contact that began before the last change.
 func (p fieldPhone) awaitSealedUpdate() {
 	p.t.Helper()
 	p.waitFor("a sealed update", `await new Promise(done => indexedDB.open('serasi-field').onsuccess = ({target}) => {
-		target.result.transaction('people').objectStore('people').getAll().onsuccess = e => done(e.target.result.some(row => row.update));
+		target.result.transaction('vault').objectStore('vault').getAll().onsuccess = e => done(e.target.result.some(row => row.update));
 	})`)
 }
 
