@@ -28,6 +28,7 @@ var released = []release{
 	{4, "ae1a6095818a5bc7c910bd4537119266dba52a72", 4},
 	{5, "14743aeb716c559f212a998bb6b7edff463cac51", 4},
 	{6, "48a2f04258c732ef68d18c7b83f304ea8e5e1de8", 5},
+	{7, "3dfa367fb01e99dc9665fec957a0dd1cba9bad4e", 5},
 }
 
 func (r release) number() string { return "0." + strconv.Itoa(r.minor) }

@@ -35,8 +35,8 @@ func TestOtherVersionsStay(t *testing.T) {
 // A release that enters the guide's table must be recognised too.
 func TestEachReleaseFollowsTheVersionsOfTheGuide(t *testing.T) {
 	page, err := os.ReadFile("../../../deploy/guide/reference/formats.md")
-	rows := regexp.MustCompile("(?m)^\\| (\\d+\\.\\d+) \\| `(\\w+)` \\| \\d+ \\| 1 \\w+ (\\d+) ").FindAllStringSubmatch(string(page), -1)
-	if err != nil || len(rows) < 6 {
+	rows := regexp.MustCompile("(?m)^\\| (\\d+\\.\\d+) \\| `(\\w+)` \\| [^|]+ \\| 1 \\w+ (\\d+) ").FindAllStringSubmatch(string(page), -1)
+	if err != nil || len(rows) < 7 {
 		t.Fatalf("the guide lists %d releases: %v", len(rows), err)
 	}
 	for _, row := range rows {
