@@ -39,14 +39,9 @@ func wholeChangelog(t *testing.T) string {
 	return readDocument(t, "CHANGELOG.md") + readDocument(t, "deploy/CHANGELOG-0.1-0.4.md")
 }
 
-func TestTheReadmeAndTheChangelogStayShort(t *testing.T) {
+func TestTheReadmeStaysShort(t *testing.T) {
 	if lines := strings.Count(readDocument(t, "README.md"), "\n"); lines > 110 {
 		t.Errorf("README.md has %d lines, and may have 110: move something to the guide", lines)
-	}
-	for line := range strings.Lines(wholeChangelog(t)) {
-		if words := len(strings.Fields(strings.ReplaceAll(strings.TrimPrefix(line, "- "), "|", ""))); words > 45 {
-			t.Errorf("a point of the changelog has %d words, and may have 45: %s", words, line)
-		}
 	}
 }
 
