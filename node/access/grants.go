@@ -22,6 +22,10 @@ type Grant struct {
 	By      casework.UserID  `json:"by"`
 	Ended   time.Time        `json:"ended,omitzero"` // taken back before its time
 	EndedBy casework.UserID  `json:"endedBy,omitempty"`
+
+	Renewed   time.Time       `json:"renewed,omitzero" doc:"When its end was last put off"`
+	RenewedBy casework.UserID `json:"renewedBy,omitempty"`
+	LetEnd    bool            `json:"letEnd,omitempty" doc:"The head has decided not to renew it"`
 }
 
 // Holds reports whether g lets its account see the group at that time.
@@ -44,18 +48,22 @@ func (n NewGrant) Check(at time.Time, days int) []casework.Fault {
 	f.ID("user", string(n.User))
 	f.OneOf("group", string(n.Group), casework.StringsOf(casework.Secrecies...)...)
 	f.Reason("why", n.Why, 10)
-	switch {
-	case n.Until.IsZero():
-		f.Addf("until", "is missing")
-	case !n.Until.After(at):
-		f.Addf("until", "lies in the past")
-	case n.Until.After(at.AddDate(0, 0, days)):
-		f.Addf("until", "is more than %d days from now", days)
-	}
+	checkGrantEnd(&f, n.Until, at, days)
 	return f
 }
 
-// maxGrantDays is how long one grant may last; whoever needs a group for longer needs a new grant.
+func checkGrantEnd(f *casework.Checker, until, now time.Time, days int) {
+	switch {
+	case until.IsZero():
+		f.Addf("until", "is missing")
+	case !until.After(now):
+		f.Addf("until", "lies in the past")
+	case until.After(now.AddDate(0, 0, days)):
+		f.Addf("until", "is more than %d days from now", days)
+	}
+}
+
+// maxGrantDays is how long a grant may last before the head must renew it.
 const maxGrantDays = 366
 
 // actorAt is row as an actor, with the secrecy groups granted to it now: none while access is suspended.

@@ -21,6 +21,8 @@ func (a dayCalls) dayRoutes() {
 		passActor(a.waits.Day))
 	r.post("/errands/{id}/acknowledge", "acknowledgeErrand", noRight).does(
 		"Take a task off your own list after reading it or making its phone call; id is its key", passIDNoContent(a.waits.Acknowledge))
+	r.get("/expiries", "listExpiries", casework.ReadStatus).does("What ends on a date and is yours to renew, the earliest first",
+		passActor(a.waits.Expiries))
 	r.get("/worklist", "getWorklist", casework.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (waits.Worklist, error) {
 			return a.waits.Worklist(c, c.by, into[waits.WorklistQuery](q))

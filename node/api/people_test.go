@@ -152,6 +152,8 @@ func everyPrivacyCall(w *world, do doer) {
 
 	until := w.clock.now().AddDate(0, 1, 0).Format(time.RFC3339)
 	g := id(do(w, "head", "POST", base+"/grants", `{"user":"`+budi+`","group":"HIV","until":"`+until+`","why":"mendampingi pengobatan"}`, 201))
+	do(w, "head", "POST", base+"/grants/renewals", `{"grants":["`+g+`"],"until":"`+until+`"}`, 200)
+	do(w, "head", "GET", base+"/expiries", "", 200)
 	do(w, "dpo", "GET", base+"/grants", "", 200)
 	do(w, "head", "DELETE", base+"/grants/"+g, "", 204)
 

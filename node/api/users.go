@@ -56,6 +56,8 @@ func (a accountCalls) userRoutes() {
 		passActor(people.Grants))
 	r.post("/grants", "createGrant", casework.GrantSecrecy, created).does(
 		"Let somebody see the cases of a confidentiality group; kepala balai, with step-up", passBody(people.Grant))
+	r.post("/grants/renewals", "renewGrants", casework.GrantSecrecy).does(
+		"Renew several grants, or let them end without a reminder; kepala balai, with step-up", passBody(people.RenewGrants))
 	r.delete("/grants/{grant}", "endGrant", casework.GrantSecrecy).does("Take a grant back", passIDNoContent(people.EndGrant))
 }
 

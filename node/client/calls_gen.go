@@ -1537,6 +1537,12 @@ func (c *Client) AcknowledgeErrand(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/errands/" + segment(id) + "/acknowledge"}, nil)
 }
 
+// ListExpiries calls GET /api/v1/expiries.
+// What ends on a date and is yours to renew, the earliest first.
+func (c *Client) ListExpiries(ctx context.Context) (Page[Expiry], error) {
+	return call[Page[Expiry]](ctx, c, Request{Method: "GET", Path: "/api/v1/expiries"})
+}
+
 // Federation calls GET /api/v1/federation.
 // Who decides, who votes, what is in force, and which motions wait.
 func (c *Client) Federation(ctx context.Context) (Realm, error) {
@@ -1715,6 +1721,12 @@ func (c *Client) ListGrants(ctx context.Context) (Page[Grant], error) {
 // Let somebody see the cases of a confidentiality group; kepala balai, with step-up.
 func (c *Client) CreateGrant(ctx context.Context, in NewGrant) (Grant, error) {
 	return call[Grant](ctx, c, Request{Method: "POST", Path: "/api/v1/grants", Body: in})
+}
+
+// RenewGrants calls POST /api/v1/grants/renewals.
+// Renew several grants, or let them end without a reminder; kepala balai, with step-up.
+func (c *Client) RenewGrants(ctx context.Context, in GrantRenewal) (Page[Grant], error) {
+	return call[Page[Grant]](ctx, c, Request{Method: "POST", Path: "/api/v1/grants/renewals", Body: in})
 }
 
 // EndGrant calls DELETE /api/v1/grants/{grant}.

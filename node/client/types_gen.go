@@ -2247,9 +2247,10 @@ type DoseChartRow struct {
 
 // DoseCharts is the schema DoseCharts of the OpenAPI document.
 type DoseCharts struct {
-	Name   string      `json:"name"` // Of the house
-	Month  string      `json:"month"`
-	Charts []DoseChart `json:"charts"` // Of today's residents who have medicines that you keep, by room and bed
+	Name        string       `json:"name"` // Of the house
+	Month       string       `json:"month"`
+	Charts      []DoseChart  `json:"charts"`                // Of today's residents who have medicines that you keep, by room and bed
+	GrantNotice *GrantNotice `json:"grantNotice,omitempty"` // A grant of yours has ended, whether or not that hides anybody here
 }
 
 // DoseSlot is the schema DoseSlot of the OpenAPI document.
@@ -2360,6 +2361,12 @@ type End struct {
 	Balai string    `json:"balai"`
 	At    time.Time `json:"at"`
 	Goal  string    `json:"goal,omitempty"` // In a plan: the goal that got its result
+}
+
+// EndedGrant is the schema EndedGrant of the OpenAPI document.
+type EndedGrant struct {
+	Group   string `json:"group"`
+	LastDay string `json:"lastDay"`
 }
 
 // EnterBalaiTablesInput is the schema BalaiTablesInBody of the OpenAPI document.
@@ -2494,6 +2501,19 @@ type ExpectedVisitor struct {
 	Request string    `json:"request"`
 	Number  string    `json:"number"` // Of the request, as on the visitor's paper
 	At      time.Time `json:"at"`
+}
+
+// Expiry is the schema Expiry of the OpenAPI document.
+type Expiry struct {
+	Kind    string    `json:"kind"`             // That of its task: grants end, key ends, token ends, agreement, accreditation, certificate ends, assignment ends or delegation ends
+	ID      string    `json:"id"`               // Unique within its kind; of a grant, what renewGrants takes
+	Name    string    `json:"name"`             // The colleague, the partner, or the label of a token
+	Detail  string    `json:"detail,omitempty"` // The group of a grant, the number of an agreement, and the like
+	LastDay string    `json:"lastDay"`
+	Ends    time.Time `json:"ends"`              // The first moment at which it no longer holds
+	Planned bool      `json:"planned,omitempty"` // It was made for a month or less, or the head lets it end, so nobody is reminded
+	Path    string    `json:"path"`              // The page that renews it
+	Holder  string    `json:"holder,omitempty"`  // The account that has the grant or the token
 }
 
 // ExportBehindFigureInput is the schema PeopleInBody of the OpenAPI document.
@@ -3113,15 +3133,32 @@ type GoalResult struct {
 
 // Grant is the schema Grant of the OpenAPI document.
 type Grant struct {
-	ID      string    `json:"id"`
-	User    string    `json:"user"`
-	Group   string    `json:"group"`
-	From    time.Time `json:"from"`
-	Until   time.Time `json:"until"`
-	Why     string    `json:"why"`
-	By      string    `json:"by"`
-	Ended   time.Time `json:"ended,omitzero"`
-	EndedBy string    `json:"endedBy,omitempty"`
+	ID        string    `json:"id"`
+	User      string    `json:"user"`
+	Group     string    `json:"group"`
+	From      time.Time `json:"from"`
+	Until     time.Time `json:"until"`
+	Why       string    `json:"why"`
+	By        string    `json:"by"`
+	Ended     time.Time `json:"ended,omitzero"`
+	EndedBy   string    `json:"endedBy,omitempty"`
+	Renewed   time.Time `json:"renewed,omitzero"` // When its end was last put off
+	RenewedBy string    `json:"renewedBy,omitempty"`
+	LetEnd    bool      `json:"letEnd,omitempty"` // The head has decided not to renew it
+}
+
+// GrantNotice is the schema GrantNotice of the OpenAPI document.
+type GrantNotice struct {
+	Ended []EndedGrant `json:"ended"`           // The latest last
+	Heads []string     `json:"heads,omitempty"` // Whom to phone: the names of those who can renew a grant
+	Phone string       `json:"phone,omitempty"` // Of the balai, from its profile
+}
+
+// GrantRenewal is the schema GrantRenewal of the OpenAPI document.
+type GrantRenewal struct {
+	Grants []string  `json:"grants"`           // Their ids
+	LetEnd bool      `json:"letEnd,omitempty"` // In place of until: they end on their day, and nobody is asked to renew them
+	Until  time.Time `json:"until,omitzero"`   // Their new end, at most a year from now
 }
 
 // Ground is the schema Ground of the OpenAPI document.
@@ -3384,12 +3421,13 @@ type HousePlan struct {
 
 // HouseShift is the schema HouseShift of the OpenAPI document.
 type HouseShift struct {
-	ID        string        `json:"id"`
-	Name      string        `json:"name"`
-	Residents []Resident    `json:"residents"` // Those whom you help or lead, by room and bed
-	Since     time.Time     `json:"since"`
-	Events    []HouseEvent  `json:"events,omitempty"`  // What happened to them since then, newest first
-	RollCall  RollCallStamp `json:"rollCall,omitzero"` // The latest
+	ID          string        `json:"id"`
+	Name        string        `json:"name"`
+	Residents   []Resident    `json:"residents"` // Those whom you help or lead, by room and bed
+	Since       time.Time     `json:"since"`
+	Events      []HouseEvent  `json:"events,omitempty"`      // What happened to them since then, newest first
+	RollCall    RollCallStamp `json:"rollCall,omitzero"`     // The latest
+	GrantNotice *GrantNotice  `json:"grantNotice,omitempty"` // A grant of yours has ended, whether or not that hides anybody here
 }
 
 // HouseView is the schema HouseView of the OpenAPI document.

@@ -244,6 +244,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 		list = append(list, candidate{Wait: w})
 	}
 	if slices.Contains(by.Roles, casework.Head) {
+		list = append(list, x.ofHousesWithoutGiver(now)...)
 		for _, w := range x.ofMonths(now) {
 			list = append(list, candidate{Wait: w})
 		}
@@ -271,7 +272,7 @@ func (x *Index) forWhom(by casework.Actor) (list []candidate) {
 			list = append(list, candidate{Wait: Wait{Errand: resting, For: For{May: casework.Find}}, on: on})
 		}
 	}
-	return foldRequests(list)
+	return foldGrants(foldRequests(list))
 }
 
 // rests reports whether an open case has lain untouched for long. An imported file waits for its turn in the backlog instead,

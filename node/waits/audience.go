@@ -109,6 +109,9 @@ func (k *kept) addressees() (whom []addressee) {
 	for _, w := range more.news {
 		waitFor(w.For)
 	}
+	if more.rounds != nil && more.rounds.expectsGiver {
+		waitFor(For{Roles: []casework.Role{casework.Head}})
+	}
 	if more.watch != nil {
 		waitFor(more.watch.who)
 	}

@@ -38,7 +38,7 @@ func TestHarmComesBeforeTheDeadline(t *testing.T) {
 	b.put(table.Incidents, "", "b1", access.Breach{ID: "b1", Due: due})
 	b.put(table.Requests, "c1", "r1", access.SubjectRequest{At: now, Due: due})
 	b.put(table.TracingMatters, "", "m1", tracing.Matter{Case: "c1", Wants: tracing.WantsDecision, WantedSince: now})
-	b.put(table.Partners, "", "p1", partner.Partner{Details: partner.Details{GradeUntil: casework.DayOf(now).Plus(40)}})
+	b.put(table.Partners, "", "p1", partner.Partner{Details: partner.Details{GradeUntil: casework.DayOf(now).Plus(25)}})
 	var places []string
 	for _, want := range []struct {
 		role          casework.Role

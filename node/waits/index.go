@@ -216,6 +216,7 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	if t == table.Settings && id == letter.SettingsRow { // the letterhead is compared with the profile
 		id = profileRow.id
 	}
+	x.markExpiries(t, id)
 	if t == signedReports {
 		x.monthSigned.Store(true)
 		return

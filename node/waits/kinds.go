@@ -9,6 +9,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework/care"
 	"serasi/node/district"
+	"serasi/node/internal/expiry"
 	"serasi/node/letter"
 	"serasi/node/tracing"
 )
@@ -46,6 +47,8 @@ var (
 	toWarn    = Kind{Harm: HarmSafety, Acknowledged: true}
 	toChase   = Kind{Harm: HarmRights, Acknowledged: true, ReturnsAfter: within}
 	toCallNow = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: atOnce}
+
+	toConsider = Kind{Harm: HarmRoutine, Acknowledged: true, ReturnsAfter: never}
 )
 
 // kinds is the registry of tasks. The test in node/tests/tasks fails unless each has a scenario.
@@ -228,6 +231,19 @@ var kinds = map[string]Kind{
 	Seconded:          toActOn,
 	ToReadmit:         {Harm: HarmRights},
 	Suspended:         toChase,
+
+	// What ends on a date. A token is replaced in another program, and a stand-in's time may simply be over.
+	string(expiry.Grant):       {Harm: HarmCare},
+	string(expiry.ProgramKey):  {Harm: HarmRoutine, LeadsOn: true},
+	string(expiry.Certificate): {Harm: HarmRoutine},
+	string(expiry.Token):       toConsider,
+	string(expiry.Assignment):  toConsider,
+	string(expiry.Delegation):  toConsider,
+	string(expiry.Consent):     toConsider,
+	string(expiry.TeamPlace):   toConsider,
+	GrantEnded:                 toWarn,
+	HiddenFromStaff:            toWarn,
+	NoDoseGiver:                {Harm: HarmSafety},
 
 	// Notices.
 	ToKnow + access.NoticeGlass:       toOversee,

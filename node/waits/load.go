@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
 	"serasi/node/derived"
+	"serasi/node/internal/expiry"
 )
 
 // A Loader collects the entries of the whole balai, and then replaces those of the index. Rows that do
@@ -104,8 +105,14 @@ func (r *reader) ofOwner(o derived.Owner) (*ownerTasks, error) {
 	return &ownerTasks{opened: since, entry: t}, err
 }
 
-// eachStandalone reads the rows that one owner has in standaloneTables.
+// eachStandalone reads the rows that one owner has in standaloneTables, and for the node also the expiries.
 func (r *reader) eachStandalone(owner string, found func(row, *entry, error)) error {
+	if owner == casework.NodeOwner {
+		for _, source := range expiry.Sources {
+			t, err := r.ofExpiries(expiryRow(source))
+			found(t.at, t, err)
+		}
+	}
 	for name, how := range standaloneTables {
 		if !how.underCases && owner != casework.NodeOwner {
 			continue

@@ -2,7 +2,6 @@ package waits
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"serasi/node/access"
@@ -102,30 +101,4 @@ func (r *reader) ofStranded(k district.Card) ([]Wait, error) {
 	}
 	e := Errand{Kind: PartnerStranded, Words: p.Name, Path: "/mitra/" + string(p.Code) + "/akun", Since: k.Changed, Urgency: urgent(k.Urgency)}
 	return []Wait{{Errand: e, For: For{Roles: chiefs, May: access.KeepPartnerAccounts}}}, nil
-}
-
-// ofPartner reminds of an accreditation or agreement from 60 days before its end to 30 days after it.
-func (r *reader) ofPartner(p partner.Partner) (list []Wait) {
-	remind := func(kind string, last casework.Day) {
-		if p.Ended || !last.Valid() {
-			return
-		}
-		due := last.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
-		e := Errand{Kind: kind, Words: p.Name, Path: "/mitra/" + string(p.Code), Due: due}
-		for _, w := range r.staff.escalate(e, casework.SetUp, casework.Supervisor, chiefs, due.Add(-week)) {
-			w.From, w.Until = cmp.Or(w.From, due.AddDate(0, 0, -partner.WarningDays)), cmp.Or(w.Until, due.AddDate(0, 0, 30))
-			list = append(list, w)
-		}
-	}
-	remind(AccreditationEnds, p.GradeUntil)
-	for _, m := range p.Agreements {
-		renews := func(next partner.Memo) bool {
-			dropped := slices.ContainsFunc(m.Partners, func(c casework.BalaiCode) bool { return !slices.Contains(next.Partners, c) })
-			return next.Until > m.Until && !dropped && (next.From > m.From || next.Scope == m.Scope)
-		}
-		if !slices.ContainsFunc(p.AllAgreements(), renews) {
-			remind(AgreementEnds, m.Until)
-		}
-	}
-	return list
 }

@@ -7,7 +7,6 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/medchart"
 )
@@ -25,26 +24,37 @@ func (x *Index) withAssignedCases(rows map[row]struct{}) {
 	}
 	delete(rows, assignmentsRow)
 	for k := range x.things.all {
-		if more := k.more(); more.rounds != nil || more.watch != nil {
+		more := k.more()
+		isConfidentialResident := more.bed != "" && k.shared.Value().secrecy != ""
+		if more.rounds != nil || more.watch != nil || isConfidentialResident {
 			rows[more.at] = struct{}{}
 		}
 	}
 }
 
-// addNurses reads who could give the medicines of a case.
-func (r *reader) addNurses(to *rounds, c casework.Case) (err error) {
+// addGivers reads who could give the medicines of a case.
+func (r *reader) addGivers(to *rounds, c casework.Case) (err error) {
 	to.team, err = access.TeamOf(r.tx, c.ID)
 	if err != nil {
 		return err
 	}
 	atHouse, _ := casework.First(to.team, func(m access.TeamMember) bool { return m.Through.Kind == access.AtHouse })
 	to.house = atHouse.Through
-	for _, m := range (caseTeam{members: to.team, staff: r.staff}).helping(access.Nurse) {
+	team := caseTeam{members: to.team, staff: r.staff}
+	for _, m := range team.helping(access.Nurse) {
 		to.nurses = append(to.nurses, m.User)
-		if len(to.groups) == 0 {
-			continue
+	}
+	for _, m := range team.helping(access.Carer) {
+		if m.GivesDoses {
+			to.carers = append(to.carers, m.User)
 		}
-		grants, err := stored.WithPrefix[access.Grant](r.tx, table.Grants, casework.NodeOwner, string(m.User))
+	}
+	to.confidential = confidentialLines(to.chart)
+	if len(to.groups)+len(to.confidential) == 0 {
+		return nil
+	}
+	for _, user := range slices.Concat(to.nurses, to.carers) {
+		grants, err := access.GrantsOf(r.tx, user)
 		if err != nil {
 			return err
 		}
@@ -59,23 +69,27 @@ func (r *rounds) isNurse(user casework.UserID, now time.Time) bool {
 	return slices.Contains(r.nurses, user) && m.As == string(access.Nurse) && !m.Guest
 }
 
+// isGivingCarer reports whether one of r.carers may give doses now.
+func (r *rounds) isGivingCarer(user casework.UserID, now time.Time) bool {
+	m, _ := access.MemberAmong(r.team, user, now)
+	return slices.Contains(r.carers, user) && m.GivesDoses && m.As == string(access.Carer)
+}
+
+func (r *rounds) hasOrders(now time.Time) bool {
+	return slices.ContainsFunc(r.chart.Lines(), func(line *medchart.Line) bool { return len(line.Orders(now)) > 0 })
+}
+
 // hasNurse reports whether any nurse may see the medicines now.
 func (r *rounds) hasNurse(now time.Time) bool {
 	return slices.ContainsFunc(r.nurses, func(user casework.UserID) bool {
-		var granted []casework.Secrecy
-		for _, g := range r.grants {
-			if g.User == user && g.Holds(now) {
-				granted = append(granted, g.Group)
-			}
-		}
+		granted := groupsAt(r.grants, user, now)
 		return r.isNurse(user, now) && (user == r.lead || casework.Case{Secrecy: r.groups}.OpensTo(granted))
 	})
 }
 
 // ofUnseen returns the lead's task for a resident who has no nurse. A house without any staff does not use assignments.
 func (r *rounds) ofUnseen(now time.Time) []Wait {
-	isTaken := func(line *medchart.Line) bool { return len(line.Orders(now)) > 0 }
-	if r.house.ID == "" || !slices.ContainsFunc(r.chart.Lines(), isTaken) {
+	if r.house.ID == "" || !r.hasOrders(now) {
 		return nil
 	}
 	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{r.lead}, May: casework.ReadCase}}

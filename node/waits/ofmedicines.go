@@ -32,7 +32,10 @@ type rounds struct {
 	team   []access.TeamMember
 	nurses []casework.UserID
 	carers []casework.UserID // who give doses
-	grants []access.Grant    // of the nurses, if the case needs one
+	grants []access.Grant    // of both, if the case or a medicine needs one
+
+	confidential []confidentialLine
+	expectsGiver bool // see Staff.expectsGiver
 }
 
 // readRounds returns nil if the person is not in the care of this balai.
@@ -53,13 +56,8 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 		}
 		out.hasLeft = !medicines.LeftAt(transfer).IsZero()
 	}
-	if err := r.addNurses(out, c); err != nil {
+	if err := r.addGivers(out, c); err != nil {
 		return nil, err
-	}
-	for _, m := range (caseTeam{members: out.team, staff: r.staff}).helping(access.Carer) {
-		if m.GivesDoses {
-			out.carers = append(out.carers, m.User)
-		}
 	}
 	if len(out.carers) > 0 {
 		out.forCarers = file.Without(func(g casework.Secrecy) bool { return !slices.Contains(out.groups, g) })
@@ -70,6 +68,7 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 		house, err = stored.Row[care.House](r.tx, table.Houses, casework.NodeOwner, stay.Data.House)
 		out.home = access.Workplace{ID: house.ID, Name: house.Name}
 	}
+	out.expectsGiver = r.staff.expectsGiver(out)
 	return out, err
 }
 
@@ -92,13 +91,12 @@ func (r *rounds) waitsFor(user casework.UserID, now time.Time) []Wait {
 	}
 	w := Wait{Errand: r.about, For: For{Users: []casework.UserID{user}, May: access.Assist}}
 	page := "/dampingan/" + string(w.Case)
-	member, _ := access.MemberAmong(r.team, user, now)
 	switch {
 	case user == r.lead:
 		return r.waitsForLead(w, now)
 	case r.isNurse(user, now):
 		return append(r.ofHolds(w, page, now), ofDoses(w, page, r.chart.Reminder(now))...)
-	case slices.Contains(r.carers, user) && member.GivesDoses && member.As == string(access.Carer):
+	case r.isGivingCarer(user, now):
 		return ofDoses(w, page, r.forCarers.Reminder(now))
 	}
 	return nil

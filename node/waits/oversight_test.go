@@ -50,7 +50,7 @@ func TestANarrowTokenIsToldThatMoreWaits(t *testing.T) {
 	b := newBalai(t)
 	const id = "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"
 	b.put(table.Tokens, "", id, access.Token{
-		ID: id, User: user(casework.DPO), Scopes: []access.Scope{access.ScopeRead}, Expires: now.Add(time.Hour),
+		ID: id, User: user(casework.DPO), Scopes: []access.Scope{access.ScopeRead}, Created: now, Expires: now.Add(time.Hour),
 	})
 	by := casework.Actor{User: user(casework.DPO), Roles: []casework.Role{casework.DPO}, Token: id}
 	for _, more := range []bool{false, true} {

@@ -128,6 +128,10 @@ func readStaff(tx casework.Tx, into Staff) error {
 
 // reread reads a row that may be gone, and says which case depends on it.
 func (r *reader) reread(at row) (t *entry, on casework.CaseID, err error) {
+	if at.owner == expiryOwner {
+		t, err = r.ofExpiries(at)
+		return t, "", err
+	}
 	if at.table == table.Cases {
 		c, err := casework.CaseOf(r.tx, casework.CaseID(at.id))
 		if errors.Is(err, casework.NotFound) {
@@ -245,6 +249,12 @@ func (r *reader) ofCasework(c casework.Case, since time.Time) (*entry, error) {
 		return nil, err
 	}
 	if err := r.addTeamWork(t, c, f.Since); err != nil {
+		return nil, err
+	}
+	if err := r.addCaseExpiries(t, c); err != nil {
+		return nil, err
+	}
+	if err := r.addHiddenFromStaff(t, c); err != nil {
 		return nil, err
 	}
 	if err := r.addReview(t, c); err != nil {

@@ -13,7 +13,6 @@ import (
 	"serasi/node/directory"
 	"serasi/node/letter"
 	"serasi/node/outreach"
-	"serasi/node/partner"
 	"serasi/node/workshop"
 )
 
@@ -37,7 +36,6 @@ var standaloneTables = map[table.Name]standalone{
 	table.Users:                {read: rowsBy((*reader).ofUser)},
 	table.Settings:             {read: (*reader).ofSetting},
 
-	table.Partners:   {read: rowsBy(func(r *reader, _ *entry, p partner.Partner) ([]Wait, error) { return r.ofPartner(p), nil })},
 	table.SiteChecks: {read: rowsBy(func(r *reader, _ *entry, c directory.SiteCheck) ([]Wait, error) { return r.ofSiteCheck(c), nil })},
 	table.Trips:      {read: rowsBy(func(r *reader, _ *entry, t outreach.Trip) ([]Wait, error) { return ofTrip(t, r.cfg.Zone, r.staff), nil })},
 

@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.811e79068460.css"
-	scriptFile = "/aset/app.d55d055ab998.js"
+	scriptFile = "/aset/app.ab73ac28a7b2.js"
 )
 
 // PartFiles are the addresses of what only some pages load.

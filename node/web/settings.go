@@ -30,6 +30,7 @@ func settingLines() []settingLine {
 		{"balai", "settings.calendar", "/kalender", casework.SetUp},
 		{"balai", "settings.letters", "/surat/pengaturan", casework.Offer},
 		{"balai", "ownlists.title", "/daftar-balai", casework.SetUp},
+		{"balai", "expiry.title", "/masa-berlaku", casework.WriteReport},
 		{"balai", "merger.title", "/penggabungan", casework.SetUp},
 		{"staff", "settings.accounts", "/pengguna", casework.ManageUsers},
 		{"staff", "staff.title", "/pegawai", casework.WriteReport},

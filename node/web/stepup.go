@@ -34,6 +34,8 @@ var stepUpActs = map[string]string{
 	"POST /rujukan/luar/{id}": "outside", "POST /kasus/{id}/tanya/rujuk": "offer", "POST /antrean": "queue", "POST /kasus/{id}/darurat": "emergency", "POST /rahasia": "secrecy", "POST /kasus/{id}/rahasia": "secrecy", "POST /izin": "grant", "POST /izin/cabut": "ungrant",
 	"POST /privasi/permintaan/{case}/{request}/hapus": "erase",
 
+	"POST /izin/perpanjang": "grant",
+
 	"POST /kasus/{id}/arsip": "archive", "POST /kasus/{id}/privasi/hapus": "erase", "POST /privasi/hapus/{erasure}": "confirmerase",
 	"POST /impor/{impor}/jalankan": "import", "POST /impor/{impor}/batalkan": "unimport", "POST /laporan/{bulan}/register": "register",
 	"POST /laporan/{bulan}/ralat":       "sign",

@@ -16,6 +16,8 @@ type DoseCharts struct {
 	Name   string      `json:"name" doc:"Of the house"`
 	Month  string      `json:"month"`
 	Charts []DoseChart `json:"charts" doc:"Of today's residents who have medicines that you keep, by room and bed"`
+
+	GrantNotice *GrantNotice `json:"grantNotice,omitempty" doc:"A grant of yours has ended, whether or not that hides anybody here"`
 }
 
 // A DoseChart is the month of one resident.
@@ -49,6 +51,9 @@ func (s *Service) Charts(ctx context.Context, by casework.Actor, id care.ID, mon
 			return err
 		}
 		out.Name = house.Name
+		if out.GrantNotice, err = r.grantNotice(); err != nil {
+			return err
+		}
 		people, err := r.occupants(house, only)
 		for _, o := range people {
 			chart, err := r.chart(o, casework.DayOf(first), casework.DayOf(first.AddDate(0, 1, -1)))

@@ -31,6 +31,8 @@ type HouseShift struct {
 	Since     time.Time     `json:"since"`
 	Events    []HouseEvent  `json:"events,omitempty" doc:"What happened to them since then, newest first"`
 	RollCall  RollCallStamp `json:"rollCall,omitzero" doc:"The latest"`
+
+	GrantNotice *GrantNotice `json:"grantNotice,omitempty" doc:"A grant of yours has ended, whether or not that hides anybody here"`
 }
 
 // A Resident is one row of a house's list.
@@ -125,6 +127,9 @@ func (s *Service) House(ctx context.Context, by casework.Actor, id care.ID, q Qu
 			if err := r.addResident(&out, o, q); err != nil {
 				return err
 			}
+		}
+		if out.GrantNotice, err = r.grantNotice(); err != nil {
+			return err
 		}
 		out.RollCall, err = stored.Row[RollCallStamp](r.tx, table.RollCalls, casework.NodeOwner, id)
 		return err

@@ -35,7 +35,7 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 	quiet := linesOf(t, "testdata/quiet*.txt")
 	src, read := typed(t), map[string]bool{}
 	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
-		if in == "waits" && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
+		if (in == "waits" || in == "expiry") && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
 			read[used.Name()] = true
 		}
 	})

@@ -17,7 +17,7 @@ var caches = []cache{
 	{
 		name:    "tasks",
 		reads:   []string{"waits.reader.reread", "waits.readStaff", "caseload.Cases.duesIn", "caseload.Cases.Unasked"},
-		follows: []string{"waits.Index.Wrote", "waits.caseTables", "waits.standaloneTables", "waits.signedReports"},
+		follows: []string{"waits.Index.Wrote", "waits.caseTables", "waits.standaloneTables", "waits.signedReports", "expiry.Sources"},
 	},
 	{
 		name:    "report",

@@ -6,13 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/internal/expiry"
 	"serasi/node/partnerapp"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
-
-// warnDays is how long before its last key ends a program is marked.
-const warnDays = 30
 
 func lastEnd(app partnerapp.App) (end time.Time) {
 	for _, t := range app.Tokens {
@@ -26,7 +24,7 @@ func lastEnd(app partnerapp.App) (end time.Time) {
 func (v *visit) lastDay(app partnerapp.App) string { return v.Day(v.DayOf(lastEnd(app))) }
 
 func (v *visit) endsSoon(app partnerapp.App) bool {
-	return app.On && v.Today().Until(v.DayOf(lastEnd(app))) <= warnDays
+	return app.On && v.Today().Until(v.DayOf(lastEnd(app))) <= expiry.NoticeDays
 }
 
 func (v *visit) counts(all []partnerapp.App) string {

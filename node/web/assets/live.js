@@ -37,6 +37,12 @@ const renew = async (/** @type {HTMLElement[]} */ parts) => {
   if (parts.length === 1 && parts[0].id.startsWith('pm-')) address.searchParams.set('pm', parts[0].id.slice(3)); // only that row
   const page = new DOMParser().parseFromString(await get(address.href), 'text/html');
   for (const part of parts) replace(part, page.getElementById(part.id));
+  const notice = page.getElementById('sebab');
+  if (notice && !document.getElementById(notice.id)) { // it says why parts have gone
+    warning.before(notice);
+    notice.scrollIntoView({block: 'center'});
+    unsettledUntil = Date.now() + settleTime;
+  }
 };
 
 const pause = (/** @type {number} */ time) => new Promise(resolve => setTimeout(resolve, time));

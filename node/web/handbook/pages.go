@@ -80,6 +80,8 @@ var tasksOfPages = map[string]string{
 	"/unit-kerja":             "memimpin",
 	"/bahaya":                 "bahaya",
 	"/hunian":                 "asrama",
+	"/masa-berlaku":           "masa-berlaku",
+	"/izin/perpanjang":        "masa-berlaku",
 	"/izin":                   "kasus-rahasia",
 	"/rahasia":                "kasus-rahasia",
 

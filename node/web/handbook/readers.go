@@ -30,7 +30,7 @@ var Readers = []Reader{
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
 			"daftar-kasus banyak-kasus kelompok jaga usulan nasional hak-data diteruskan bukti-tanggung-jawab " +
-			"menyusun-formulir menggabungkan-balai mulai gangguan"),
+			"masa-berlaku menyusun-formulir menggabungkan-balai mulai gangguan"),
 		roles: []casework.Role{casework.Head, casework.Supervisor},
 	},
 	{

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/internal/expiry"
 	"serasi/node/web"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/internal/parts"
@@ -26,6 +27,8 @@ func caseAccessRoutes(r router) {
 	r.Page("GET /izin", web.Unfilled((*visit).showGrants), "listGrants", casework.Oversee)
 	r.Page("POST /izin", (*visit).grant, "createGrant", casework.GrantSecrecy)
 	r.Page("POST /izin/cabut", (*visit).endGrant, "endGrant", casework.GrantSecrecy)
+	r.Page("GET /izin/perpanjang", web.Unfilled((*visit).showGrantRenewal), "listGrants", casework.GrantSecrecy)
+	r.Page("POST /izin/perpanjang", (*visit).renewGrants, "renewGrants", casework.GrantSecrecy)
 	r.Setting("/izin", (*visit).grantsState)
 }
 
@@ -158,9 +161,7 @@ func (v *visit) showGrants(f *ui.Form) error {
 func (v *visit) grant() error {
 	f := v.Form()
 	in := ui.Read[access.NewGrant](f)
-	if day := parts.DayIn(v.Visit, f, "until"); !day.IsZero() {
-		in.Until = day.Add(24*time.Hour - time.Second) // to the end of that day
-	}
+	in.Until = v.grantEnd(f)
 	_, err := v.people.Grant(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showGrants, "/izin", v.T("grant.made"))
 }
@@ -175,7 +176,7 @@ func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
 		Note:     v.Code("secrecy", string(g.Group)),
 		What:     words.Dotted(g.Why, v.T("grant.by", "name", grantor)),
 		When:     v.T("grant.holds"),
-		WhenNote: v.T("front.until", "day", words.Date(v.Ctx, g.Until)),
+		WhenNote: v.T("front.until", "day", v.Day(expiry.OfGrant(g, v.Zone).LastDay)),
 	}
 	if !g.Holds(v.Now()) {
 		line.When = v.T("grant.over")

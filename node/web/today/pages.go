@@ -43,5 +43,6 @@ func Pages(
 	})
 	fieldVisitRoutes(r)
 	todayRoutes(r)
+	expiryRoutes(r)
 	return r.Section()
 }

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/directory"
+	"serasi/node/internal/expiry"
 	"serasi/node/report"
 	"serasi/node/waits"
 	"serasi/node/web"
@@ -121,6 +122,12 @@ func ErrandDetail(v *web.Visit, dir *directory.Directory, e waits.Errand) string
 		detail = v.T("casefile.secret")
 	case e.Secret:
 		detail = v.T("errand.secret")
+	case e.Kind == string(expiry.Grant):
+		detail = v.N("grant.count", e.Count)
+	case e.Kind == string(expiry.Consent), e.Kind == string(expiry.TeamPlace):
+		detail = v.T("front.until", "day", v.Day(casework.Day(e.Words)))
+	case e.Kind == waits.GrantEnded:
+		detail = v.Code("secrecy", e.Words)
 	case e.Count > 0:
 		detail = v.N("classes.count", e.Count)
 	case e.Reason != "":
