@@ -103,17 +103,18 @@ func (k *Care) duesOf(tx casework.Tx, by casework.Actor, c casework.Case) ([]car
 	if err != nil {
 		return nil, err
 	}
-	list, err := k.cs.dues(tx, c, cal)
+	all, err := k.cs.dues(tx, c, cal)
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(list, asksForDouble) {
-		known, err := k.cs.countLikelyDoubles(tx, by, c)
+	list := all[:0]
+	for _, d := range all {
+		shown, err := k.cs.maySeeDue(tx, by, d)
 		if err != nil {
 			return nil, err
 		}
-		if known == 0 {
-			list = slices.DeleteFunc(list, asksForDouble)
+		if shown {
+			list = append(list, d)
 		}
 	}
 	today := k.cs.cfg.Today()
@@ -162,7 +163,7 @@ func (cs *Cases) dues(tx casework.Tx, c casework.Case, cal care.Calendar) ([]car
 		return nil, err
 	}
 	d.Double = len(known) > 0
-	return d.Dues(cal), nil
+	return cs.withoutAftercareIfBack(tx, c, d.Dues(cal))
 }
 
 // duesIn returns a function that lists the tasks of a case in tx, for the index of waits.
@@ -170,15 +171,19 @@ func (cs *Cases) duesIn(tx casework.Tx, cal care.Calendar) func(casework.Case) (
 	return func(c casework.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }
 }
 
-// maySeeDue reports whether by, who may read the case of d, may know of d: a task about a double
-// reveals that another case exists.
+// maySeeDue reports whether by, who may read the case of d, is shown d. A task about a double reveals that
+// another case exists, and so does the absence of an aftercare visit.
 func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
-	if !asksForDouble(d) {
+	if !asksForDouble(d) && !isAftercare(d) {
 		return true, nil
 	}
 	c, err := casework.CaseOf(tx, d.Case)
 	if err != nil {
 		return false, err
+	}
+	if isAftercare(d) {
+		isBack, err := cs.isBackInConfidence(tx, by, cs.visitOn(d.Due, c))
+		return !isBack, err
 	}
 	known, err := cs.countLikelyDoubles(tx, by, c)
 	return known > 0, err

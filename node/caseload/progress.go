@@ -193,7 +193,13 @@ func (cs *Cases) progressOf(tx casework.Tx, release standing.Release) (Progress,
 	case c.State == casework.Closed && c.Reason == casework.EndedReferred:
 		p.Referred = cs.day(c.Ended)
 	case c.State == casework.Closed:
-		p.Left, p.Aftercare = cs.day(c.Ended), care.NeedsAftercare(c.Reason) && c.Died == ""
+		lastVisit := cs.visitOn(cs.day(c.Ended).Months(slices.Max(care.AftercareMonths)), c)
+		replacements, err := lastVisit.Replacements(tx)
+		if err != nil {
+			return Progress{}, err
+		}
+		p.Left = cs.day(c.Ended)
+		p.Aftercare = care.NeedsAftercare(c.Reason) && c.Died == "" && len(replacements) == 0
 		if c.Reason == casework.EndedHere {
 			served(p.Left)
 		}

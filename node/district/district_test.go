@@ -120,6 +120,24 @@ func TestFromReferralToAftercare(t *testing.T) {
 	}
 }
 
+// A confidential return ends all news, just as a withdrawn consent does.
+func TestAPartnerDoesNotVisitSomebodyWhoIsBack(t *testing.T) {
+	for _, groups := range [][]casework.Secrecy{nil, {casework.SecretHIV}} {
+		w := newWorld(t)
+		id := w.send(district.ReferralText{})
+		c := must(w.Decide(ctx, worker, id, acceptAndTell)).Case
+		w.sendHome(c)
+		w.now = w.now.AddDate(0, 2, 0)
+		again := casework.Intake{Again: c, Secrecy: groups, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask}
+		_, _, _, err := w.cases.Open(ctx, worker, again)
+		w.is(nil, err)
+		r := must(w.Desk().Get(ctx, w.manager, id))
+		if hasNews := r.Progress.Left != ""; r.NextVisit() != "" || hasNews != (groups == nil) {
+			t.Errorf("after a return in the groups %v, the partner reads %+v", groups, r.Progress)
+		}
+	}
+}
+
 func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 	type story struct {
 		decision district.ReferralDecision

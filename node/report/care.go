@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/aftercare"
 )
 
 // careRecords is what is kept of a case beside its notes, as far as a report counts it.
@@ -261,18 +262,28 @@ func (k *marker) training(r care.Record[care.Provision], inherited care.Provisio
 	k.whileInCare(attends)
 }
 
-// aftercareDue marks the visits that fall due after the end of a case.
-func (k *marker) aftercareDue() {
-	if k.c.State == casework.Closed && care.NeedsAftercare(k.c.Reason) {
-		for _, n := range care.AftercareMonths {
-			if k.closedElsewhere && k.month(k.c.Ended)+monthNumber(n) <= k.month(k.fileArrived) {
-				continue // it is in the reports of the merged balai
-			}
-			if k.c.Died == "" || casework.DayOf(k.c.Ended.In(k.zone)).Months(n) < k.c.Died {
-				k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
+// aftercareDue marks the visits that fall due after the end of a case, unless the person has died or is back in care.
+func (k *marker) aftercareDue(tx casework.Tx) (err error) {
+	if k.c.State != casework.Closed || !care.NeedsAftercare(k.c.Reason) {
+		return nil
+	}
+	for _, n := range care.AftercareMonths {
+		if k.closedElsewhere && k.month(k.c.Ended)+monthNumber(n) <= k.month(k.fileArrived) {
+			continue // it is in the reports of the merged balai
+		}
+		due := casework.DayOf(k.c.Ended.In(k.zone)).Months(n)
+		counts := k.c.Died == "" || due < k.c.Died
+		if counts && len(k.others) > 0 {
+			counts, err = aftercare.Visit{After: k.c, Due: due.In(k.zone)}.FellDue(tx, k.own.balai)
+			if err != nil {
+				return err
 			}
 		}
+		if counts {
+			k.add("aftercare.due", k.month(k.c.Ended)+monthNumber(n))
+		}
 	}
+	return nil
 }
 
 // stays marks the months on whose last night the person has a bed.

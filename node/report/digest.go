@@ -77,7 +77,9 @@ func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
 	}
 	k.markCasework()
 	k.markCare()
-	k.aftercareDue()
+	if err := k.aftercareDue(tx); err != nil {
+		return nil, err
+	}
 	k.markWork()
 	k.markDoubts()
 	d := &digest{id: c.ID, others: k.others, person: k.one, marks: slices.Clone(k.marks)}

@@ -44,7 +44,7 @@ func TestAYearCountsEachPersonOnce(t *testing.T) {
 	w.expect("2026-Q1", figures{"in.new": 1, "out.reunified": 1, "close": 0, "functioning": 100})
 	w.expect("2026-Q2", figures{"open": 0, "in.again": 1, "close": 1})
 	w.expect("2026", figures{"in": 1, "in.new": 1, "out": 0, "close": 1, "reunified": 1, "served": 1, "k1": 2})
-	w.expect("2026-06", figures{"aftercare.due": 1})
+	w.expect("2026-06", figures{"aftercare.due": 0}) // she is back
 	if rows := w.get("2026").Breakdown(report.BySource); rows[0].Group != "" {
 		t.Errorf("the year has the source of the second case: %+v", rows)
 	}

@@ -99,14 +99,17 @@ func (e *Episode) givesDevice(service Event) bool {
 	return service.Item == "kursi roda" || service.Component == "K7"
 }
 
-// countAftercareDue expects no visit to somebody who has died in a later episode.
+// countAftercareDue expects no visit to somebody who has come back to the balai, unless they have gone home again.
 func (t *tally) countAftercareDue(e *Episode) {
-	last := e.Person.Episodes[len(e.Person.Episodes)-1]
+	later := e.Person.Episodes[slices.Index(e.Person.Episodes, e)+1:]
 	for _, months := range []int{3, 6} {
 		month := e.Left.Month(months)
 		due := min(month.First+e.Left-e.Left.Month(0).First, month.Last)
-		died := last.Exit == Died && last.Balai == e.Balai && last.Left <= due
-		t.addIf(t.Has(due) && !died, "aftercare.due")
+		isBack := slices.ContainsFunc(later, func(next *Episode) bool {
+			wentHome := next.Left < due && next.Exit != Died && next.Exit != Transferred
+			return next.Balai == e.Balai && next.Admitted <= due && !wentHome
+		})
+		t.addIf(t.Has(due) && !isBack, "aftercare.due")
 	}
 }
 

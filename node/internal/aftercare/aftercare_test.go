@@ -1,0 +1,148 @@
+package aftercare_test
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/casework/table"
+	"serasi/node/report"
+	"serasi/node/room/roomtest"
+	"serasi/node/waits"
+)
+
+var (
+	lead      = actor(1, casework.Worker)
+	head      = actor(2, casework.Head)
+	confidant = actor(3, casework.Head, casework.SecretHIV)
+)
+
+func actor(n int, role casework.Role, grants ...casework.Secrecy) casework.Actor {
+	return casework.Actor{User: casework.UserID(fmt.Sprintf("%032d", n)), Roles: []casework.Role{role}, Grants: grants, StepUp: true}
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(fmt.Sprint(err, casework.Faults(err)))
+	}
+	return value
+}
+
+type balai struct {
+	*roomtest.Balai
+	t       *testing.T
+	now     time.Time
+	reports *report.Service
+}
+
+func newBalai(t *testing.T) *balai {
+	b := &balai{t: t, now: time.Date(2027, 1, 10, 5, 0, 0, 0, time.UTC)}
+	b.Balai = roomtest.New(t, "SRK", func() time.Time { return b.now })
+	b.Store.Wrote = waits.Over(b.Cases).Wrote
+	noSheets := func(io.Writer, string, []report.Worksheet) error { return nil }
+	b.reports = must(report.New(report.Config{Base: b.Base, Spread: noSheets, Calendar: caseload.CalendarOf}))
+	must(0, b.Store.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Users, casework.NodeOwner, string(lead.User), casework.User{ID: lead.User, Roles: lead.Roles})
+	}))
+	return b
+}
+
+func (b *balai) wait(months int) { b.now = b.now.AddDate(0, months, 0) }
+
+func (b *balai) open(again casework.CaseID, groups ...casework.Secrecy) casework.CaseID {
+	c, _, _, err := b.Cases.Open(b.t.Context(), lead, casework.Intake{
+		Claims: []casework.Claim{{Kind: casework.ClaimName, Value: "Sumini", Standing: casework.Stated}},
+		Again:  again, Secrecy: groups, Urgency: casework.NotUrgent, Basis: casework.ByPublicTask,
+	})
+	return must(c.ID, err)
+}
+
+func (b *balai) version(id casework.CaseID) uint64 {
+	return must(b.Cases.Get(b.t.Context(), lead, id)).Case.Version
+}
+
+func (b *balai) discharge(id casework.CaseID) casework.CaseID {
+	in := care.Discharge{Reason: "reunifikasi", Outcome: "tercapai", Destination: "rumah", After: "Puskesos"}
+	return must(b.Cases.Care().Discharge(b.t.Context(), lead, id, b.version(id), in)).ID
+}
+
+func (b *balai) wantVisits(by casework.Actor, id casework.CaseID, want int) {
+	b.t.Helper()
+	all := must(b.Cases.Care().Tasks(b.t.Context(), by, care.TaskQuery{Whose: care.TasksAll, Kind: care.DueAftercare})).Items
+	if got := slices.DeleteFunc(all, func(d care.Due) bool { return d.Case != id }); len(got) != want {
+		b.t.Errorf("%d visits are due, want %d", len(got), want)
+	}
+}
+
+func (b *balai) wantCounted(month report.Month, want float64) {
+	b.t.Helper()
+	if got := must(b.reports.Get(b.t.Context(), head, month, false)).Figure("aftercare.due"); got.Value != want {
+		b.t.Errorf("%s counts %v visits as due, want %v", month, got.Value, want)
+	}
+}
+
+func TestAReturnEndsAftercareAndLeavesEarlierMonthsAlone(t *testing.T) {
+	b := newBalai(t)
+	first := b.discharge(b.open(""))
+	b.wait(4)
+	b.wantVisits(lead, first, 2)
+	b.wantCounted("2027-04", 1)
+	second := b.open(first)
+	b.wantVisits(lead, first, 0)
+	b.wait(2) // to the day of the second visit
+	b.discharge(second)
+	b.wait(4)
+	b.wantVisits(lead, first, 0)
+	b.wantVisits(lead, second, 2)
+	b.wantCounted("2027-04", 1)
+	b.wantCounted("2027-07", 0)
+	b.wantCounted("2027-10", 1)
+}
+
+func TestAftercareGoesOnIfTheNewCaseEndsWithoutAService(t *testing.T) {
+	for _, reason := range []string{casework.EndedHere, "tidak memenuhi kriteria", "mengundurkan diri"} {
+		b := newBalai(t)
+		first := b.discharge(b.open(""))
+		b.wait(2)
+		second := b.open(first)
+		b.wantVisits(lead, first, 0)
+		must(b.Cases.Close(t.Context(), lead, second, b.version(second), reason, ""))
+		b.wantVisits(lead, first, 2)
+		b.wait(2)
+		b.wantCounted("2027-04", 1)
+	}
+}
+
+func TestEndingAJoinedDuplicateCausesNoVisits(t *testing.T) {
+	b := newBalai(t)
+	kept, duplicate := b.open(""), b.open("")
+	judge := func(v casework.Verdict) {
+		b.now = b.now.Add(time.Minute)
+		must(b.Cases.Judge(t.Context(), actor(4, casework.Supervisor), kept, duplicate, casework.Judgement{Verdict: v, Why: "dibandingkan dengan KTP"}))
+	}
+	judge(casework.SameOne)
+	b.discharge(duplicate)
+	b.wait(4)
+	b.wantVisits(lead, duplicate, 0)
+	b.wantCounted("2027-04", 0)
+	judge(casework.Different)
+	b.wantVisits(lead, duplicate, 2)
+	b.wantCounted("2027-04", 1)
+}
+
+func TestOnlyReadersOfAConfidentialCaseSeeAftercareEnd(t *testing.T) {
+	b := newBalai(t)
+	first := b.discharge(b.open(""))
+	b.wait(2)
+	b.open(first, casework.SecretHIV)
+	b.wait(2)
+	b.wantVisits(head, first, 2)
+	b.wantCounted("2027-04", 1)
+	b.wantVisits(confidant, first, 0)
+	b.wantVisits(lead, first, 0)
+}
