@@ -21,6 +21,13 @@ func (s Summary) HealthText() string {
 	return strings.Join(slices.DeleteFunc([]string{chart.Allergies, chart.Medicines, s.namedText(), s.Health}, isEmpty), " ")
 }
 
+// MedicinesText lists the medicines, with those that only an assessment names.
+//
+// Deprecated: use ChartText or HealthText.
+func (s Summary) MedicinesText() string {
+	return strings.Join(slices.Concat(s.prescriptions(), s.named(" (belum dikonfirmasi)")), "; ")
+}
+
 func isEmpty(text string) bool { return text == "" }
 
 // A ChartText has the sentences in which a letter copies the medicine chart. Each may be empty.

@@ -42,6 +42,11 @@ type Housekeeper struct {
 	Started atomic.Bool // every readable case can be found, and what waits is known
 
 	LostDocuments atomic.Int64 // that nobody has brought again or given up
+
+	// Damage counts the faults that the last reading of the database found.
+	//
+	// Deprecated: use Folder.DB.Damage, which also knows what other reads have found.
+	Damage atomic.Int64
 }
 
 // Run calls load, which comes from Indexes.BeginLoad, and works until ctx ends. It closes started after
@@ -134,6 +139,7 @@ func (h *Housekeeper) scrub(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the database could not be read through: %w", err)
 	}
+	h.Damage.Store(int64(len(r.Faults)))
 	if !r.Sound() {
 		h.Folder.Log.Error("the database is damaged", "faults", strings.Join(r.Faults, "; "))
 	}
@@ -142,7 +148,8 @@ func (h *Housekeeper) scrub(ctx context.Context) error {
 
 // checkAltered looks whether the database was changed while the node was off. Of a large one, the start checks only the pages.
 func (h *Housekeeper) checkAltered(ctx context.Context) {
-	_, err := h.Folder.DB.Altered()
+	places, err := h.Folder.DB.Altered()
+	h.Damage.Store(int64(places))
 	h.report(ctx, "the database could not be compared with what was written last", err)
 }
 
