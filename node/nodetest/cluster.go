@@ -99,7 +99,28 @@ func Copy(t testing.TB, codes ...string) *Cluster {
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
 func StartWithSeats(t testing.TB, seats int, adjust func(*node.Config), codes ...string) *Cluster {
 	t.Helper()
-	c := &Cluster{T: t, clusterState: &clusterState{dir: t.TempDir(), quick: adjust, seats: seats}}
+	return startCluster(t, &clusterState{dir: t.TempDir(), quick: adjust, seats: seats}, codes)
+}
+
+// StartOnDisk is Start for tests of crashes and damage. When make keeps the temporary folder in memory, it
+// names one on a real file system in DISK_TMPDIR.
+func StartOnDisk(t testing.TB, adjust func(*node.Config), codes ...string) *Cluster {
+	t.Helper()
+	dir, err := os.MkdirTemp(cmp.Or(os.Getenv("DISK_TMPDIR"), t.TempDir()), "serasi-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := os.RemoveAll(dir); err != nil {
+			t.Error(err)
+		}
+	})
+	return startCluster(t, &clusterState{dir: dir, quick: adjust}, codes)
+}
+
+func startCluster(t testing.TB, state *clusterState, codes []string) *Cluster {
+	t.Helper()
+	c := &Cluster{T: t, clusterState: state}
 	t.Cleanup(c.stop)
 	c.begin(codes)
 	return c
@@ -404,6 +425,19 @@ func quit() time.Duration { return wait.Stretch(30 * time.Second) }
 func (b *Balai) Start() {
 	b.c.T.Helper()
 	b.require("open the node", b.start())
+}
+
+// StartAsAdvised starts the node, after a rejoin if it refuses to open without one.
+//
+// Deprecated: use Start. A node that has lost its Raft files now opens.
+func (b *Balai) StartAsAdvised() {
+	b.c.T.Helper()
+	err := b.start()
+	if errors.Is(err, node.ErrRejoin) {
+		b.Rejoin()
+		err = b.start()
+	}
+	b.require("open the node", err)
 }
 
 // WaitReopened waits until the node ends by itself, and then does what serasi run does.

@@ -1,6 +1,7 @@
 package nodetest
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -265,11 +266,33 @@ func copyFile(from, to string) error {
 	}
 	out, err := os.OpenFile(to, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err == nil {
-		_, err = io.Copy(out, in)
+		err = copySparse(out, in)
 		err = errors.Join(err, out.Close())
 	}
 	return errors.Join(err, in.Close())
 }
+
+// copySparse leaves holes for empty blocks, which are most of a ledger's file.
+func copySparse(out, in *os.File) error {
+	block := make([]byte, len(emptyBlock))
+	for at := int64(0); ; {
+		n, err := in.Read(block)
+		if errors.Is(err, io.EOF) {
+			return out.Truncate(at)
+		}
+		if err != nil {
+			return err
+		}
+		if !bytes.Equal(block[:n], emptyBlock[:n]) {
+			if _, err := out.WriteAt(block[:n], at); err != nil {
+				return err
+			}
+		}
+		at += int64(n)
+	}
+}
+
+var emptyBlock [32 << 10]byte
 
 // Revive brings back every node that a trap killed, from what lay on its disk
 // then, and every node that asked to be opened again. It returns how many.

@@ -23,6 +23,7 @@ func Leaks(data []byte, words ...string) (found []string) {
 		exact = append(exact, inBase64(w)...)
 	}
 	leaked := map[string]bool{}
+	data = shortenZeros(data)
 	findAll(bytes.ToLower(data), lower, leaked)
 	findAll(data, exact, leaked)
 	for _, w := range words {
@@ -31,6 +32,24 @@ func Leaks(data []byte, words ...string) (found []string) {
 		}
 	}
 	return found
+}
+
+// shortenZeros keeps one page of each run of empty pages, which are most of a node's files.
+func shortenZeros(data []byte) []byte {
+	var empty [4096]byte
+	if len(data) < 1<<20 {
+		return data
+	}
+	var kept []byte
+	afterEmpty := false
+	for page := range slices.Chunk(data, len(empty)) {
+		isEmpty := bytes.Equal(page, empty[:])
+		if !isEmpty || !afterEmpty {
+			kept = append(kept, page...)
+		}
+		afterEmpty = isEmpty
+	}
+	return kept
 }
 
 // A needle is what a word looks like in data.
