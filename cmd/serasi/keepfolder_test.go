@@ -2,17 +2,26 @@ package main
 
 import (
 	"archive/tar"
-	"compress/gzip"
+	"bytes"
 	"encoding/json"
 	"errors"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 
+	"github.com/klauspost/compress/gzip"
+	"github.com/klauspost/compress/zstd"
+	"go.etcd.io/bbolt"
+
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/client"
+	"serasi/node/nodetest/wait"
 )
 
 // keepFolder plays the demo with a program and keeps all that it left, but what only
@@ -20,40 +29,150 @@ import (
 func keepFolder(t *testing.T, to, program string) {
 	t.Helper()
 	dir := t.TempDir()
-	_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }})
+	options := demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }}
+	_, stop := playDemo(t, options)
+	writeSlips(t, readDemo(t, dir))
 	charts := writeChart(t, readDemo(t, dir))
 	said := inquire(t, readDemo(t, dir))
 	said.addCharts(t, readDemo(t, dir), charts)
-	answers, err := json.Marshal(said)
 	stop()
-	if err = errors.Join(err, os.WriteFile(filepath.Join(dir, "answers.json"), answers, 0o600)); err != nil {
-		t.Fatal(err)
+	archive := packFolder(t, dir, said)
+	if len(archive) > largestArchive {
+		t.Fatalf("the archive has %d bytes, and would stay in the repository for ever", len(archive))
 	}
-	f, err := os.Create(to)
-	if err != nil {
-		t.Fatal(err)
-	}
-	packed, err := gzip.NewWriterLevel(f, gzip.BestCompression)
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := tar.NewWriter(packed)
-	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		name, _ := filepath.Rel(dir, path)
-		if base := filepath.Base(path); err != nil || d.IsDir() || base == "ballast" || base == "demo.json" || filepath.Ext(base) == ".log" || filepath.Ext(base) == ".backup" {
-			return err
-		}
-		content, err := os.ReadFile(path)
-		return errors.Join(err, all.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: int64(len(content))}), write(all, content))
-	})
-	if err = errors.Join(err, all.Close(), packed.Close(), f.Close()); err != nil {
+	if err := os.WriteFile(to, archive, 0o600); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func write(w io.Writer, b []byte) error {
-	_, err := w.Write(b)
-	return err
+// writeSlips adds formats that the demo lacks: the kept version of a change, and a departure that is taken back.
+func writeSlips(t *testing.T, d demoFile) {
+	from, to, ctx := neighbourIn(t, d, "GWA"), neighbourIn(t, d, "BTR"), t.Context()
+	id := from.opens("Sarmini Kartodikromo")
+	file, err := from.worker.GetCase(ctx, id)
+	from.ok(file, err)
+	from.ok(from.worker.EditCase(ctx, id, file.Case.Version, client.Patch{Need: new("Tongkat")}))
+	terms := client.Terms{To: to.code, Reason: "uji", Wanted: "asrama", Basis: "vital interest", BasisWhy: "darurat"}
+	offer, err := from.head.OfferTransfer(ctx, id, terms)
+	from.ok(offer, err)
+	bothReach := func(stage string) {
+		wait.For(t, stage, func() bool {
+			sent, _ := from.head.GetHandoff(ctx, offer.ID)
+			received, _ := to.head.GetHandoff(ctx, offer.ID)
+			return sent.Stage == stage && received.Stage == stage
+		})
+	}
+	bothReach("offered")
+	to.ok(to.head.ActOnHandoff(ctx, offer.ID, "accept", client.Said{}))
+	bothReach("accepted")
+	from.ok(from.head.ActOnHandoff(ctx, offer.ID, "depart", client.Said{}))
+	bothReach("departed")
+	from.ok(from.head.AddHandoffNote(ctx, offer.ID, client.NewHandoffNote{Kind: "not-departed"}))
+	bothReach("accepted")
+	to.ok(to.head.ActOnHandoff(ctx, offer.ID, "receive", client.Said{}))
+	bothReach("received")
+}
+
+const largestArchive = 7 << 20
+
+// packFolder compresses with a long window, because journals, backup peers and ledgers repeat bytes of other files.
+func packFolder(t *testing.T, dir string, said testimony) []byte {
+	t.Helper()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var archive bytes.Buffer
+	packed, err := zstd.NewWriter(&archive, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithWindowSize(128<<20))
+	must(err)
+	all := tar.NewWriter(packed)
+	add := func(name string, content []byte) {
+		must(all.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: int64(len(content))}))
+		_, err := all.Write(content)
+		must(err)
+	}
+	names, err := filesToKeep(dir)
+	must(err)
+	for _, name := range names {
+		content, err := readWithoutDeadBytes(dir, name)
+		must(err)
+		add(name, content)
+	}
+	answers, err := json.Marshal(said)
+	must(err)
+	add("answers.json", answers)
+	must(all.Close())
+	must(packed.Close())
+	return archive.Bytes()
+}
+
+// filesToKeep puts files of the same name side by side, so that they lie in one window.
+func filesToKeep(dir string) (names []string, err error) {
+	err = fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && !notKept.MatchString(d.Name()) {
+			names = append(names, name)
+		}
+		return err
+	})
+	slices.SortStableFunc(names, func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
+	return names, err
+}
+
+var notKept = regexp.MustCompile(`^(ballast|demo\.json|.*\.log|.*\.backup)$`)
+
+// untouchedBalai keeps every byte that the release wrote.
+const untouchedBalai = "GWA"
+
+// readWithoutDeadBytes gives zeros for what a stopped node no longer needs: its journals, and free pages. They are
+// encrypted, and so would not compress.
+func readWithoutDeadBytes(dir, name string) ([]byte, error) {
+	path := filepath.Join(dir, name)
+	content, err := os.ReadFile(path)
+	if err != nil || filepath.Dir(name) == untouchedBalai {
+		return content, err
+	}
+	switch filepath.Base(name) {
+	case "journal-a", "journal-b":
+		clear(content)
+	case "node.db":
+		err = clearFreePages(path, content)
+	}
+	return content, err
+}
+
+func clearFreePages(path string, content []byte) error {
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, PreLoadFreelist: true})
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	size := db.Info().PageSize
+	return db.View(func(tx *bbolt.Tx) error {
+		for id := range int(tx.Size()) / size {
+			page, err := tx.Page(id)
+			if err != nil {
+				return err
+			}
+			if page.Type == "free" {
+				clear(content[id*size:][:size])
+			}
+		}
+		return nil
+	})
+}
+
+// decompress reads the archive of any release. Those up to 0.6 have gzip.
+func decompress(f *os.File) (io.ReadCloser, error) {
+	if filepath.Ext(f.Name()) == ".gz" {
+		return gzip.NewReader(f)
+	}
+	decoder, err := zstd.NewReader(f)
+	if err != nil {
+		return nil, err
+	}
+	return decoder.IOReadCloser(), nil
 }
 
 // folderLocks has a *sync.Mutex for each kept folder.
@@ -77,10 +196,11 @@ func unpack(t *testing.T, from, dir string) {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
-	packed, err := gzip.NewReader(f)
+	packed, err := decompress(f)
 	if err != nil {
 		t.Fatal(err)
 	}
+	defer packed.Close()
 	all := tar.NewReader(packed)
 	for {
 		h, err := all.Next()

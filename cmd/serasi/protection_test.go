@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -60,6 +61,7 @@ type onwardRun struct {
 }
 
 func TestProtectionTravelsOverThreeBalai(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	f := foundFiveProcesses(t, time.Now())
 	f.must(f.CreateAllAccounts(t.Context(), f.Node("MGL")))
@@ -68,27 +70,35 @@ func TestProtectionTravelsOverThreeBalai(t *testing.T) {
 
 // An earlier release stands at each place of the route in turn. It is then upgraded, and gets what has waited.
 func TestProtectionTravelsBesideEarlierReleases(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
-	for _, commit := range []string{"14743aeb", "48a2f042"} {
-		for _, older := range []string{"SRK", "MGL", "GWA"} {
-			t.Run(commit+"/"+older, func(t *testing.T) {
-				t.Parallel()
-				playOnward(startBeside(t, commit, older), [3]string{"SRK", "MGL", "GWA"}, older)
-			})
-		}
+	long.Test(t)
+	previous := release.Previous(t)
+	for _, commit := range []string{lastWithDailyChart, lastThatReducesVoters, previous} {
+		t.Run(commit, func(t *testing.T) {
+			if commit != previous {
+				long.ProofOnly(t)
+			}
+			t.Parallel()
+			before, route := release.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
+			for _, older := range route {
+				t.Run(older, func(t *testing.T) {
+					if older != route[1] { // the middle one both receives and sends
+						long.ProofOnly(t)
+					}
+					playOnward(startBeside(t, commit, before, older), route, older)
+				})
+			}
+		})
 	}
 }
 
-func startBeside(t *testing.T, commit, older string) fiveProcesses {
-	before, dir, out := release.Program(t, commit), t.TempDir(), &screen{}
+func startBeside(t *testing.T, commit, before, older string) fiveProcesses {
+	dir, out := t.TempDir(), &screen{}
 	f := fiveProcesses{&demo.Cluster{App: newApp(nil, strings.NewReader(""), out, out), Dir: dir, Processes: map[string]*demo.Process{}}, t}
 	f.Lang = "en"
 	today, err := os.Executable()
 	f.must(err)
 	program := func(balai string) string { return map[bool]string{true: before, false: today}[balai == older] }
-	unpack(t, release.Kept(t, commit, ".tar.gz"), dir)
+	unpack(t, release.Folder(t, commit), dir)
 	_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: program})
 	stop()
 	state, err := os.ReadFile(filepath.Join(dir, "state.json"))

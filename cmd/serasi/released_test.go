@@ -18,6 +18,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/format"
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -34,12 +35,15 @@ var newRelease = flag.String("release", "", "keep a folder that this program wro
 func TestFolderOfEachRelease(t *testing.T) {
 	t.Parallel()
 	if name, program, ok := strings.Cut(*newRelease, "="); ok {
-		keepFolder(t, release.Kept(t, name, ".tar.gz"), program)
+		keepFolder(t, release.Kept(t, name, ".tar.zst"), program)
 	}
 	for _, name := range release.All(t) {
 		t.Run(name, func(t *testing.T) {
+			if name != release.Previous(t) {
+				long.Test(t)
+			}
 			dir := t.TempDir()
-			unpack(t, release.Kept(t, name, ".tar.gz"), dir)
+			unpack(t, release.Folder(t, name), dir)
 			var was testimony
 			b, err := os.ReadFile(filepath.Join(dir, "answers.json"))
 			if err = errors.Join(err, json.Unmarshal(b, &was)); err != nil {
@@ -54,7 +58,7 @@ func TestFolderOfEachRelease(t *testing.T) {
 			was.forgetPrograms()
 			was.forgetPlaceOfDrafts()
 			was.countReplayedCase(written)
-			_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Day: written}) // terms that ran out since are no loss
+			_, stop := playDemo(t, replayOptions(t, dir, written))
 			is := inquire(t, readDemo(t, dir))
 			is.addCharts(t, readDemo(t, dir), was)
 			stop()
@@ -76,13 +80,33 @@ func TestFolderOfEachRelease(t *testing.T) {
 	}
 }
 
+// replayOptions keep the clocks at the day of writing, because terms that ran out since are no loss.
+func replayOptions(t *testing.T, dir string, written time.Time) demo.Options {
+	options := demo.Options{Dir: dir, Again: true, Day: written}
+	today, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := os.ReadFile(filepath.Join(dir, "state.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var state demo.State
+	if err := json.Unmarshal(text, &state); err != nil {
+		t.Fatal(err)
+	}
+	if state.Nodes[0].Tokens["perawat"] != "" {
+		// Unless its program is named, the demo lets this nurse record past doses, which changes the compared cases.
+		options.Program = func(string) string { return today }
+	}
+	return options
+}
+
 // Balai upgrade one after another, and cases go on between them, both ways: what the
 // first of these nodes run is today's program, and the others still run the release.
 func TestReleasesSideBySide(t *testing.T) {
 	t.Parallel()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.Test(t)
 	today, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -90,13 +114,16 @@ func TestReleasesSideBySide(t *testing.T) {
 	previous := release.Previous(t)
 	for _, commit := range release.All(t) {
 		name := commit
-		if commit == previous { // the one that make gate plays
+		if commit == previous {
 			name = "previous"
 		}
 		t.Run(name, func(t *testing.T) {
+			if commit != previous && commit != lastThatReducesVoters { // CI builds that one for other tests too
+				long.ProofOnly(t)
+			}
 			before := release.Program(t, commit)
 			dir := t.TempDir()
-			unpack(t, release.Kept(t, commit, ".tar.gz"), dir)
+			unpack(t, release.Folder(t, commit), dir)
 			for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
 				_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: func(balai string) string {
 					if strings.Contains(upgraded, balai) {

@@ -171,18 +171,21 @@ func (n neighbour) restricts(other neighbour, which int) (done func() bool) {
 	}
 }
 
-// unlockOfficer also opens a key that was kept with cheap hashes. It locks that one anew, because other
+// unlockOfficer opens a key that was kept with cheap or real hashes. It locks the key anew, because other
 // tests run meanwhile and vault.LockMemory must stay as it is.
 func (n neighbour) unlockOfficer(file, password []byte) node.OfficerKey {
-	const prefix, headBytes, cheapMemory = "serasi-officer-1:", 17, 64
+	const prefix, headBytes, cheapMemory, realMemory = "serasi-officer-1:", 17, 64, 64 << 10
 	locked, err := base64.RawURLEncoding.DecodeString(strings.TrimSpace(strings.TrimPrefix(string(file), prefix)))
 	n.ok(locked, err)
-	box, err := vault.Box(argon2.IDKey(password, locked[1:headBytes], 3, cheapMemory, 2, vault.KeySize))
-	n.ok(box, err)
-	if seed, err := box.Open(nil, nil, locked[headBytes:], locked[:headBytes]); err == nil {
-		locked, err = vault.Lock(password, seed)
-		n.ok(locked, err)
-		file = []byte(prefix + base64.RawURLEncoding.EncodeToString(locked))
+	for _, memory := range []uint32{cheapMemory, realMemory} {
+		box, err := vault.Box(argon2.IDKey(password, locked[1:headBytes], 3, memory, 2, vault.KeySize))
+		n.ok(box, err)
+		if seed, err := box.Open(nil, nil, locked[headBytes:], locked[:headBytes]); err == nil {
+			locked, err = vault.Lock(password, seed)
+			n.ok(locked, err)
+			file = []byte(prefix + base64.RawURLEncoding.EncodeToString(locked))
+			break
+		}
 	}
 	key, err := node.UnlockOfficerKey(file, password)
 	n.ok(key, err)

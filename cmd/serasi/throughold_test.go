@@ -10,6 +10,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -18,9 +19,7 @@ import (
 // An allergy, a corrected dose and the hour of a task go through a node of 0.1.0 to a new one, and by the same way home.
 func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	t.Parallel()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -30,7 +29,7 @@ func TestWordsOutliveANodeOfTheFirstRelease(t *testing.T) {
 	today, err := os.Executable()
 	must(err)
 	old, dir, ctx := release.Program(t, release.First), t.TempDir(), t.Context()
-	unpack(t, release.Kept(t, release.First, ".tar.gz"), dir)
+	unpack(t, release.Folder(t, release.First), dir)
 	_, stop := playDemo(t, demo.Options{Dir: dir, Again: true, Program: func(balai string) string {
 		if balai == "MGL" {
 			return old

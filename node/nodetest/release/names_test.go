@@ -12,24 +12,22 @@ import (
 	"maps"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/release"
 )
-
-// promised are the packages on which other programs may build.
-var promised = []string{"node", "node/client", "node/search", "federation", "replication", "replication/ledger"}
 
 var keep = flag.String("release", "", "keep the names of this commit or tag, as make golden does for a new release")
 
 const top = "../../.."
 
-// A program that compiled against a release compiles today.
+// A program that compiled against a release compiles today. Releases up to 0.6 kept the names of only six packages.
 func TestPromisedNamesStay(t *testing.T) {
+	long.SkipWithRace(t)
 	if *keep != "" {
 		if err := os.WriteFile(release.Kept(t, *keep, ".names"), []byte(namesIn(t, release.Source(t, *keep)).String()), 0o600); err != nil {
 			t.Fatal(err)
@@ -37,12 +35,7 @@ func TestPromisedNamesStay(t *testing.T) {
 	}
 	today := namesIn(t, top)
 	for _, name := range release.All(t) {
-		kept, err := os.ReadFile(release.Kept(t, name, ".names"))
-		was := parseNames(string(kept))
-		if err != nil || len(was["node"]) < 50 {
-			t.Fatalf("the names of %s are not kept: %v", name, err)
-		}
-		for _, broken := range was.brokenBy(today) {
+		for _, broken := range keptNames(t, name).brokenBy(today) {
 			t.Errorf("since %s: %s", name, broken)
 		}
 	}
@@ -53,8 +46,31 @@ func TestTheGuideNamesThePromisedPackages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if list := "`" + strings.Join(promised, "`, `") + "`."; !strings.Contains(string(page), list) {
-		t.Errorf("integration/go-client.md does not say %s", list)
+	for _, pkg := range keptNames(t, release.First).packages() {
+		if !strings.Contains(string(page), "`"+pkg+"`") {
+			t.Errorf("integration/go-client.md does not name %s", pkg)
+		}
+	}
+}
+
+func keptNames(t *testing.T, commit string) names {
+	t.Helper()
+	text, err := os.ReadFile(release.Kept(t, commit, ".names"))
+	kept := parseNames(string(text))
+	if err != nil || len(kept["node"]) < 50 {
+		t.Fatalf("the names of %s are not kept: %v", commit, err)
+	}
+	return kept
+}
+
+func TestALostPackageIsNoticed(t *testing.T) {
+	was := keptNames(t, release.Previous(t))
+	for _, pkg := range []string{"node/web/ui", "node/tests/leaks"} { // the second exports nothing
+		today := maps.Clone(was)
+		delete(today, pkg)
+		if broken := was.brokenBy(today); len(broken) != 1 {
+			t.Errorf("without %s: %q", pkg, broken)
+		}
 	}
 }
 
@@ -175,10 +191,18 @@ func (n names) brokenBy(today names) (broken []string) {
 			}
 		}
 	}
-	for _, pkg := range promised {
+	for _, pkg := range n.packages() {
+		if today[pkg] == nil {
+			broken = append(broken, "package "+pkg+" is gone")
+			continue
+		}
 		walk(pkg, pkg, pkg)
 	}
 	return broken
+}
+
+func (n names) packages() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(n)), ourType.MatchString)
 }
 
 // offers reports whether what is can be used wherever what was could.
@@ -186,16 +210,11 @@ func offers(is, was string) bool {
 	return is == was || "pointer "+is == was || "promoted "+is == was
 }
 
-// namesIn reads the promised packages of a source tree as the compiler has them.
+// namesIn reads the importable packages of a source tree as the compiler has them.
 func namesIn(t *testing.T, dir string) names {
 	t.Helper()
-	var have []string
-	for _, pkg := range promised {
-		if _, err := os.Stat(filepath.Join(dir, pkg)); err == nil { // node/client came after the first release
-			have = append(have, "serasi/"+pkg)
-		}
-	}
-	list := exec.CommandContext(t.Context(), "go", append([]string{"list", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}"}, have...)...)
+	const libraries = `{{if and .GoFiles (ne .Name "main")}}{{.ImportPath}} {{.Export}}{{end}}`
+	list := exec.CommandContext(t.Context(), "go", "list", "-export", "-f", libraries, "./...")
 	list.Dir, list.Stderr = dir, os.Stderr
 	out, err := list.Output()
 	if err != nil {
@@ -208,7 +227,10 @@ func namesIn(t *testing.T, dir string) names {
 	}
 	from := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) { return os.Open(compiled[path]) })
 	all := names{}
-	for _, path := range have {
+	for path := range compiled {
+		if slices.Contains(strings.Split(path, "/"), "internal") {
+			continue
+		}
 		pkg, err := from.Import(path)
 		if err != nil {
 			t.Fatal(err)

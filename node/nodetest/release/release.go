@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -27,43 +28,61 @@ func root(t testing.TB) string {
 	return ""
 }
 
-// Kept is the path of what is kept of a release: its folder (".tar.gz") or its names (".names").
+// Kept is the path of what is kept of a release: its folder (".tar.zst", up to 0.6 ".tar.gz") or its names (".names").
 func Kept(t testing.TB, release, ending string) string {
 	t.Helper()
 	return filepath.Join(root(t), "testdata", "golden", "releases", release+ending)
 }
 
+// Folder is the path of the archive with a release's data folders.
+func Folder(t testing.TB, release string) string {
+	t.Helper()
+	found, err := filepath.Glob(Kept(t, release, ".tar.*"))
+	if err != nil || len(found) != 1 {
+		t.Fatalf("the archives of %s are %q: %v", release, found, err)
+	}
+	return found[0]
+}
+
 // All returns the commit or tag of each release that has left a folder.
 func All(t testing.TB) []string {
 	t.Helper()
-	all, err := filepath.Glob(Kept(t, "*", ".tar.gz"))
+	all, err := filepath.Glob(Kept(t, "*", ".tar.*"))
 	if err != nil || len(all) == 0 {
 		t.Fatalf("no folder of a release: %v", err)
 	}
 	for i, path := range all {
-		all[i] = strings.TrimSuffix(filepath.Base(path), ".tar.gz")
+		all[i], _, _ = strings.Cut(filepath.Base(path), ".tar.")
 	}
 	return all
 }
 
-// Previous returns the newest release. Without the history it skips the test.
+// Previous returns the newest release in the guide's table, so it needs no history.
 func Previous(t testing.TB) string {
 	t.Helper()
-	all := All(t)
-	newestFirst := append([]string{"-C", root(t), "rev-list", "--no-walk"}, all...)
-	out, err := exec.CommandContext(t.Context(), "git", newestFirst...).Output()
-	i := slices.IndexFunc(all, func(release string) bool { return strings.HasPrefix(string(out), release) })
-	if err != nil || i < 0 {
-		t.Skipf("not tried, for want of the history of the project: %s (%v)", t.Name(), err)
+	page, err := os.ReadFile(filepath.Join(root(t), "deploy", "guide", "reference", "formats.md"))
+	if err != nil {
+		t.Fatal(err)
 	}
-	return all[i]
+	rows := releaseRow.FindAllSubmatch(page, -1)
+	if len(rows) == 0 {
+		t.Fatal("formats.md has no table of releases")
+	}
+	newest := string(rows[len(rows)-1][1])
+	if !slices.Contains(All(t), newest) {
+		t.Fatalf("release %s has left no folder: run make golden at that commit", newest)
+	}
+	return newest
 }
+
+var releaseRow = regexp.MustCompile("(?m)^[|] [0-9.]+ [|] `([0-9a-f]+)` [|]")
 
 // Source returns a folder with the source of a release. Without the history it skips the test.
 func Source(t testing.TB, release string) string {
 	t.Helper()
 	dir := t.TempDir()
-	fetch := exec.CommandContext(t.Context(), "sh", "-c", `git -C "$1" archive "$2" | tar -x -C "$3"`, "sh", root(t), release, dir)
+	const extract = `git -C "$1" archive "$2" -- . ':!testdata/golden/releases' | tar -x -C "$3"`
+	fetch := exec.CommandContext(t.Context(), "sh", "-c", extract, "sh", root(t), release, dir)
 	if out, err := fetch.CombinedOutput(); err != nil {
 		t.Skipf("not tried, for want of the history of the project: %s (%s)", t.Name(), out)
 	}
@@ -71,7 +90,7 @@ func Source(t testing.TB, release string) string {
 }
 
 // Program builds the program of a release and returns its path. That takes minutes until Go has
-// the release in its cache, so only a proof should ask.
+// the release in its cache, so only a long test should ask.
 func Program(t testing.TB, release string) string {
 	t.Helper()
 	dir := Source(t, release)
