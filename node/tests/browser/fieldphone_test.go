@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"math/rand/v2"
@@ -26,11 +27,12 @@ type fieldNetwork struct {
 	url   string
 	proxy *httputil.ReverseProxy
 	off   atomic.Bool
-	limit atomic.Int32 // if positive, the network goes off after so many uploads
 
-	mu     sync.Mutex // guards the two below
+	mu     sync.Mutex // guards all below
 	cuts   int        // uploads that are still to be cut
 	random *rand.Rand
+	limit  int             // if positive, only so many entries get through
+	passed map[string]bool // the entries that count towards the limit
 }
 
 func startFieldNetwork(t *testing.T, b *nodetest.Balai) *fieldNetwork {
@@ -41,11 +43,36 @@ func startFieldNetwork(t *testing.T, b *nodetest.Balai) *fieldNetwork {
 	seed := rand.Uint64()
 	t.Logf("the cuts have the seed %d", seed)
 	n := &fieldNetwork{proxy: httputil.NewSingleHostReverseProxy(node), random: rand.New(rand.NewPCG(seed, 0))}
-	n.proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
+	// Every test that closes an httptest.Server would close connections of the default transport.
+	n.proxy.Transport = &http.Transport{DisableKeepAlives: true}
+	n.proxy.ErrorHandler = func(w http.ResponseWriter, r *http.Request, err error) {
+		t.Logf("%s did not reach the node: %v", r.URL.Path, err)
+		w.WriteHeader(http.StatusBadGateway)
+	}
 	server := httptest.NewServer(n)
 	t.Cleanup(server.Close)
 	n.url = server.URL
 	return n
+}
+
+func (n *fieldNetwork) setLimit(entries int) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.limit, n.passed = entries, map[string]bool{}
+}
+
+// admits counts entries and not requests, because a phone sends an entry again if its receipt is lost.
+func (n *fieldNetwork) admits(upload []byte) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.limit == 0 {
+		return true
+	}
+	fields, _ := url.ParseQuery(string(upload)) // the node judges the form
+	if len(n.passed) < n.limit {
+		n.passed[fields.Get("sealed")] = true
+	}
+	return n.passed[fields.Get("sealed")]
 }
 
 // setCuts returns how many were left.
@@ -73,7 +100,11 @@ func (n *fieldNetwork) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	at, cut := 0.0, false
 	if strings.HasSuffix(r.URL.Path, "/kirim") {
-		n.off.Store(n.limit.Add(-1) == 0)
+		upload, err := io.ReadAll(r.Body)
+		if err != nil || !n.admits(upload) {
+			panic(http.ErrAbortHandler)
+		}
+		r.Body = io.NopCloser(bytes.NewReader(upload))
 		at, cut = n.nextCut()
 	}
 	if !cut {

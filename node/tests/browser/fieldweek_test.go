@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/nodetest"
@@ -26,6 +27,7 @@ var (
 // TestAWeekInTheVillages enters 20 visits, 5 new people, 10 forms and 30 photos without a network, kills the browser,
 // and cuts the upload 50 times.
 func TestAWeekInTheVillages(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -163,19 +165,19 @@ func (p fieldPhone) upload(b *nodetest.Balai, network *fieldNetwork) {
 		p.waitFor(words, "dispatchEvent(new Event('online')) && document.body.innerText.includes("+quote(words)+")")
 	}
 	p.forget()
-	network.limit.Store(2)
+	network.setLimit(2)
 	network.off.Store(false)
 	sendUntil("Masuk dulu")
 	p.signIn("worker")
 	p.visit("/lapangan/bawa")
-	p.await("Belum terkirim: 70")
+	sendUntil("Belum terkirim: 70")
 	var day map[string]any
 	b.Must("worker", http.MethodGet, "/day", nil, &day)
 	if !strings.Contains(fmt.Sprint(day), "suicide plan") {
 		p.t.Error("the danger, which was entered last, did not go first")
 	}
 	network.setCuts(50)
-	network.off.Store(false)
+	network.setLimit(0)
 	sendUntil("Semua isian sudah sampai")
 	if left := network.setCuts(0); left > 0 {
 		p.t.Errorf("%d cuts were not made", left)
