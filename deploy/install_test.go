@@ -5,14 +5,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"serasi/internal/long"
 )
 
 // `make install` builds the program and puts it below DESTDIR, where everybody may run it.
 // The test leaves bin/serasi alone, because a demo may be running from it.
 func TestMakeInstall(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	built, root := filepath.Join(t.TempDir(), "serasi"), t.TempDir()
 	program := filepath.Join(root, "usr/local/bin/serasi")
 	_, there := tool(t, "..", "make", "install", "DESTDIR="+root, "PREFIX=/usr/local", "VERSION=v9.8.7", "PROGRAM="+built)

@@ -7,13 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/wait"
+	"serasi/internal/long"
 )
 
 func TestPackageFollowsDebianPolicy(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	program := filepath.Join(t.TempDir(), "serasi")
 	tool(t, "..", "env", "CGO_ENABLED=0", "GOARCH=amd64", "go", "build", "-ldflags=-s -w", "-o", program, "./cmd/serasi")
 	if deb := pack(t, program, "0.20261225.0500.1+abcdef0"); deb != "" {
@@ -22,9 +20,7 @@ func TestPackageFollowsDebianPolicy(t *testing.T) {
 }
 
 func TestKubernetesSchemas(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	if exec.CommandContext(t.Context(), "go", "-C", "kubernetes/testdata", "mod", "download").Run() != nil {
 		t.Skip("not tried, for want of k8s.io/api: " + t.Name())
 	}

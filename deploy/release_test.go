@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"serasi/internal/long"
 )
 
 // TestGoInstallFromAnAddress installs the program from the branch that release.sh
@@ -13,6 +15,7 @@ import (
 // fetched: other modules come from the module cache. Without PROOF it only looks
 // whether the branch is whole.
 func TestGoInstallFromAnAddress(t *testing.T) {
+	long.Test(t)
 	const module = "example.test/dinsos/serasi.git"
 	repository := filepath.Join(t.TempDir(), "repository")
 	cache, err := exec.Command("go", "env", "GOMODCACHE").Output()

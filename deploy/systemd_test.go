@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 )
 
@@ -57,9 +58,7 @@ func (m *machine) up() string {
 //
 // DEBIAN_TREE names a folder with a Debian in it, as debootstrap makes it.
 func TestUnitRuns(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	hosts.NeedDebian(t)
 	program := filepath.Join(t.TempDir(), "serasi")
 	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w -X main.installed=yes", "-o", program, "./cmd/serasi")

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/upgrade"
 )
@@ -16,9 +17,7 @@ import (
 // serasi upgrade with real packages, apt and the hardened unit: one program does not start, the
 // machine dies during the trial of the next, and dpkg knows the installed file all the time.
 func TestThePackageUpgradesItself(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	hosts.NeedDebian(t)
 	in := t.TempDir()
 	for n := 1; n <= 3; n++ {

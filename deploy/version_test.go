@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
 	"serasi/node/upgrade"
 )
 
@@ -39,7 +39,7 @@ func TestProgramPackageAndDocumentsHaveOneNumber(t *testing.T) {
 }
 
 func TestOnlyTheTableOfReleasesNamesTheirCommits(t *testing.T) {
-	commit := regexp.MustCompile(`df4a718|0a263ef|fab8264|ae1a609|14743ae|48a2f04`)
+	commit := regexp.MustCompile(`df4a718|0a263ef|fab8264|ae1a609|14743ae|48a2f04|3dfa367`)
 	for _, page := range manualPages(t) {
 		if found := commit.FindString(readPage(t, page)); found != "" && filepath.Base(page) != "formats.md" {
 			t.Errorf("%s names a release by its commit %s", page, found)
@@ -49,9 +49,7 @@ func TestOnlyTheTableOfReleasesNamesTheirCommits(t *testing.T) {
 
 // Both packages come from make dist, in clones without tags. Uncommitted changes are not in them.
 func TestAnEarlierReleaseUpgradesToThisOne(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	hosts.NeedDebian(t)
 	in := t.TempDir()
 	buildDist(t, "ae1a6095", filepath.Join(in, "old")) // 0.4

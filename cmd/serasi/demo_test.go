@@ -18,6 +18,7 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
 )
 
@@ -43,6 +44,7 @@ func (s *screen) String() string {
 // empty. Five balai share a browser. A day later the folder lies elsewhere and a
 // port is taken, and the demo goes on.
 func TestDemoIsABalaiAtWork(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demo.Options{Dir: dir})

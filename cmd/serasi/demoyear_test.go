@@ -1,19 +1,17 @@
 package main
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node/client"
 )
 
 func TestTheDemoWithAYearOfHistory(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("two more starts of five nodes; PROOF=1 runs them")
-	}
+	long.ProofOnly(t)
 	dir := filepath.Join(t.TempDir(), "demo")
 	_, stop := playDemo(t, demo.Options{Dir: dir, Year: true})
 	at := readDemo(t, dir)

@@ -8,11 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
 
 func TestTheProgramInTheGuideTransfersACase(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	page, err := os.ReadFile("../../deploy/guide/integration/go-client.md")
 	block := regexp.MustCompile("(?s)```go\n(package main.*?)```").FindSubmatch(page)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -70,6 +71,7 @@ func drawLoss(seed int) (loss, func(*disaster)) {
 
 // Whatever is lost, an admin without the guide types serasi restore, does what it prints, and staff work again.
 func TestDrawnLosses(t *testing.T) {
+	long.Test(t)
 	turns := make(chan struct{}, 3) // each holds up to five nodes
 	for seed := *firstLoss; seed < *firstLoss+*lossCount; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/exit"
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
@@ -87,7 +88,7 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitsWith, "until": until, "value": value, "ports": ports, "spoil": spoil, "admit": admit,
 			"approve": approve, "review": passReview, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
-			"dist": makeDist, "released": buildRelease,
+			"dist": makeDist, "released": buildRelease, "long": markScript(long.Test), "proofonly": markScript(long.ProofOnly),
 		},
 		Condition: func(name string) (bool, error) {
 			proof := wait.Proof()
@@ -106,6 +107,11 @@ func TestScripts(t *testing.T) {
 			return false, fmt.Errorf("no condition is called %s", name)
 		},
 	})
+}
+
+// markScript makes a script's command of a mark of package long.
+func markScript(mark func(testing.TB)) func(*testscript.TestScript, bool, []string) {
+	return func(ts *testscript.TestScript, _ bool, _ []string) { mark(ts.Value(testKey{}).(testing.TB)) }
 }
 
 // exitsWith is exits N CMD ARGS: the command must end with code N.
@@ -246,8 +252,14 @@ func before(ts *testscript.TestScript, _ bool, _ []string) {
 }
 
 // buildRelease is released NAME COMMIT: it builds the program of a release, and puts its path into NAME.
+// COMMIT may be the word previous.
 func buildRelease(ts *testscript.TestScript, _ bool, args []string) {
-	ts.Setenv(args[0], release.Program(ts.Value(testKey{}).(testing.TB), args[1]))
+	t, commit := ts.Value(testKey{}).(testing.TB), args[1]
+	if commit == "previous" {
+		commit = release.Previous(t)
+	}
+	ts.Setenv(args[0], release.Program(t, commit))
+	ts.Setenv(cheapHashes, "") // the release reads what this program writes
 }
 
 // ports NAME...: each name becomes a port of this machine that no other script

@@ -10,6 +10,7 @@ import (
 
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/poll"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
@@ -146,6 +147,7 @@ func (n neighbour) offersUntilAccepted(id string, to neighbour) (handoff, there 
 }
 
 func TestANightArrivalInPapuaWithThreeOfFiveServersOff(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	const day = 24 * time.Hour
 	night := time.Now().Add(day).Truncate(day).Add(13*time.Hour + 20*time.Minute) // 22:20 in Papua, 20:20 in Surakarta

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/exit"
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -280,6 +281,7 @@ var aside = map[string]string{
 // Each verb refuses exactly those who lack the right: the table is the one that
 // pages and REST go by. A new verb has to say what it asks for.
 func TestEveryVerbAsksTheTable(t *testing.T) {
+	long.Test(t)
 	inEmptyFolder(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	b, other := c.Of("SRK"), c.Of("MGL")

@@ -16,6 +16,7 @@ import (
 	"serasi/cmd/serasi/internal/bench"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest/hosts"
@@ -128,9 +129,7 @@ type site struct {
 
 func newInternet(t *testing.T, port int, tools ...string) *internet {
 	t.Helper()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.Test(t)
 	hosts.Need(t, tools...)
 	t.Parallel()
 	d := &demo.Cluster{App: cli.Silent(), Dir: t.TempDir(), Processes: map[string]*demo.Process{}}

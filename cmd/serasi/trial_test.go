@@ -13,6 +13,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"serasi/cmd/serasi/internal/exit"
+	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
 )
@@ -20,6 +21,7 @@ import (
 // The guide's federation of one's own works as typed: its very lines lead to a case
 // that another balai is responsible for. Whoever sits at the terminal only answers.
 func TestTrialFederation(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	laptop := &typist{t: t, dir: t.TempDir()}
 	typeTrial(t, laptop, laptop)
@@ -27,9 +29,7 @@ func TestTrialFederation(t *testing.T) {
 
 // The same lines work on two servers that share nothing but a cable and the invitation.
 func TestTrialFederationOnTwoServers(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: the guide's federation on two servers")
-	}
+	long.ProofOnly(t)
 	t.Parallel()
 	srk, _ := newServer(t)
 	mgl, mglNetwork := newServer(t)

@@ -9,6 +9,7 @@ import (
 	"serasi/cmd/serasi/internal/bench"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
@@ -22,9 +23,7 @@ const lastThatReducesVoters = "48a2f042"
 // not while a 0.6 leader could take them away again.
 func TestAnEarlierLeaderStillReducesTheVoters(t *testing.T) {
 	t.Parallel()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.Test(t)
 	all := []string{"BKS", "BTR", "GWA", "MGL", "SRK"}
 	f := foundWithProgram(t, release.Program(t, lastThatReducesVoters), all)
 	realm, err := f.admin("BKS").Federation(t.Context())

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/npm"
 )
 
@@ -35,6 +36,7 @@ func TestDumpDocument(t *testing.T) {
 }
 
 func TestRedoclyFindsNoErrorInTheDocument(t *testing.T) {
+	long.Test(t)
 	tools := npm.Install(t, "@redocly/cli@2.83.0")
 	document := newWorld(t).do("", "GET", base+"/openapi.json", "").want(200).Body.Bytes()
 	if err := os.WriteFile(filepath.Join(tools.Dir, "openapi.json"), document, 0o600); err != nil {

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/npm"
 )
 
@@ -13,6 +14,7 @@ const answersFolder = "FHIR_ANSWERS"
 
 // It runs all other tests once more, and judges what the door said in them.
 func TestAllThatIsSentIsValidByTheDefinitionsOfR4(t *testing.T) {
+	long.ProofOnly(t)
 	others, dir := npm.Install(t, "@medplum/core@4.5.2", "@medplum/definitions@4.5.2"), t.TempDir()
 	tests := exec.CommandContext(t.Context(), os.Args[0], "-test.skip", t.Name())
 	tests.Env = append(os.Environ(), answersFolder+"="+dir)

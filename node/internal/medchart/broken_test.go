@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/wait"
+	"serasi/internal/long"
 )
 
 // breaks each disable one part of a rule. Those with q.judged leave the flags alone, so that an offer must give them away.
@@ -44,9 +44,7 @@ var breaks = []struct {
 }
 
 func TestTheCheckerNoticesEachBrokenRule(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
+	long.ProofOnly(t)
 	for _, b := range breaks {
 		t.Run(fmt.Sprint("rule ", b.rule), func(t *testing.T) {
 			t.Parallel()

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/internal/medchart/chartcheck"
@@ -27,6 +28,7 @@ type player struct {
 }
 
 func TestTheRulesHoldThroughREST(t *testing.T) {
+	long.Test(t)
 	for seed := range *histories {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			withResident(t, func(r resident) {

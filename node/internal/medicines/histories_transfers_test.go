@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/internal/medchart/chartcheck"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -39,6 +40,7 @@ var (
 
 // TestCareFollowsInRandomTransfers gives each of many people a history of their own in one federation.
 func TestCareFollowsInRandomTransfers(t *testing.T) {
+	long.Test(t)
 	people := *transfers
 	for seed := 0; seed*peoplePerFederation < people; seed++ {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {

@@ -7,8 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-
-	"serasi/node/nodetest/wait"
 )
 
 // A Folder has packages installed.
@@ -17,12 +15,9 @@ type Folder struct {
 	t   testing.TB
 }
 
-// Install installs packages, each as name@version. It skips the test without PROOF=1, npm or its registry.
+// Install installs packages, each as name@version. It skips the test without npm or its registry.
 func Install(t testing.TB, packages ...string) Folder {
 	t.Helper()
-	if !wait.Proof() {
-		t.Skip("not tried, for want of PROOF=1: " + t.Name())
-	}
 	if _, err := exec.LookPath("npm"); err != nil {
 		t.Skip("not tried, for want of npm (Debian: apt-get install npm): " + t.Name())
 	}

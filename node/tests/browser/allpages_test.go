@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -25,6 +26,7 @@ var thorough = os.Getenv("AXE") != ""
 // The languages are looked at beside each other, in a world each: the language goes
 // with the account. It is the longest test, so it runs before the parallel ones.
 func TestEveryPage(t *testing.T) {
+	long.Test(t)
 	wait.SideBySide(t, []string{"id", "en"}, lookAtEveryPage)
 }
 

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 )
@@ -11,6 +12,7 @@ import (
 // The sender writes at the departure who and what goes along. The receiver then records
 // the arrival, with a whole handover record and a worker, in two clicks and types nothing.
 func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -21,6 +21,7 @@ import (
 	"github.com/chromedp/cdproto/security"
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/nodetest"
 	"serasi/node/trust"
@@ -87,6 +88,7 @@ func forge(t *testing.T, stolen trust.Pair, name string) (address string) {
 }
 
 func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	if _, err := exec.LookPath("certutil"); err != nil {
@@ -142,6 +144,7 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 }
 
 func TestTheHeadReadsTheRiskOfACarrierAndAcceptsIt(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, func(cfg *node.Config) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/client"
@@ -45,6 +46,7 @@ func openVillagers(b *nodetest.Balai, village string, n int) {
 }
 
 func TestAidToFortyPeopleTakesTwelveClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "TMG")
@@ -88,6 +90,7 @@ func (p *tab) followLink(selector string) {
 }
 
 func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "KPG")
@@ -119,6 +122,7 @@ func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
 }
 
 func TestEveryActionOnASelection(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "PLU")

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 )
@@ -95,6 +96,7 @@ var carePages = []pageRow{
 // TestACaseIsServedInTheBrowser goes from the first meal to the end of the
 // service, with script and without it.
 func TestACaseIsServedInTheBrowser(t *testing.T) {
+	long.Test(t)
 	inTwoWays(t, "without script", false, servedInTheBrowser)
 }
 

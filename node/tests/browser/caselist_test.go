@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 )
 
@@ -26,6 +27,7 @@ var ordinaryQuestions = []struct{ name, steps, shows string }{
 }
 
 func TestTenOrdinaryQuestionsTakeFewClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := startChecked(t, "TMG").Of("TMG")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/circular"
 	"serasi/node/council"
@@ -26,6 +27,7 @@ func (p *tab) paperFrom(fetch string) (paper circular.Paper) {
 }
 
 func TestTwoOfficersPublishThroughThePages(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

@@ -8,12 +8,14 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 )
 
 func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	var dir string
 	c := nodetest.Start(t, nodetest.Keeping(200*time.Millisecond), "SRK", "MGL")
@@ -79,6 +81,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 }
 
 func TestAnExpiredPasswordLeadsToItsForm(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	srk := nodetest.Start(t, func(cfg *node.Config) { cfg.PasswordDays = 1 }, "SRK").Of("SRK")
 	srk.SetClock(25 * time.Hour)

@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
 )
 
@@ -33,7 +34,7 @@ func runTests(m *testing.M) {
 	}
 	names := slices.Sorted(maps.Keys(cutOff.tests))
 	for _, name := range names {
-		fmt.Fprintf(os.Stdout, "the browser crashed, and was started again for %s\n", name) // the Makefile counts these lines
+		fmt.Fprintf(os.Stdout, "the browser crashed, and was started again for %s\n", name) // .ci/test-summary.awk counts these lines
 	}
 	cutOff.last = true
 	if err := flag.Set("test.run", "^("+strings.Join(names, "|")+")$"); err != nil {
@@ -91,6 +92,7 @@ func TestMishap(t *testing.T) {
 }
 
 func TestOnlyACrashedBrowserIsStartedAgain(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	self, err := os.Executable()

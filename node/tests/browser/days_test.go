@@ -3,6 +3,7 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
@@ -46,6 +47,7 @@ var stories = []struct {
 // and without script the other way round, at the same time: under make proof each
 // in both ways, else by turns.
 func TestDaysOfEachRole(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

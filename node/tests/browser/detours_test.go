@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
@@ -32,6 +33,7 @@ func (p *tab) leadsOn() {
 }
 
 func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

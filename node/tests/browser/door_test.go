@@ -7,6 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -40,6 +41,7 @@ func TestDoorWithoutScript(t *testing.T) {
 
 // The door opens with the keyboard alone.
 func TestDoorByKeyboard(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	p := open(t, startChecked(t, "SRK").Of("SRK"))

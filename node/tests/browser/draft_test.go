@@ -3,6 +3,7 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -11,6 +12,7 @@ const halfTyped = "Ibu datang pagi ini dan menangis"
 // What is being typed is kept on the node: it survives a window that is closed,
 // a restart of the node, and a session that ended while one typed.
 func TestNothingTypedIsLost(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

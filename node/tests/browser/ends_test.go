@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
@@ -12,6 +13,7 @@ import (
 // the sender's worker, supervisor and head says so. Nothing of it stays at the receiver,
 // but for somebody who arrived and has no worker.
 func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

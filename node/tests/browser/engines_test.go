@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -50,10 +51,11 @@ func (r pageRow) isSampled() bool {
 }
 
 // withLinksInRows are looked at in any case: WebKit lays out what is positioned in a table in its own way.
-var withLinksInRows = []string{"/kasus", "/pengguna", "/pengaturan", "/meja"}
+var withLinksInRows = []string{"/kasus", "/pengguna", "/pengaturan", "/meja", "/impor/{import}/baris?keadaan=double"}
 
 // TestTheMainPathsInOtherBrowsers does the daily work in Safari's engine and in Firefox, and looks for covered controls.
 func TestTheMainPathsInOtherBrowsers(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	for name, start := range otherEngines {
 		t.Run(name, func(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
@@ -34,6 +35,7 @@ func (p fieldPhone) awaitSealedUpdate() {
 func (p fieldPhone) connect() { p.must("dispatchEvent(new Event('online'))", nil) }
 
 func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -88,6 +90,7 @@ func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
 }
 
 func TestAPhoneMarksDangerAndListsItsEntries(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -156,6 +159,7 @@ func (p fieldPhone) lockByIdling() {
 }
 
 func TestADangerInADraftIsSentOnceItIsConfirmed(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	const urgent, confirm = "hal mendesak yang belum sampai", "Benar, beri tahu balai sekarang"
@@ -208,6 +212,7 @@ func TestADangerInADraftIsSentOnceItIsConfirmed(t *testing.T) {
 }
 
 func TestADangerOfANewPersonIsSentWithTheirRegistration(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -231,6 +236,7 @@ func TestADangerOfANewPersonIsSentWithTheirRegistration(t *testing.T) {
 }
 
 func TestTheOfflineNoteLeadsToTheFieldPage(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -266,6 +272,7 @@ func TestTheOfflineNoteLeadsToTheFieldPage(t *testing.T) {
 
 // testdata/field-0.5.js.gz is the script that release 0.5 served.
 func TestThePageOfAnEarlierReleaseSharesThePhonesDatabase(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	script, err := os.ReadFile("testdata/field-0.5.js.gz")
@@ -328,6 +335,7 @@ func TestThePageOfAnEarlierReleaseSharesThePhonesDatabase(t *testing.T) {
 }
 
 func TestAWrongChoiceOnAPhoneLeavesNothing(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")

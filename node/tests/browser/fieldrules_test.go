@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
@@ -50,6 +51,7 @@ type formTrial struct {
 }
 
 func TestThePhoneAndTheOfficeJudgeAnswersAlike(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	p := openAt(t, "")
 	script, err := os.ReadFile("../../web/assets/field/rules.js")

@@ -15,6 +15,7 @@ import (
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 )
@@ -67,6 +68,7 @@ func (p fieldPhone) uploadEntries(text, answer string) {
 }
 
 func TestUnsentEntriesSurviveAChangeOfAddress(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -116,6 +118,7 @@ func TestUnsentEntriesSurviveAChangeOfAddress(t *testing.T) {
 }
 
 func TestAClockThatJumpsAheadHidesPeopleUntilTheNodeConfirmsTheDate(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
@@ -144,6 +147,7 @@ func TestAClockThatJumpsAheadHidesPeopleUntilTheNodeConfirmsTheDate(t *testing.T
 }
 
 func TestTwoWorkersShareAPhone(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	const second = "bangau ungu terbang ke hulu"

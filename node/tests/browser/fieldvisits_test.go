@@ -3,12 +3,14 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest"
 )
 
 // Two colleagues share a telephone.
 func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

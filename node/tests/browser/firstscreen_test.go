@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
@@ -61,6 +62,7 @@ func trainingBannerHeights(t *testing.T, b *nodetest.Balai) []int64 {
 }
 
 func TestTheCaseListFillsItsFirstScreenWithPeople(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
@@ -113,6 +115,7 @@ func TestTheCaseListFillsItsFirstScreenWithPeople(t *testing.T) {
 }
 
 func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

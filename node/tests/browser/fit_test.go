@@ -6,11 +6,13 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
 )
 
 func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := startChecked(t, "SRK", "MGL", "GWA", "BTR", "BKS").Of("SRK")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/formedit"
@@ -37,6 +38,7 @@ func (p *tab) openFormEditor() {
 }
 
 func TestASupervisorEditsForms(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "TMG", "KPG")

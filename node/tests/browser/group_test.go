@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
@@ -72,6 +73,7 @@ func (p *tab) inspectGroupPage(name string) {
 
 // The count begins on the task list each time, and includes a click into each field that is typed in.
 func TestAGroupOf15FromAnswerToArrivalInFewClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	s := newGroupScene(t, 15)
 	from, to := s.from, s.to
@@ -113,6 +115,7 @@ func TestAGroupOf15FromAnswerToArrivalInFewClicks(t *testing.T) {
 }
 
 func TestThePagesAskWhyAFamilyIsParted(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	s := newGroupScene(t, 3)
 	from, to, mother, baby := s.from, s.to, s.made[0], s.made[1]
@@ -153,6 +156,7 @@ func TestThePagesAskWhyAFamilyIsParted(t *testing.T) {
 }
 
 func TestACollectiveReferralNamesWhoCannotGo(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	tmg := startChecked(t, "TMG", "KPG").Of("TMG")
@@ -170,6 +174,7 @@ func TestACollectiveReferralNamesWhoCannotGo(t *testing.T) {
 }
 
 func TestTheBedFormHousesAFamilyInOneCase(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	kpg := startChecked(t, "KPG").Of("KPG")

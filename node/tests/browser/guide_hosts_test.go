@@ -51,7 +51,7 @@ type laptop struct {
 func newPilot(t *testing.T) *pilot {
 	dist := os.Getenv("DIST")
 	if dist == "" {
-		t.Skip("not tried, for want of make prove-guide: the operator's guide on the Debian package")
+		t.Skip("make gate-guide builds the Debian package, and runs this test")
 	}
 	hosts.NeedDebian(t)
 	hosts.Need(t, "certutil", "chasquid")

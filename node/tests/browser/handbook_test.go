@@ -11,6 +11,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/web/handbook"
@@ -229,6 +230,7 @@ func TestEveryPageHasItsTask(t *testing.T) {
 const mostPart = 32 << 10
 
 func TestAPartOfTheHandbookPrints(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	p := open(t, startChecked(t, "SRK").Of("SRK"))

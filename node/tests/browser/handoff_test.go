@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
@@ -143,6 +144,7 @@ func (p *tab) fromToday(clicks int, path string, do func()) {
 // A social worker prepares a referral to a hospital as easily as one to a balai, and the
 // head signs either with two clicks.
 func TestAHospitalIsAsEasyAsABalai(t *testing.T) {
+	long.Test(t)
 	inTwoWays(t, "without script", true, hospitalAsEasyAsABalai)
 }
 
@@ -195,6 +197,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 
 // What a worker prepares is signed by the head, or sent back with words.
 func TestPreparedForTheHead(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "SRK", "MGL")
@@ -235,6 +238,7 @@ func TestPreparedForTheHead(t *testing.T) {
 
 // A letter to a hospital is answered by the hospital, which has no account.
 func TestLetterToAPartner(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "SRK")
@@ -281,6 +285,7 @@ func TestLetterToAPartner(t *testing.T) {
 
 // What one balai says of itself stands in the list of another.
 func TestDirectorySpreads(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "SRK", "MGL", "GWA", "BTR", "BKS")

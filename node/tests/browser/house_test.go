@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -62,6 +63,7 @@ func (h *fullHouse) inspect(p *tab, name string) {
 
 // With PROOF=1 the house has 40 residents and the course 25 participants.
 func TestTheShiftOfAHouse(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	nodetest.AvoidMidnight(5 * time.Minute)

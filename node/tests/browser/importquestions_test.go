@@ -8,10 +8,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 func TestAnImportAsksOnceInTheBrowser(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	file := filepath.Join(t.TempDir(), "daftar.csv")

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
@@ -79,6 +80,7 @@ func handOver(from, to *nodetest.Balai, h referral.Handoff) {
 }
 
 func TestACaseThatCameWithEverythingIsEndedThere(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
@@ -100,6 +101,7 @@ func (p *tab) proveByKey() {
 // A whole handoff goes from balai to balai without a mouse, in the English
 // screens: intake, letter, answer and arrival.
 func TestAHandoffByKeyboardInEnglish(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/internal/long"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
 )
@@ -16,6 +17,7 @@ import (
 // A letter goes through the office: the social worker writes it, the supervisor
 // checks and initials it, the head signs it, and a stranger finds it genuine.
 func TestALetterInTheOffice(t *testing.T) {
+	long.Test(t)
 	inTwoWays(t, "without script", false, letterInTheOffice)
 }
 

@@ -5,10 +5,12 @@ import (
 	"path/filepath"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 func TestALostDocumentIsShownAsLost(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

@@ -1,8 +1,13 @@
 package browser_test
 
-import "testing"
+import (
+	"testing"
+
+	"serasi/internal/long"
+)
 
 func TestBothHeadsApproveAMerger(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "TMG", "KPG")

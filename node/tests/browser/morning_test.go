@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
@@ -18,6 +19,7 @@ const rowsWithRed = `(() => {
 })()`
 
 func TestAMissedVisitIsOnThePhonesFirstScreen(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	tmg := startChecked(t, "TMG").Of("TMG")

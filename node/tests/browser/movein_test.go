@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/exchange"
@@ -41,6 +42,7 @@ func registerOf600(t *testing.T, workers []string) (path string) {
 }
 
 func TestABalaiMovesInWith600Clients(t *testing.T) {
+	long.Test(t)
 	needBrowser(t)
 	tmg := nodetest.Start(t, nil, "TMG").Of("TMG")
 	logins, accounts := strings.Fields("sri ani budi citra dedi eka fajar gita hadi indah"), map[string]casework.UserID{}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/partnerapp"
 )
@@ -33,6 +34,7 @@ func (p *tab) connectProgram() string {
 }
 
 func TestTheHeadConnectsAProgram(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -68,6 +69,7 @@ func (p *tab) lacks(words ...string) {
 
 // No page has its script.
 func TestColleaguesDoTheirOwnPart(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	nodetest.AvoidMidnight(3 * time.Minute)

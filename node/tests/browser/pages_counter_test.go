@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -29,6 +30,7 @@ func (w *world) queueVisitors() {
 
 // The balai is alone, so nothing here can depend on the network.
 func TestAnOlderPersonWalksIn(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -59,6 +60,7 @@ func (p *tab) seesOnTop(words string) {
 }
 
 func TestDangerShowsHereAndAtTheNextBalai(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
@@ -121,6 +123,7 @@ func TestDangerShowsHereAndAtTheNextBalai(t *testing.T) {
 }
 
 func TestANursesIncidentIsUrgentAndShowsItsWords(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/client"
@@ -30,6 +31,7 @@ func fitsOneScreen(p *tab, whose string) {
 }
 
 func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	nodetest.AvoidMidnight(90 * time.Second)
@@ -61,6 +63,7 @@ func TestTheCounterFitsOnOneScreenAndForgetsNobody(t *testing.T) {
 }
 
 func TestTheHeadClosesADayThatIsBooked(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -13,6 +14,7 @@ var deathPages = []pageRow{
 }
 
 func TestAGuardianDiesAndItWasAMistake(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 )
@@ -120,6 +121,7 @@ func (p *tab) draftAsAgent() {
 
 // A volunteer refers a neighbour from a telephone, reads the answer, and visits her once she is home.
 func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -3,6 +3,7 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
@@ -17,6 +18,7 @@ var _ = addRows([]pageRow{
 })
 
 func TestPeopleDecideAboutALostPhoneAndItsEntries(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "PLU").Of("PLU")

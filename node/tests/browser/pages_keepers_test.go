@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -12,6 +13,7 @@ var keeperPages = []pageRow{
 }
 
 func TestTheHeadChoosesAKeeper(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.StartWithSeats(t, 1, nodetest.Keeping(300*time.Millisecond), "SRK", "MGL", "GWA")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/national"
 	"serasi/node/nodetest"
@@ -45,6 +46,7 @@ func (w *world) reportTheCountry() {
 }
 
 func TestAHeadReportsToTheCountry(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -40,6 +41,7 @@ const allThatIsStored = `(async () => {
 })()`
 
 func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

@@ -3,6 +3,7 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
@@ -14,6 +15,7 @@ var programmePages = []pageRow{
 }
 
 func TestAProposalInTheBrowser(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")

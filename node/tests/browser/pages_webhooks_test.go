@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -17,6 +18,7 @@ var _ = addRows([]pageRow{
 })
 
 func TestTheHeadKeepsAWebhook(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	var status, calls atomic.Int64

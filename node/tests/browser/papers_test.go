@@ -6,10 +6,13 @@ import (
 	"encoding/binary"
 	"fmt"
 	"testing"
+
+	"serasi/internal/long"
 )
 
 // A consent that was spoken is heard, a scan is read, and nothing in either runs.
 func TestDocumentsOpen(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := startChecked(t, "SRK").Of("SRK")

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
@@ -11,6 +12,7 @@ import (
 )
 
 func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	tmg := startChecked(t, "TMG").Of("TMG")
@@ -47,6 +49,7 @@ func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
 }
 
 func TestOneMeetingIsRecordedFromTheCaseList(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "TMG")

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
@@ -14,6 +15,7 @@ import (
 
 // The proof of who she is comes between the click and the signature, and must not lose what she changed.
 func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := startChecked(t, "SRK", "BTR")
@@ -42,6 +44,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 // Where others check referral letters first, nobody is told to hand over a draft. The
 // worker is told once the letter is signed, and until it is delivered.
 func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")

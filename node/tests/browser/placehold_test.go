@@ -7,10 +7,12 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 func TestOneClickOffersToABalaiThatSaidYes(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -43,6 +44,7 @@ func (p *tab) recordRequest(kind string) {
 
 // Nobody types an address after signing in, and the officer never reads a name.
 func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

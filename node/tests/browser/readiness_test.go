@@ -3,10 +3,12 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 func TestTheAdminSeesWhatANewBalaiLacks(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	p := open(t, nodetest.Start(t, nil, "SRK").Of("SRK"))

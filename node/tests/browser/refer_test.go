@@ -7,12 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 )
 
 // Nothing is chosen unseen: neither the balai nor the bed. What was chosen stands on each page of the offer.
 func TestRujukHidesNoDecision(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "BKS", "GWA")

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -93,6 +94,7 @@ func (w walker) walk() {
 // In each state of a case, each role follows all links of its pages and sends all their forms. What
 // was typed may be wrong, but nothing may be refused for the state of the case or a missing right.
 func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testNoPageOffersWhatMustBeRefused)
 }
 

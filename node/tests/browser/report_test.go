@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/report"
 )
@@ -94,6 +95,7 @@ var reportPages = []pageRow{
 }
 
 func TestTheMonthIsSigned(t *testing.T) {
+	long.Test(t)
 	inTwoWays(t, "without", false, theMonthIsSigned)
 }
 
@@ -143,6 +145,7 @@ func theMonthIsSigned(t *testing.T, script bool) {
 }
 
 func TestImportAndUndoInTheBrowser(t *testing.T) {
+	long.Test(t)
 	inTwoWays(t, "without", true, importInTheBrowser)
 }
 

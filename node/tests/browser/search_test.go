@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 )
 
 func TestSearchShowsOwnCasesFirstAndSaysWhomToAsk(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := startChecked(t, "TMG").Of("TMG")

@@ -11,9 +11,12 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"serasi/internal/long"
 )
 
 func TestTheUploadOffersToShrinkAPhoto(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	picture, noise := image.NewGray(image.Rect(0, 0, 4000, 3000)), rand.New(rand.NewPCG(1, 1))

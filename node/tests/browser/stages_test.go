@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest"
 )
@@ -91,6 +92,7 @@ func (p *tab) shootBoth(name string) {
 
 // A woman of 70 has the longest of the usual assessments. No page has its script.
 func TestStages1To6FromTheNextStep(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK", "MGL").Of("SRK")
@@ -187,6 +189,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 
 // On a tablet seven names have no room beside each other, and on a telephone six tabs have little.
 func TestStagesAndTabsOfACaseFitEveryWidth(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/cdproto/network"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
 )
 
@@ -79,6 +80,7 @@ func (demo *runningDemo) awaitAll(t *testing.T) {
 
 // TestTheStoriesOfTheDemo knows no story. It does what the start page prints, as soon as the page offers it.
 func TestTheStoriesOfTheDemo(t *testing.T) {
+	long.Test(t)
 	needBrowser(t)
 	program := filepath.Join(t.TempDir(), "serasi")
 	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s", "-o", program, "serasi/cmd/serasi")

@@ -4,11 +4,13 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 // An emergency offer that is not delivered sends its worker and the head to the telephone.
 func TestAnUndeliveredEmergencySaysTelephone(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -5,10 +5,12 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 )
 
 func TestAnOldTelevisionStillShowsTheCalls(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

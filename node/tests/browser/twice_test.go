@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/exchange"
 	"serasi/node/nodetest"
@@ -60,9 +61,7 @@ var unsent = []string{"/akun/sesi", "/akun/sandi", "/akun/kode"}
 // does or a browser that asks again. The second sending changes nothing, and leads to
 // where the first one led. A page that is new in the table is tried too.
 func TestEveryFormCountsOnce(t *testing.T) {
-	if !proof {
-		t.Skip("make proof sweeps all forms; TestAFormCountsOnce tries the behaviour")
-	}
+	long.ProofOnly(t)
 	w := newWorld(t)
 	routes := map[string]bool{}
 	for _, login := range []string{"desk", "worker", "supervisor", "dpo", "head", "admin"} {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
@@ -46,6 +47,7 @@ const (
 
 // Every field on the way that asks for one of the facts is given it.
 func TestNoFactIsTypedTwiceFromCounterToArrival(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	nodetest.AvoidMidnight(3 * time.Minute)

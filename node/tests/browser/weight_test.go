@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 
+	"serasi/internal/long"
 	"serasi/node/web/handbook"
 )
 
@@ -151,6 +152,7 @@ func (l load) assets(t testing.TB) (all float64) {
 }
 
 func TestAPageIsWeighedOnce(t *testing.T) {
+	long.Test(t)
 	var l load
 	for i, one := range [][2]string{{"new", "/"}, {"old", "/aset/font.woff2"}, {"new", "/aset/app.css"}, {"new", "/aset/app.css"}} {
 		ev := &network.EventRequestWillBeSent{RequestID: network.RequestID(fmt.Sprint(i)), LoaderID: cdp.LoaderID(one[0]), Request: &network.Request{URL: one[1]}}
@@ -167,6 +169,7 @@ func TestAPageIsWeighedOnce(t *testing.T) {
 // TestBudgets loads pages of a day with an empty cache, and then as the next
 // page of a day. TestEveryPage weighs all of them.
 func TestBudgets(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	srk := startChecked(t, "SRK").Of("SRK")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 )
@@ -45,6 +46,7 @@ func (p *tab) giveBed(id string) {
 
 // The family has a narrow telephone without script. Staff follow their page of the day.
 func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "BKS", "GWA")
@@ -143,6 +145,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 
 // The supervisor accepts without having met the person. Staff follow their page of the day.
 func TestAVolunteerHearsBack(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")

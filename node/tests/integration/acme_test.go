@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -192,6 +193,7 @@ func TestVisitorsComeThroughACarrierOnlyWhileCAABindsTheName(t *testing.T) {
 }
 
 func TestTheHeadAcceptsTheRiskOfACarrierInWords(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	at := nodetest.FreePort(t)
 	c, srk, gwa := passedThrough(t, at, func(*node.Config) {})

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
@@ -17,6 +18,7 @@ import (
 // An address counts once another balai has reached the node there. A mistyped address changes
 // nothing, and the node replaces an outdated one by itself.
 func TestAddressIsTriedBeforeItCounts(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAddressIsTriedBeforeItCounts)
 }
 

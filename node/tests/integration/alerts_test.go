@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -22,7 +23,10 @@ import (
 )
 
 // The head gets one call about an urgent offer, and none about an ordinary one.
-func TestAnUrgentOfferCausesOneCall(t *testing.T) { virtual.Test(t, testAnUrgentOfferCausesOneCall) }
+func TestAnUrgentOfferCausesOneCall(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAnUrgentOfferCausesOneCall)
+}
 
 func testAnUrgentOfferCausesOneCall(t *testing.T) {
 	var down atomic.Bool
@@ -109,6 +113,7 @@ func saveNumberOnPage(t *testing.T, b *nodetest.Balai, number, says string) {
 
 // On the wall clock: the exporter of traces opens its own sockets.
 func TestTracesThatDoNotArriveAreTold(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	collector := httptest.NewUnstartedServer(nil)
 	collector.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)

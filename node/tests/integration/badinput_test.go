@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
 )
 
 // document is as much of an OpenAPI document as a sweep needs.
@@ -76,7 +76,7 @@ type sweep struct {
 	count int
 }
 
-var long = strings.Repeat("x", 300<<10)
+var longText = strings.Repeat("x", 300<<10)
 
 // A spoiled body is one that a schema does not allow.
 type spoiled struct {
@@ -84,7 +84,7 @@ type spoiled struct {
 	body        any
 }
 
-// spoil returns every way to spoil a body under PROOF, and otherwise each kind once.
+// spoil returns every way to spoil a body with LONG=1, and otherwise each kind once.
 func spoil(s *schema) (all []spoiled) {
 	add := func(what, field string, body any) { all = append(all, spoiled{what, field, body}) }
 	add("a list", "body", []any{1})
@@ -94,14 +94,14 @@ func spoil(s *schema) (all []spoiled) {
 		if p := s.Properties[name]; name != "$schema" && !p.ReadOnly {
 			add("a wrong type", name, map[string]any{name: wrong(p)})
 			if strings.Contains(fmt.Sprint(p.Type), "string") {
-				add("a text of 300 kB", "", map[string]any{name: long})
+				add("a text of 300 kB", "", map[string]any{name: longText})
 			}
 		}
 	}
 	for _, name := range s.Required {
 		add("without a field", name, map[string]any{})
 	}
-	if wait.Proof() {
+	if long.Enabled() {
 		return all
 	}
 	seen := map[string]bool{} // each kind once
@@ -181,7 +181,11 @@ func tally(b *nodetest.Balai) string {
 
 // Every call refuses a body that its description does not allow: it names the field, and
 // changes nothing.
-func TestBadInputChangesNothing(t *testing.T) { virtual.Test(t, testBadInputChangesNothing) }
+func TestBadInputChangesNothing(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
+	virtual.Test(t, testBadInputChangesNothing)
+}
 
 func testBadInputChangesNothing(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -17,6 +18,7 @@ import (
 )
 
 func TestAMemberIsAskedOnceForItsName(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r := wishRound{nodetest.Start(t, nil, "TMG", nodetest.Unnamed), t}
 		tmg, unnamed := r.Of("TMG"), r.Of(nodetest.Unnamed)
@@ -40,6 +42,7 @@ func TestAMemberIsAskedOnceForItsName(t *testing.T) {
 }
 
 func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil, "TMG", "KPG"), t}, t.Context()
 		tmg := r.Of("TMG")
@@ -78,6 +81,7 @@ func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
 
 // Earlier releases stored no profile until somebody filled it in, and knew five balai by their codes.
 func TestAFolderWithoutAProfileKeepsItsNameOrAsksForOne(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r := wishRound{nodetest.Start(t, nil, "MGL", "TMG"), t}
 		dropProfile := func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, caseload.ProfileRow) }

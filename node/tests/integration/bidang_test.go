@@ -3,6 +3,7 @@ package integration_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -10,6 +11,7 @@ import (
 )
 
 func TestAReferralCarriesItsFieldOfTheMinistry(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAReferralCarriesItsFieldOfTheMinistry)
 }
 

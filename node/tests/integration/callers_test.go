@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/federation/rpc"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -21,6 +22,7 @@ import (
 
 // A restore from a file keeps the keys of the old machine, and one from the backup peers replaces them.
 func TestAnOldMachineChangesNothingAndSaysThatItWasReplaced(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	virtual.Run(t, "restored from a file", func(t *testing.T) { testOldMachine(t, true) })
 	virtual.Run(t, "restored from the backup peers", func(t *testing.T) { testOldMachine(t, false) })
@@ -134,7 +136,10 @@ func checkReplaced(t *testing.T, old *nodetest.Balai, late casework.Case) {
 	}
 }
 
-func TestAMemberThatLiesAndFloodsStopsNobody(t *testing.T) { virtual.Test(t, testLiar) }
+func TestAMemberThatLiesAndFloodsStopsNobody(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testLiar)
+}
 
 func testLiar(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -11,7 +12,10 @@ import (
 
 // The plan, the services and the stay of a case go with it, and the bed it had
 // is free once another balai has received it.
-func TestCareGoesWithTheCase(t *testing.T) { virtual.Test(t, testCareGoesWithTheCase) }
+func TestCareGoesWithTheCase(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testCareGoesWithTheCase)
+}
 
 func testCareGoesWithTheCase(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")

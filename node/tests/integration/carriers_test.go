@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -43,7 +44,10 @@ func waitCarriedBy(c *nodetest.Cluster, seenAt *nodetest.Balai, code string, car
 
 // Two balai that nobody can dial join, the second by the invitation of the first, hand a case over
 // both ways and pass a request. The one that can be dialled keeps the lead.
-func TestTwoBalaiThatNobodyCanDial(t *testing.T) { virtual.Test(t, testTwoBalaiThatNobodyCanDial) }
+func TestTwoBalaiThatNobodyCanDial(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testTwoBalaiThatNobodyCanDial)
+}
 
 func testTwoBalaiThatNobodyCanDial(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("MGL", "GWA"), "SRK", "MGL")
@@ -74,7 +78,10 @@ func testTwoBalaiThatNobodyCanDial(t *testing.T) {
 
 // A leader that loses its way in finds that out, is carried, gives up the lead and then its seat,
 // takes another carrier when one dies, and is dialled directly again when that is possible.
-func TestALeaderLosesItsWayIn(t *testing.T) { virtual.Test(t, testALeaderLosesItsWayIn) }
+func TestALeaderLosesItsWayIn(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testALeaderLosesItsWayIn)
+}
 
 func testALeaderLosesItsWayIn(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) {
@@ -128,7 +135,10 @@ func testALeaderLosesItsWayIn(t *testing.T) {
 }
 
 // A balai whose line lets it dial only one member reaches all others through that one.
-func TestALineThatLetsLittleOut(t *testing.T) { virtual.Test(t, testALineThatLetsLittleOut) }
+func TestALineThatLetsLittleOut(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testALineThatLetsLittleOut)
+}
 
 func testALineThatLetsLittleOut(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("GWA"), "SRK", "MGL", "GWA")
@@ -140,6 +150,7 @@ func testALineThatLetsLittleOut(t *testing.T) {
 
 // The only voter is lost for good, and the survivor that the officers choose cannot be dialled.
 func TestACarriedSurvivorRecoversTheFederation(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testACarriedSurvivorRecoversTheFederation)
 }
 

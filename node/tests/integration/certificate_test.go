@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/health"
@@ -134,6 +135,7 @@ func reminds(b *nodetest.Balai, code string) bool {
 }
 
 func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	c := nodetest.Start(t, withHTTPS, "SRK", "MGL")
 	b, ctx := c.Of("MGL"), t.Context()

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -24,6 +25,7 @@ const nationalForm = `{"code": "F3", "from": "2020-01-01", "title": {"id": "Ases
 
 // MGL is behind a router, and GWA is restored from before the circulars.
 func TestCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testCircularsReachEveryBalaiAndCasesKeepTheirVersion)
 }
 

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -169,6 +170,7 @@ func (d document) acceptedCodes(t *testing.T, at string, all map[string][]codeFi
 }
 
 func TestTheDocumentedCodesAreThoseThatTheNodeAccepts(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testTheDocumentedCodesAreThoseThatTheNodeAccepts)
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -11,6 +12,7 @@ import (
 )
 
 func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil)
 		r, ctx, first, second, holder := wishRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG"), c.Of("PLU")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -92,6 +93,7 @@ func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 }
 
 func TestCorrectionsTravelInBothDirections(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil, "SRK", "MGL", "GWA"), t}, t.Context()
 		srk, mgl, gwa := r.Of("SRK"), r.Of("MGL"), r.Of("GWA")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -74,6 +75,7 @@ func (s longStay) costOf(action func()) store.Stats {
 }
 
 func TestAPageCostsWhatItShows(t *testing.T) {
+	long.Test(t)
 	actions := map[string]func(longStay){
 		"the case page":    func(s longStay) { s.page(http.MethodGet, "", nil) },
 		"its notes":        func(s longStay) { s.page(http.MethodGet, "?jenis=note", nil) },

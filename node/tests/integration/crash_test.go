@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
 )
 
 // parts are the roles that nodes have in a handoff, with the points at which the test kills
@@ -148,7 +148,7 @@ func eager(c *node.Config) {
 
 func newShift(t *testing.T) *shift {
 	t.Helper()
-	c := nodetest.Start(t, eager, "SRK", "MGL", "GWA", "BTR")
+	c := nodetest.StartOnDisk(t, eager, "SRK", "MGL", "GWA", "BTR")
 	s := &shift{Cluster: c, t: t, sender: c.Of("MGL"), receiver: c.Of("GWA")}
 	s.leader.Store(c.Of("SRK"))
 	return s
@@ -156,7 +156,7 @@ func newShift(t *testing.T) *shift {
 
 // passes says on which visits to a point the test kills the node.
 func passes() []int {
-	if wait.Proof() {
+	if long.Enabled() {
 		return []int{1, 2, 5}
 	}
 	return []int{1}
@@ -383,8 +383,10 @@ func (s *shift) counted() {
 }
 
 // A node may be killed at any named point: each handoff goes on, and takes no step twice. The
-// test kills at the first pass, and under PROOF also at the second and the fifth.
+// test kills at the first pass, and with LONG=1 also at the second and the fifth.
 func TestCrashAtEachPoint(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	t.Parallel()
 	var names []string
 	for _, dying := range shifts {

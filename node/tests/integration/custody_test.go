@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/custody"
 	"serasi/node/membership"
@@ -17,6 +18,7 @@ import (
 // A case goes through three balai while one changes its key and the federation is recovered. The first
 // balai, restored and behind a router, proves it all.
 func TestCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testCustodyIsProvenAfterANewKeyARecoveryAndARestore)
 }
 

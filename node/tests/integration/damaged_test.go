@@ -10,13 +10,17 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
 
-func TestDamageNeverReplacesTheGoodCopies(t *testing.T) { virtual.Test(t, testDamageAndGoodCopies) }
+func TestDamageNeverReplacesTheGoodCopies(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testDamageAndGoodCopies)
+}
 
 func testDamageAndGoodCopies(t *testing.T) {
 	c := nodetest.Start(t, nodetest.WithBackupPeers, "MGL", "SRK", "GWA")

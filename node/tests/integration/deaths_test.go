@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
@@ -71,7 +72,10 @@ func pushAll(all []move) (received int) {
 
 // The destination dies while it accepts, while the file comes, and while it
 // confirms the receipt; each time the transfer goes on when it is back.
-func TestTheDestinationDies(t *testing.T) { virtual.Test(t, testTheDestinationDies) }
+func TestTheDestinationDies(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testTheDestinationDies)
+}
 
 func testTheDestinationDies(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
@@ -139,7 +143,10 @@ func testLeadersDieAmongThirtyTransfers(t *testing.T) {
 
 // All five nodes lose power at one moment, and later all are stopped at once.
 // Transfers of every stage are under way; nothing is lost, and all go on.
-func TestFiveNodesDieAtOnce(t *testing.T) { virtual.Test(t, testFiveNodesDieAtOnce) }
+func TestFiveNodesDieAtOnce(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testFiveNodesDieAtOnce)
+}
 
 func testFiveNodesDieAtOnce(t *testing.T) {
 	codes := []string{"SRK", "MGL", "GWA", "BTR", "BKS"}

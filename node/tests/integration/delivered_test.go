@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -124,6 +125,7 @@ func (p *postRound) offer() casework.HandoffID {
 
 // The sender is off while the receiver is restored, and says all again when it is back.
 func TestARestoredReceiverHearsAllAgain(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARestoredReceiverHearsAllAgain)
 }
 
@@ -160,6 +162,7 @@ func testARestoredReceiverHearsAllAgain(t *testing.T) {
 }
 
 func TestARestoredSenderOverwritesNothing(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARestoredSenderOverwritesNothing)
 }
 
@@ -232,6 +235,7 @@ func testWhatWaitsEndsWithTheMembership(t *testing.T) {
 }
 
 func TestALateNoteComesAgainToARestoredCustodian(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testALateNoteComesAgainToARestoredCustodian)
 }
 
@@ -262,7 +266,10 @@ func testALateNoteComesAgainToARestoredCustodian(t *testing.T) {
 }
 
 // A list that cannot be taken yet holds back no other, and its team is told.
-func TestALostListHoldsBackNoOther(t *testing.T) { virtual.Test(t, testALostListHoldsBackNoOther) }
+func TestALostListHoldsBackNoOther(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testALostListHoldsBackNoOther)
+}
 
 func testALostListHoldsBackNoOther(t *testing.T) {
 	p := newPostRound(t)
@@ -290,6 +297,7 @@ func testALostListHoldsBackNoOther(t *testing.T) {
 
 // What was done after the sender's backup goes on at the other balai.
 func TestARestoredSenderRecallsNothing(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARestoredSenderRecallsNothing)
 }
 
@@ -310,6 +318,7 @@ func testARestoredSenderRecallsNothing(t *testing.T) {
 
 // The workshop goes on with the old measures before it hears the corrected ones again.
 func TestARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARestoredWorkshopOverwritesNoMeasures)
 }
 
@@ -340,7 +349,10 @@ func testARestoredWorkshopOverwritesNoMeasures(t *testing.T) {
 }
 
 // The ledger tells of no new incarnation here, so the node itself asks the others.
-func TestACopiedFolderHearsAllAgain(t *testing.T) { virtual.Test(t, testACopiedFolderHearsAllAgain) }
+func TestACopiedFolderHearsAllAgain(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testACopiedFolderHearsAllAgain)
+}
 
 func testACopiedFolderHearsAllAgain(t *testing.T) {
 	p := newPostRound(t)
@@ -361,6 +373,7 @@ func testACopiedFolderHearsAllAgain(t *testing.T) {
 
 // A start in the wrong year ends no message that waits, and destroys nothing for its age.
 func TestAStartInTheWrongYearDestroysNothing(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAStartInTheWrongYearDestroysNothing)
 }
 
@@ -381,7 +394,10 @@ func testAStartInTheWrongYearDestroysNothing(t *testing.T) {
 }
 
 // The letter was sealed to a key that is lost with the disk, so the note has no place until the file is back.
-func TestANoteWaitsForItsFile(t *testing.T) { virtual.Test(t, testANoteWaitsForItsFile) }
+func TestANoteWaitsForItsFile(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testANoteWaitsForItsFile)
+}
 
 func testANoteWaitsForItsFile(t *testing.T) {
 	p := newPostRound(t)
@@ -408,6 +424,7 @@ func testANoteWaitsForItsFile(t *testing.T) {
 
 // Letter and case are both lost, so nobody there knows any more who may read the note.
 func TestANoteThatDidNotStayIsNotDelivered(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testANoteThatDidNotStayIsNotDelivered)
 }
 
@@ -454,6 +471,7 @@ func testDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
 }
 
 func TestAnOfferRightAfterARestoreCanBeRead(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAnOfferRightAfterARestoreCanBeRead)
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -18,7 +19,10 @@ import (
 )
 
 // Each role at both balai tries to answer an offer, and to follow a case that was handed over.
-func TestWhoAnswersAndFollowsUp(t *testing.T) { virtual.Test(t, testWhoAnswersAndFollowsUp) }
+func TestWhoAnswersAndFollowsUp(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testWhoAnswersAndFollowsUp)
+}
 
 func testWhoAnswersAndFollowsUp(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
@@ -89,6 +93,7 @@ func testWhoAnswersAndFollowsUp(t *testing.T) {
 // Emergency access opens a case for half an hour, and an erasure takes two people and leaves
 // no name.
 func TestAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAnEmergencyAndAnErasureOnAWholeNode)
 }
 

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -35,6 +36,8 @@ const cellsASeed = 10
 
 // Each cell damages one file at SRK, and then does only what doctor says. The rules are in node/store/DESIGN.md.
 func TestTheDamageMatrix(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	for done := 0; done < *diskCells; done += cellsASeed {
 		seed := *diskSeed + uint64(done/cellsASeed)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -75,7 +78,7 @@ func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
 	}
 	d := &dyingDisk{t: t, random: rand.New(rand.NewPCG(seed, 90)), notes: map[casework.CaseID][]string{}}
 	d.documents = map[casework.CaseID]casework.Document{}
-	d.c = nodetest.Start(t, func(cfg *node.Config) {
+	d.c = nodetest.StartOnDisk(t, func(cfg *node.Config) {
 		nodetest.WithBackupPeers(cfg)
 		nodetest.WithSlowTimers(cfg)
 		cfg.Tuning.SnapshotAfter = 8

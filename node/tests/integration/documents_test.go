@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
@@ -17,6 +18,7 @@ import (
 
 // The person has arrived, and two of three documents have not. One of those turns out to be somebody else's.
 func TestWorkGoesOnWhileDocumentsAreOnTheirWay(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "TMG", "KPG", "PLU")
 		r, ctx, tmg, kpg := wishRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG")

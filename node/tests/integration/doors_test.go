@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -62,7 +63,10 @@ func testProgramsCanWhatPagesCan(t *testing.T) {
 // The use cases decide, so a door could name one right while its use case asks for another, or for none.
 // Each door must refuse the roles that never have its right, and show what it has to those who do.
 // The search for leaks does the same with bodies that the calls take.
-func TestEveryDoorAsksItsRight(t *testing.T) { virtual.Test(t, testEveryDoorAsksItsRight) }
+func TestEveryDoorAsksItsRight(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testEveryDoorAsksItsRight)
+}
 
 func testEveryDoorAsksItsRight(t *testing.T) {
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -171,7 +172,10 @@ func (w *bench) nothingSays(tx casework.Tx, word string) error {
 
 // Three people of a family are offered with one letter, and two of them go. When one is
 // erased, at either end, the others keep that letter without the name, and can travel on.
-func TestErasedFromACollectiveOffer(t *testing.T) { virtual.Test(t, testErasedFromACollectiveOffer) }
+func TestErasedFromACollectiveOffer(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testErasedFromACollectiveOffer)
+}
 
 func testErasedFromACollectiveOffer(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
@@ -139,6 +140,7 @@ func (m groupMove) wantReason(b *nodetest.Balai, h referral.Handoff, reason stri
 }
 
 func TestPartingAChildNeedsAReasonAndLinksArrive(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		mother, girl, son, baby := m.person("Marni", 45), m.person("Sari", 8), m.person("Rizal", 22), m.person("Arif", 1)
 		m.relate(mother, "child", girl, son, baby)
@@ -183,6 +185,7 @@ func TestPartingAChildNeedsAReasonAndLinksArrive(t *testing.T) {
 }
 
 func TestRelativesWithSeparateOffersAreOneFamily(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		mother, baby := m.person("Marni", 30), m.person("Arif", 1)
 		m.relate(mother, "child", baby)
@@ -204,6 +207,7 @@ func TestRelativesWithSeparateOffersAreOneFamily(t *testing.T) {
 }
 
 func TestADepartureBringsTheLinksOfItsDay(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		mother, wrong, right := m.person("Marni", 30), m.person("Sari", 4), m.person("Arif", 1)
 		m.relate(mother, "child", wrong)
@@ -218,6 +222,7 @@ func TestADepartureBringsTheLinksOfItsDay(t *testing.T) {
 }
 
 func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		for _, b := range []*nodetest.Balai{m.from, m.to} {
 			var users client.Page[client.User]

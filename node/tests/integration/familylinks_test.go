@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
@@ -164,6 +165,7 @@ func TestAChildsFileFollowsTheCarerUntilSheNeedsProtection(t *testing.T) {
 }
 
 func TestAConfidentialCarerStaysLinkedAndUnseen(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		tmg, kpg, plu := m.from, m.to, m.c.Of("PLU")
 		for _, b := range []*nodetest.Balai{tmg, kpg} {
@@ -190,6 +192,7 @@ func TestAConfidentialCarerStaysLinkedAndUnseen(t *testing.T) {
 }
 
 func TestABarredCarerIsNotFollowed(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		father, baby := m.person("Darto", 30), m.person("Arif", 1)
 		m.relate(father, "child", baby)

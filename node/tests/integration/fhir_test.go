@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -108,6 +109,7 @@ func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 
 // On the wall clock: the client is another program.
 func TestAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
+	long.ProofOnly(t)
 	t.Parallel()
 	others := npm.Install(t, "fhir-kit-client@2.0.3", "@medplum/core@4.5.2", "@medplum/definitions@4.5.2")
 	others.Copy(fhirSamples+"hospital.mjs", fhirSamples+"valid.mjs", fhirSamples+"referral.json", fhirSamples+"approval.json")

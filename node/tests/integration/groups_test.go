@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -80,6 +81,7 @@ func (m groupMove) wantLetters(b *nodetest.Balai, numbers, sheets int) {
 }
 
 func TestAGroupIsOneTaskOneNumberAndOneCountOfBeds(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		m.addBeds(24)
 		made := m.offer(m.adults(22)...)
@@ -116,6 +118,7 @@ func TestAGroupIsOneTaskOneNumberAndOneCountOfBeds(t *testing.T) {
 }
 
 func TestAGroupStepSurvivesADoubleClickAndACrash(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		made := m.offer(m.adults(4)...)
 		id, head := made[0].Group, m.to.As("head")

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -54,9 +55,11 @@ type history struct {
 	lamps    lamps
 }
 
-// TestHistories runs a short history. SEED="7 8" runs whole ones, HISTORY=1h new ones for that long, and
+// TestHistories runs a whole history and a short one. SEED="7 8" runs other whole ones, HISTORY=1h new ones for that long, and
 // REPLAY=FILE the plan that a failed one has printed. REPAIRS="7 8" runs only the repairs of whole ones.
 func TestHistories(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	t.Parallel()
 	var acts, faults, simulated atomic.Int64
 	run := func(p plan) {
@@ -95,7 +98,7 @@ func chosenPlans(t *testing.T) iter.Seq[plan] {
 		return slices.Values(named)
 	}
 	if os.Getenv("HISTORY") == "" {
-		return slices.Values([]plan{newPlan(3, false)})
+		return slices.Values([]plan{newPlan(980024787, true), newPlan(3, false)})
 	}
 	end := time.Now().Add(okOf[time.Duration](t)(time.ParseDuration(os.Getenv("HISTORY"))))
 	return func(yield func(plan) bool) {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"serasi/federation/link"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
@@ -142,7 +143,10 @@ func (s *siege) accept(actor string) ledger.Command {
 
 // The healthy nodes refuse whatever an attacker sends with stolen keys, do not panic, and go
 // on working.
-func TestHostileMembers(t *testing.T) { virtual.Test(t, testHostileMembers) }
+func TestHostileMembers(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testHostileMembers)
+}
 
 func testHostileMembers(t *testing.T) {
 	s := newSiege(t)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -62,7 +63,10 @@ func switchOffFor(d time.Duration, all ...*nodetest.Balai) {
 	}
 }
 
-func TestANightOffIsNoFaultAndAMissedMorningIs(t *testing.T) { virtual.Test(t, testANightOff) }
+func TestANightOffIsNoFaultAndAMissedMorningIs(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testANightOff)
+}
 
 func testANightOff(t *testing.T) {
 	alerts, expect := gatewayForAlerts(t)
@@ -108,7 +112,10 @@ func testANightOff(t *testing.T) {
 	c.Check()
 }
 
-func TestACleanStopSendsTheLastChanges(t *testing.T) { virtual.Test(t, testLastChanges) }
+func TestACleanStopSendsTheLastChanges(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testLastChanges)
+}
 
 func testLastChanges(t *testing.T) {
 	c := nodetest.Start(t, nodetest.WithBackupPeers)
@@ -130,7 +137,10 @@ func testLastChanges(t *testing.T) {
 	c.Check()
 }
 
-func TestVotesAndBackupsMoveToMembersThatStayOn(t *testing.T) { virtual.Test(t, testMembersThatStayOn) }
+func TestVotesAndBackupsMoveToMembersThatStayOn(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testMembersThatStayOn)
+}
 
 func testMembersThatStayOn(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 3, func(cfg *node.Config) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/federation"
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -510,11 +511,13 @@ func runScenes(t *testing.T, lists ...[]incident) {
 }
 
 func TestIncidentsInAFederation(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	runScenes(t, federated[:7], federated[7:])
 }
 
 func TestIncidentsOfMembers(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	runScenes(t, regrouped[:3], regrouped[3:], restless)
 }

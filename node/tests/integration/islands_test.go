@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/health"
@@ -15,7 +16,10 @@ import (
 )
 
 // The codes name provinces: 33 is on Java, and 73 on Sulawesi.
-func TestRelaysAndBackupPeersLeaveTheIsland(t *testing.T) { virtual.Test(t, testLeavingTheIsland) }
+func TestRelaysAndBackupPeersLeaveTheIsland(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testLeavingTheIsland)
+}
 
 func testLeavingTheIsland(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) {

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"io/fs"
 	mathrand "math/rand/v2"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -22,13 +22,12 @@ import (
 // The base that follows is counted whole against this one day, although there is one in 28 days: a month of
 // work changes at most 28 times as many parts.
 func TestWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	virtual.Test(t, testWhatAnOrdinaryDayCostsAKeeper)
 }
 
 func testWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
-	if os.Getenv("PROOF") == "" {
-		t.Skip("only with PROOF=1")
-	}
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	mgl.Stop()

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
 )
 
 func TestAFireTakesFiveSecondsOfWorkAndNoOffer(t *testing.T) {
@@ -54,9 +54,7 @@ func TestAFireTakesFiveSecondsOfWorkAndNoOffer(t *testing.T) {
 // An hour of an ordinary day, and then an idle one. In each of 12 visits to a case, a worker reads it
 // five times and saves twice, 15 s apart. One visit adds a document of 100 KB.
 func TestWhatAnHourCostsAKeeper(t *testing.T) {
-	if !wait.Proof() {
-		t.Skip("only with PROOF=1")
-	}
+	long.ProofOnly(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 		mgl := c.Of("MGL")

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/nodetest"
@@ -16,6 +17,7 @@ import (
 
 // MGL burns as the sender of two handoffs and as the receiver of two. It has also erased somebody who came from SRK.
 func TestHandoffsUnderWayOutliveAFire(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testHandoffsUnderWayOutliveAFire)
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -56,6 +57,7 @@ func TestARestoreInAnOutageLosesNoTransfer(t *testing.T) {
 
 // The restored node answers, and must not pass for the voter that would make a recovery needless.
 func TestASurvivorRecoversBesideARestoredVoter(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"with all its files", "without its raft files"}, func(t *testing.T, how string) {
 		c, before, h := outageWithATransfer(t)
@@ -101,6 +103,7 @@ func flipDestination(t *testing.T, b *nodetest.Balai, id casework.HandoffID, to 
 }
 
 func TestOneWrongBitInTheLedgerIsRepaired(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	ways := []string{"by the weekly check", "after ledger verify", "after it has refused a command"}
 	virtual.Each(t, ways, func(t *testing.T, how string) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
@@ -181,7 +182,10 @@ func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.
 
 // Custody is linearizable, however often the leader is cut off: all strong reads and all
 // transfers of a case fit one order in time.
-func TestCustodyIsLinearizable(t *testing.T) { virtual.Test(t, testCustodyIsLinearizable) }
+func TestCustodyIsLinearizable(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testCustodyIsLinearizable)
+}
 
 func testCustodyIsLinearizable(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

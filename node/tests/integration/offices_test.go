@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -152,6 +153,8 @@ func (p *officePlan) addFault(f officeFault) {
 
 // OFFICE_DAYS and SEED choose other weeks. Without them it is one Thursday. The Monday after it is a holiday.
 func TestWeeksOfOffices(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	days, _ := strconv.Atoi(cmp.Or(os.Getenv("OFFICE_DAYS"), "1"))
 	seed, _ := strconv.ParseUint(cmp.Or(os.Getenv("SEED"), "1"), 10, 64)
 	midnight := time.Now().UTC().Add(7 * time.Hour).Truncate(24 * time.Hour).Add(-7 * time.Hour).In(time.FixedZone("WIB", 7*3600))

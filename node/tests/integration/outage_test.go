@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
@@ -115,6 +116,7 @@ func TestATransferWaitsForTheVoters(t *testing.T) {
 // A node goes back to a state in which a case is on offer that it has handed over since. It knows that it was
 // restored, but cannot tell a reverted disk from an ordinary start.
 func TestAnOlderStateIsMarkedAsBeingChecked(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"restored", "reverted"}, func(t *testing.T, how string) {
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -186,6 +187,7 @@ func countContents(tx casework.Tx, id casework.CaseID) (here, awaited int) {
 
 // A restore takes the receipt of an Idempotency-Key with it, so the repeated request opens a second case.
 func TestAReturningCaseIsProposedAsADuplicate(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/health"
@@ -108,7 +109,10 @@ func startTunedWithMail(t *testing.T, tune func(*node.Config), codes ...string) 
 	return c, box
 }
 
-func TestTheAdminOfASilentServerIsMailedFirst(t *testing.T) { virtual.Test(t, testOwnAdminFirst) }
+func TestTheAdminOfASilentServerIsMailedFirst(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testOwnAdminFirst)
+}
 
 func testOwnAdminFirst(t *testing.T) {
 	c, box := startWithMail(t, "SRK", "MGL", "GWA")

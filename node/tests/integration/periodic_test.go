@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/folder"
 	"serasi/node/internal/schedule"
@@ -42,7 +43,10 @@ func dailyBackups(t *testing.T, b *nodetest.Balai) []node.KeptBackup {
 	return files
 }
 
-func TestAServerThatIsOffAtNightAndOnWeekends(t *testing.T) { virtual.Test(t, testOfficeHours) }
+func TestAServerThatIsOffAtNightAndOnWeekends(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testOfficeHours)
+}
 
 func testOfficeHours(t *testing.T) {
 	c := nodetest.Start(t, nil, "KPG", "PLU", "TMG")

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/npm"
@@ -24,6 +25,7 @@ var guideBlock = regexp.MustCompile("(?ms)^```(sh|json)\n(.*?)^```$")
 // The blocks marked sh run one after the other in one shell. A block marked json says a part of what the one
 // before it prints; a text with … in it stands for any text. Blocks of other kinds are only read by people.
 func TestTheGuideForProgrammersRuns(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	for _, tool := range []string{"bash", "curl", "jq"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -104,6 +106,7 @@ func isPartOf(part, whole any) bool {
 const openAPIGenerator = "swagger-typescript-api@13.2.16"
 
 func TestAGeneratedClientHandsInARequest(t *testing.T) {
+	long.ProofOnly(t)
 	t.Parallel()
 	tools := npm.Install(t, openAPIGenerator, "typescript@5.9.3")
 	dir := tools.Dir

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
@@ -11,6 +12,7 @@ import (
 // A machine is put back to a day before its balai had a new key. It notices that the
 // others use a key that it does not have, and makes another.
 func TestPutBackBeforeANewKey(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"seal", "sign", "tls"}, func(t *testing.T, use string) {
 		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
@@ -51,7 +53,10 @@ func TestPutBackBeforeANewKey(t *testing.T) {
 
 // A machine that is cut off is put back to a day before its balai rejoined. When the line
 // returns, the node learns that the others no longer accept it, and says what to do.
-func TestPutBackBeforeItBeganAnew(t *testing.T) { virtual.Test(t, testPutBackBeforeItBeganAnew) }
+func TestPutBackBeforeItBeganAnew(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testPutBackBeforeItBeganAnew)
+}
 
 func testPutBackBeforeItBeganAnew(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
@@ -79,6 +84,7 @@ func testPutBackBeforeItBeganAnew(t *testing.T) {
 
 // A reverted machine has the same incarnation and the same disk, so only people can tell the courier.
 func TestARevertedMachineGetsWhatItHasLostAgain(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"the admin reports it", "the head gives up the newer backup"}, func(t *testing.T, how string) {
 		p := postRoundOf(t, nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA"))
@@ -110,6 +116,7 @@ func TestARevertedMachineGetsWhatItHasLostAgain(t *testing.T) {
 }
 
 func TestARevertedMachineDoesNotBlameItsPeers(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARevertedMachineDoesNotBlameItsPeers)
 }
 

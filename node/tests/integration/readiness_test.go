@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -166,6 +167,7 @@ func testABalaiBecomesReadyByEvidence(t *testing.T) {
 }
 
 func TestGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testGapsAtTheBackupPeersAreToldAcrossARestart)
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -15,6 +16,7 @@ import (
 
 // After a restore the node counts anew, so there a kept figure meets a fresh one.
 func TestTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testTheReportIsTheSameAfterAStopAKillAndARestore)
 }
 

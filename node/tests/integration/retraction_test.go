@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -42,6 +43,7 @@ func (r wishRound) hasNotes(b *nodetest.Balai, id casework.CaseID, want int) {
 
 // The author notices after the handover. Then both balai come back from backups that still have the entry.
 func TestARetractionReachesAllHoldersAndOutlivesRestores(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 		r, ctx, mgl, gwa := wishRound{c, t}, t.Context(), c.Of("MGL"), c.Of("GWA")

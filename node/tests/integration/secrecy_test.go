@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -54,7 +55,11 @@ func openedWithCanaries(b *nodetest.Balai) casework.Case {
 
 // A person's file goes from Surakarta to Magelang, and Gowa takes no part. No plain text of it
 // is on any of the three disks, in a log, in the metrics, or in a backup.
-func TestNothingLeaks(t *testing.T) { virtual.Test(t, testNothingLeaks) }
+func TestNothingLeaks(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
+	virtual.Test(t, testNothingLeaks)
+}
 
 func testNothingLeaks(t *testing.T) {
 	diary := &nodetest.Diary{}

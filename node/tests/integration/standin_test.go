@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/health"
@@ -21,6 +22,7 @@ func onlySRKIsReachable(cfg *node.Config) {
 
 // All three vote. The two survivors are a majority, but reach each other only through the new machine.
 func TestTheOnlyReachableBalaiComesBack(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testTheOnlyReachableBalaiComesBack)
 }
 
@@ -75,6 +77,7 @@ func testTheOnlyReachableBalaiOfTwoComesBack(t *testing.T) {
 
 // GWA hears of the recovery at MGL only through the new machine, and rejoins while that waits for the officers.
 func TestTheOnlyReachableBalaiWasTheOnlyVoter(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testTheOnlyReachableBalaiWasTheOnlyVoter)
 }
 

@@ -18,6 +18,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -29,6 +30,7 @@ import (
 
 // On the wall clock: it needs real IPv6.
 func TestBalaiMeetOverIPv6(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	probe, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {

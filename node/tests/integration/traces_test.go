@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/nodetest"
 )
@@ -59,6 +60,7 @@ func (l *listeningPost) Export(_ context.Context, r *collector.ExportTraceServic
 // A handoff is one trace across the balai that take part. The trace has the handoff's id, and
 // says nothing about the person.
 func TestAHandoffIsOneTrace(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

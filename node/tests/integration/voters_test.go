@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/health"
@@ -142,6 +143,7 @@ func testThreeVotersGrow(t *testing.T) {
 }
 
 func TestTheOfficersChoiceSurvivesACouncilAndARestore(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testChoiceSurvives)
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -43,6 +44,8 @@ func disksThatFill(code string, free *atomic.Uint64) func(*node.Config) {
 
 // Nothing is tuned, and the log says how long the country would take.
 func TestDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	virtual.Test(t, testDiskBackupAndClockAreKnownAtEveryOtherNode)
 }
 
@@ -90,6 +93,7 @@ func testDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 }
 
 func TestAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAWatcherIsToldOnceAndReadsNothingElse)
 }
 

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -116,6 +117,7 @@ func testAWebhookOutlivesAPowerCut(t *testing.T) {
 // The receiver is the one of the guide.
 // On the wall clock: the receiver is another program.
 func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
+	long.ProofOnly(t)
 	t.Parallel()
 	folder, ctx := npm.Install(t, "standardwebhooks@1.4.2", "cloudevents@10.0.0"), t.Context()
 	write := func(name string, content []byte) {

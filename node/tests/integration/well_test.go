@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/health"
@@ -169,6 +170,8 @@ func testALeaderThatTakesNothingIsGrave(t *testing.T) {
 
 // Nothing is tuned here, so the log has the delay with the shipped timings.
 func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
 	virtual.Test(t, testIllnessSpreadsAtTheCountrysPace)
 }
 

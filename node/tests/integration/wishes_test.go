@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/letter"
@@ -109,6 +110,7 @@ func (r wishRound) nowhere(word string) {
 // A case went through three balai and a hospital, and a fourth balai declined it. The person withdraws, and
 // asks for erasure while the balai in between is off and the first is restored from an old backup.
 func TestAnErasureReachesEverybodyWhoHadTheCase(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAnErasureReachesEverybodyWhoHadTheCase)
 }
 
@@ -234,6 +236,7 @@ func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 
 // Both ends come back from a file that is older than the wishes. Their keepers have the noes, and among them whom to tell.
 func TestAWishOutlivesARestoreOfBothEnds(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAWishOutlivesARestoreOfBothEnds)
 }
 

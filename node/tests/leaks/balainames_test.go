@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/directory"
 	"serasi/node/nodetest"
@@ -20,6 +21,7 @@ import (
 // The story fills every page and writes the letters, so this test uses it too. Its two balai say that they are
 // units outside the demo, so that a name which is derived from a code is noticed as well.
 func TestEveryPageAndLetterNamesItsBalai(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		for code, name := range map[string]string{home: "Sentra Terpadu Kartini", away: "Sentra Efata"} {
@@ -97,7 +99,7 @@ func (c nameCheck) read(a *atlas, routes string, readers ...*account) {
 
 // isSampled reports whether enough pages of a route were read. All letters and referrals are.
 func isSampled(route string, opened int) bool {
-	return opened >= 6 && !proof() && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
+	return opened >= 6 && !long.Enabled() && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
 }
 
 var (

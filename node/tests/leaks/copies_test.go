@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
@@ -107,6 +108,7 @@ func (w *world) copyIntoLetters(p *person, medicine string) {
 
 // The reader "worker" is in the team as a companion, who reads the case without its sensitive parts.
 func TestACopyKeepsTheClassOfItsSource(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		p := w.newPerson(ordinaryEpisode, "copied", false)
@@ -130,6 +132,7 @@ func TestACopyKeepsTheClassOfItsSource(t *testing.T) {
 
 // An HIV medicine still needs the grant when its case is no longer confidential.
 func TestACopyKeepsTheGroupOfItsSource(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		p := w.newPerson(&fate{secretAtOnce: true}, "cleared", false)
@@ -151,6 +154,7 @@ func TestACopyKeepsTheGroupOfItsSource(t *testing.T) {
 }
 
 func TestAMovedEntryKeepsItsOwner(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		stranger, owner := w.newPerson(ordinaryEpisode, "stranger", false), w.newPerson(&fate{secretAtOnce: true}, "owner", false)

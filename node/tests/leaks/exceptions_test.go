@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"serasi/internal/long"
 )
 
 // A hit is a marker that somebody saw although its person's fate hides it from them.
@@ -90,7 +92,7 @@ func judge(t *testing.T, h *hits, ofTwoWorlds bool) {
 		return strings.HasPrefix(l.text, absence) != ofTwoWorlds
 	}))
 	report(t, h.unlisted(exceptions))
-	if proof() {
+	if long.Enabled() {
 		report(t, staleExceptions(exceptions))
 	}
 }

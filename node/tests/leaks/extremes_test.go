@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest/virtual"
@@ -173,7 +174,10 @@ func (w *world) otherCalls() (all []acceptedCall) {
 
 // No call may fail inside the node, and no page or call that reads what was accepted. With -v it prints the longest
 // requests, which bound how long any of them has held the store's only writer.
-func TestNoExtremeValueFailsInsideTheNode(t *testing.T) { virtual.Test(t, testExtremeValues) }
+func TestNoExtremeValueFailsInsideTheNode(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testExtremeValues)
+}
 
 func testExtremeValues(t *testing.T) {
 	w := newWorld(t)

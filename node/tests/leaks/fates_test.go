@@ -15,7 +15,7 @@ type fate struct {
 
 const wholeStory = "beds, arrival, care, office, abroad, side doors"
 
-// Without PROOF=1 the first has no NIK, the second has one, and so on.
+// Without LONG=1 the first has no NIK, the second has one, and so on.
 var fates = []*fate{
 	{name: "erased", before: wholeStory + ", tracing, ending, second thoughts", after: "erasure, erasure of the side cases", hiddenFrom: everybody},
 	{name: "secret", secretAtOnce: true, before: wholeStory + ", hold", hiddenFrom: everyReader},

@@ -5,12 +5,16 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 )
 
 // Every text field gets a marker, every person a fate, and every role reads every route. Whatever
 // somebody sees although the fate hides it from them must stand in testdata/exceptions.txt.
-func TestNoMarkerGetsOut(t *testing.T) { virtual.Test(t, testNoMarkerGetsOut) }
+func TestNoMarkerGetsOut(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testNoMarkerGetsOut)
+}
 
 func testNoMarkerGetsOut(t *testing.T) {
 	w := newWorld(t)
@@ -18,7 +22,7 @@ func testNoMarkerGetsOut(t *testing.T) {
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)
 	for i, f := range fates {
 		for turn, withNIK := range []bool{false, true} {
-			if proof() || i%2 == turn {
+			if long.Enabled() || i%2 == turn {
 				w.bring(f, withNIK)
 				w.stopIfFailed()
 			}

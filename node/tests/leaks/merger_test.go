@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/internal/merger"
@@ -14,7 +15,10 @@ import (
 
 // The story fills the tables of a balai, which then merges. The successor must have every row that is declared to
 // move, and its staff without a grant must see nothing of a confidential or erased person.
-func TestAMergerLosesNoRowAndLeaksNoMarker(t *testing.T) { virtual.Test(t, testAMerger) }
+func TestAMergerLosesNoRowAndLeaksNoMarker(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAMerger)
+}
 
 func testAMerger(t *testing.T) {
 	w := newWorld(t)

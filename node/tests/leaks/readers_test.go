@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
@@ -122,7 +123,7 @@ var (
 		"/wisma/_/catatan, getShift")
 )
 
-// hasTurn shares out the addresses, by nothing that differs from run to run. PROOF=1 only adds to a
+// hasTurn shares out the addresses, by nothing that differs from run to run. LONG=1 only adds to a
 // reader's share. Then every role opens every list and all of one secret person, and a role near the
 // cases the single things of every fate, with or without NIK.
 func hasTurn(by *account, at address) bool {
@@ -146,7 +147,7 @@ func hasTurn(by *account, at address) bool {
 	switch {
 	case byLot(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
 		return true
-	case !proof():
+	case !long.Enabled():
 		return false
 	case near && ofAFate:
 		return byLot("NIK "+key+at.of.fate.name, 2) == (at.of.knows["nik"] == "")
@@ -209,7 +210,7 @@ func (r round) search(by *account) {
 				return by.get("/kasus?cari=1")
 			},
 		} {
-			if refused[seen] || !proof() && !byLot(by.name+seen+word, 12) && !(seen == "search by listCases" && m.written == "name") {
+			if refused[seen] || !long.Enabled() && !byLot(by.name+seen+word, 12) && !(seen == "search by listCases" && m.written == "name") {
 				continue
 			}
 			got := find()

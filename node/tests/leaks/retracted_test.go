@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework/table"
 	"serasi/node/nodetest/virtual"
@@ -23,6 +24,7 @@ var namesOfCodeHolders = patternsOf("giveCaseCode.holder, changeSomeone.name")
 
 // A case with a marker in every field is handed over. The next balai marks each of its entries as entered in error.
 func TestNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testNoMarkerOfARetractedEntryIsLeft)
 }
 

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
 )
@@ -33,9 +34,7 @@ var absentees = []*fate{
 // grant must get the same calls, pages, exports and searches in both, but for ids and times. So must
 // the other balai, when it asks for them.
 func TestASecretCaseMakesNoDifference(t *testing.T) {
-	if !proof() {
-		t.Skip("two more federations are for PROOF=1")
-	}
+	long.Test(t)
 	var worlds [2]map[reading]answer
 	var pages []web.Route
 	var wires [2]facts

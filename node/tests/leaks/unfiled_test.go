@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
@@ -15,6 +16,7 @@ import (
 // These markers are protected by no confidential case: they wait outside any case, or stand in an ordinary one.
 // The stories are short, so a supervisor without a grant opens every address instead of a sample.
 func TestWaitingEntriesAndEditedFormsLeakNoMarker(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testWaitingEntriesAndEditedForms)
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"os"
 	"regexp"
 	"sync"
 	"sync/atomic"
@@ -54,8 +53,6 @@ type world struct {
 	answered  sync.Map              // the routes that gave somebody an answer, by the path that was read
 	reads     atomic.Int64
 }
-
-func proof() bool { return os.Getenv("PROOF") != "" }
 
 func newWorld(t *testing.T) *world {
 	w := &world{

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
@@ -23,6 +24,7 @@ var unchecked = map[string]string{
 
 // A figure that is 0 all year would match whatever the report does.
 func TestEveryFigureOccursWithEverySeed(t *testing.T) {
+	long.Test(t)
 	for seed := range uint64(40) {
 		year := simyear.Generate(seed, wholeYear, simyear.Small()...)
 		periods := []truth.Period{wholeYear}

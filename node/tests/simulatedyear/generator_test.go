@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
 	"serasi/node/nodetest"
@@ -45,6 +46,7 @@ func TestTheFullSizeIsThatOfTheLargestBalai(t *testing.T) {
 
 // The demo's balai works so.
 func TestDiligentStaffLeaveFewCasesOverdue(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		size := simyear.Size{Code: "TMG", Clients: 60, Residents: 8, Admissions: 13, Workers: 10, Staff: 4, ServiceGap: 120, Diligent: true}
 		r := &run{T: t, year: simyear.Generate(1, wholeYear, size)}

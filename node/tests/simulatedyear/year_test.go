@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/internal/simyear"
@@ -35,6 +36,7 @@ type run struct {
 
 // YEAR_SEEDS lists other seeds, YEAR_SIZE=full gives the largest balai its real size, and YEAR_SIZE=demo that of the demo.
 func TestEveryFigureOfAYearIsTrue(t *testing.T) {
+	long.Test(t)
 	demo := simyear.Small()
 	demo[0].Clients, demo[0].Residents, demo[0].Admissions, demo[0].ServiceGap, demo[0].Diligent = 560, 80, 120, 120, true
 	sizes, known := map[string][]simyear.Size{"": simyear.Small(), "demo": demo, "full": simyear.Full()}[os.Getenv("YEAR_SIZE")]

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
@@ -62,6 +63,7 @@ type pair struct {
 }
 
 func TestDoingAndUndoingEqualsNothing(t *testing.T) {
+	long.Test(t)
 	virtual.Each(t, slices.Sorted(maps.Keys(startingStates)), func(t *testing.T, state string) {
 		stories := parseStories(readFile(t, "testdata/slips/actions.txt"))
 		w := newWorld(t)

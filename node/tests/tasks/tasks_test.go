@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/waits"
@@ -77,6 +78,7 @@ func parseStories(text string) []story {
 }
 
 func TestEveryButtonEndsItsTask(t *testing.T) {
+	long.Test(t)
 	var names []string
 	for _, path := range filesMatching(t, "testdata/*.txt") {
 		names = append(names, filepath.Base(path))
