@@ -1,0 +1,244 @@
+package continuity
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/internal/shift"
+	"serasi/node/waits"
+)
+
+// An item is one thing on the pages of a resident: her bed, an order, yesterday's dose, her allergy, a danger or a ban.
+type item struct{ kind, id string }
+
+// pages are what the staff of a balai read on one morning.
+type pages struct {
+	residents map[casework.CaseID]shift.Resident // the nurse's round and roll call
+	given     map[casework.CaseID]bool           // who got yesterday's dose
+	noGrant   bool                               // the round says that her grant has ended
+	tasks     map[string][]waits.Errand          // by login
+}
+
+func (w *world) read(b *balai) pages {
+	var now, before struct {
+		Residents   []shift.Resident
+		GrantNotice *struct{}
+	}
+	path := "/houses/" + string(b.house.ID) + "/shift"
+	b.Must(nurse, http.MethodGet, path, nil, &now)
+	b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
+	out := pages{map[casework.CaseID]shift.Resident{}, map[casework.CaseID]bool{}, now.GrantNotice != nil, map[string][]waits.Errand{}}
+	for _, row := range now.Residents {
+		out.residents[row.Person.Case] = row
+	}
+	for _, row := range before.Residents {
+		out.given[row.Person.Case] = slices.ContainsFunc(dosesOf(row), func(d shift.RoundDose) bool { return d.State == care.DoseTaken })
+	}
+	for _, login := range []string{nurse, lead, head} {
+		var list waits.Errands
+		b.Must(login, http.MethodGet, "/errands", nil, &list)
+		out.tasks[login] = list.Items
+	}
+	return out
+}
+
+func dosesOf(row shift.Resident) (doses []shift.RoundDose) {
+	if row.Medicines == nil {
+		return nil
+	}
+	for _, round := range row.Medicines.Rounds {
+		doses = append(doses, round.Doses...)
+	}
+	return doses
+}
+
+func offeredDoses(row shift.Resident) (offered []care.Slot) {
+	for _, dose := range dosesOf(row) {
+		if dose.Slot != nil && dose.Slot.Offered {
+			offered = append(offered, *dose.Slot)
+		}
+	}
+	return offered
+}
+
+func (b *balai) contacts(p *person) []caseload.Around {
+	var circle caseload.Circle
+	b.Must(lead, http.MethodGet, p.path(b, "/people"), nil, &circle)
+	return circle.People
+}
+
+func (w *world) itemsOf(p *person, b *balai, row shift.Resident) map[item]bool {
+	items := map[item]bool{{"bed", row.Bed}: true}
+	for _, line := range row.Medicines.Status.Lines {
+		items[item{"order", string(line.Line)}] = true
+	}
+	if allergies := row.Medicines.Allergies; allergies != nil {
+		items[item{"allergy", allergies.To}] = true
+	}
+	for _, sign := range row.Person.Danger.Signs {
+		items[item{"danger", string(sign.Kind)}] = true
+	}
+	for _, contact := range b.contacts(p) {
+		if contact.Barred {
+			items[item{"ban", string(contact.ID)}] = true
+		}
+	}
+	return items
+}
+
+// has reports whether a user has a task of one of these kinds. With a person, it must name her.
+func (g pages) has(login string, p *person, kinds ...string) bool {
+	return slices.ContainsFunc(g.tasks[login], func(e waits.Errand) bool {
+		isHers := p == nil || e.Name == p.name
+		return isHers && slices.Contains(kinds, e.Kind)
+	})
+}
+
+// isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
+func (b *balai) isToldToday(login string, p *person) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool {
+		isOld := slices.ContainsFunc(b.yesterday.tasks[login], func(old waits.Errand) bool { return old.Key == e.Key })
+		return !isOld && e.Name == p.name && waits.KindOf(e.Kind).Harm == waits.HarmSafety
+	})
+}
+
+func (w *world) breach(p *person, format string, args ...any) {
+	w.Helper()
+	recent := p.history[max(0, len(p.history)-12):]
+	w.Errorf("day %d, %s: %s\n%s", w.day, p.name, fmt.Sprintf(format, args...), strings.Join(recent, "\n"))
+}
+
+func (w *world) check() {
+	for _, b := range w.balai {
+		b.yesterday, b.today = b.today, w.read(b)
+	}
+	for _, p := range w.people {
+		if p.isLost {
+			continue
+		}
+		w.checkConfidentiality(p)
+		w.checkTransfer(p)
+		switch b := p.sleepsAt; {
+		case b == nil || !p.isRecorded:
+		case w.nurseMaySee(p, b):
+			w.checkResident(p, b)
+		default:
+			w.checkHidden(p, b)
+		}
+	}
+}
+
+func (w *world) checkResident(p *person, b *balai) {
+	row, isListed := b.today.residents[p.cases[b]]
+	if !isListed || row.Medicines == nil {
+		w.breach(p, "she sleeps at %s, and is not on its round", b.Code)
+		p.isLost = true
+		return
+	}
+	items := w.itemsOf(p, b, row)
+	isTold := b.isToldToday(nurse, p) && b.isToldToday(lead, p)
+	for was := range p.shown {
+		stays := items[was]
+		if was.kind == "dose" {
+			isYesterdays := was.id == string(w.date().Plus(-1)) && p.shownAt == b
+			stays = !isYesterdays || b.today.given[p.cases[b]]
+		}
+		switch {
+		case stays, p.decided[was]:
+		case p.built[was], was.kind == "dose":
+			w.breach(p, "%s has lost its own %s", b.Code, was.kind)
+		case !isTold:
+			w.breach(p, "%s has lost the %s, and nurse and lead are not told", b.Code, was.kind)
+		}
+	}
+	if len(p.built) > 0 && !isTold {
+		w.breach(p, "the entry that %s has built on is taken back, and nurse and lead are not told", b.Code)
+	}
+	p.shown, p.shownAt = items, b
+	clear(p.decided)
+	clear(p.built)
+	w.checkDose(p, b, row)
+}
+
+// checkDose demands that today's dose is offered where she sleeps and nowhere else, or that the nurse is told why not.
+func (w *world) checkDose(p *person, b *balai, row shift.Resident) {
+	for _, other := range w.balai {
+		if other != b && len(offeredDoses(other.today.residents[p.cases[other]])) > 0 {
+			w.breach(p, "she sleeps at %s, and %s offers her dose", b.Code, other.Code)
+		}
+	}
+	status := row.Medicines.Status
+	if len(status.Lines) == 0 || len(offeredDoses(row)) > 0 {
+		return
+	}
+	roundAsks := !status.BackAt.IsZero()
+	if !roundAsks && !b.today.has(nurse, p, waits.ToCheckMedicines, waits.MedicinesHeld) {
+		w.breach(p, "%s offers no dose, and its nurse is not told: %+v", b.Code, dosesOf(row))
+	}
+}
+
+// checkHidden is for a resident whom the nurse may not see.
+func (w *world) checkHidden(p *person, b *balai) {
+	wasShown := p.shownAt == b
+	p.shownAt = nil
+	if wasShown {
+		w.record(p, b, hiddenByGrant)
+	}
+	if wasShown && !(b.today.has(nurse, nil, "grant ended") && b.isToldToday(lead, p)) {
+		w.breach(p, "an ended grant takes her off the round at %s, and nurse and lead are not told", b.Code)
+	}
+	if !b.today.noGrant {
+		w.breach(p, "the round at %s does not say that the nurse's grant has ended", b.Code)
+	}
+	if len(b.chart(p).Status.Lines) > 0 && !b.today.has(head, nil, "no dose giver") {
+		w.breach(p, "no nurse at %s may give her doses, and the head is not told", b.Code)
+	}
+}
+
+func (w *world) checkConfidentiality(p *person) {
+	for b, id := range p.cases {
+		_, isListed := b.today.residents[id]
+		tasks := fmt.Sprintf("%+v", b.today.tasks[nurse])
+		isNamed := isListed || strings.Contains(tasks, p.name) || strings.Contains(tasks, string(id))
+		if isNamed && !w.nurseMaySee(p, b) {
+			w.breach(p, "the nurse at %s has no grant, and is told who she is", b.Code)
+		}
+	}
+}
+
+// checkTransfer demands the tasks for somebody who is between two balai.
+func (w *world) checkTransfer(p *person) {
+	x := p.transfer
+	want := func(b *balai, login, kind string) {
+		if !b.today.has(login, p, kind) {
+			w.breach(p, "the %s at %s lacks the task %q", login, b.Code, kind)
+		}
+	}
+	switch {
+	case x == nil || x.isOffered:
+	case x.lapsed != 0 && x.arrived != 0:
+		want(x.from, head, "offer again")
+		want(x.to, head, "lapsed here")
+	case x.lapsed != 0:
+		want(x.from, lead, "locate after lapse")
+		if w.nurseMaySee(p, x.from) {
+			want(x.from, nurse, "locate after lapse")
+		}
+	case x.arrived != 0:
+		if w.day > x.arrived+3 {
+			want(x.from, head, "handover late")
+			want(x.to, head, "handover late")
+		}
+	case x.departed != 0:
+		want(x.to, lead, waits.Travels)
+		if w.day > x.departed+2 {
+			want(x.from, lead, "arrival late")
+			want(x.to, lead, "arrival late")
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package continuity
+
+import (
+	"net/http"
+
+	"serasi/node/casework"
+)
+
+const (
+	group         = "HIV"
+	hiddenByGrant = "is hidden from the nurse, whose grant has ended"
+)
+
+func (w *world) grant(b *balai, to casework.UserID, ends int) {
+	midnight := casework.DayOf(morningOf(ends)).In(firstMorning.Location())
+	b.Must(head, http.MethodPost, "/grants", object{"user": to, "group": group, "until": midnight, "why": "merawat penghuni wisma"}, nil)
+}
+
+func (w *world) grantToHead(b *balai) {
+	var me struct{ User casework.UserID }
+	b.Must(head, http.MethodGet, "/me", nil, &me)
+	w.grant(b, me.User, w.day+120)
+}
+
+func (w *world) grantToNurse(b *balai) {
+	b.grantEnds = w.inDays(31, 45, 70, 120)
+	w.grant(b, b.nurse, b.grantEnds)
+}
+
+// seeToGrants plays a head who sometimes renews a grant in time, and often days after its end.
+func (w *world) seeToGrants(b *balai) {
+	isInTime := w.day == b.grantEnds-5 && w.chance(30)
+	isLate := w.day > b.grantEnds && w.chance(25)
+	if isInTime || isLate {
+		w.grantToNurse(b)
+	}
+}
+
+func (w *world) nurseMaySee(p *person, b *balai) bool { return !p.confidential || w.day < b.grantEnds }

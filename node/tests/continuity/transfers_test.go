@@ -1,0 +1,193 @@
+package continuity
+
+import (
+	"net/http"
+	"slices"
+
+	"serasi/node/casework"
+	"serasi/node/casework/care"
+	"serasi/node/nodetest"
+)
+
+const (
+	lapsedInCare = "lapses after the arrival"
+	never        = 1000 // days
+)
+
+// A transfer has one next step. Staff take it on the day due, unless the deadline comes first.
+type transfer struct {
+	id       casework.HandoffID
+	from, to *balai
+	next     func(*person)
+	due      int
+	contact  care.ID // see takeBackContact
+
+	isAccepted bool // and the deadline has not passed
+	departed   int  // the day, if it was recorded
+	arrived    int  // likewise
+	lapsed     int  // the day, until a new offer is accepted
+	isOffered  bool // and not answered
+}
+
+func (x *transfer) then(step func(*person), day int) { x.next, x.due = step, day }
+
+func (x *transfer) waitStage(stage string) {
+	x.from.WaitStage(x.id, stage)
+	x.to.WaitStage(x.id, stage)
+}
+
+func (w *world) moveOn(p *person) {
+	switch x := p.transfer; {
+	case p.isLost:
+	case x == nil:
+		if w.chance(5) {
+			others := slices.DeleteFunc(slices.Clone(w.balai), func(b *balai) bool { return b == p.responsible })
+			p.transfer = &transfer{from: p.responsible, to: others[w.random.IntN(len(others))]}
+			w.offer(p)
+		}
+	case x.isAccepted && w.isPastDeadline(x):
+		w.lapse(p)
+	case w.day >= x.due:
+		x.next(p)
+		w.settle()
+	}
+}
+
+func (w *world) isPastDeadline(x *transfer) bool {
+	return x.from.Handoff(x.id).Deadline.Before(morningOf(w.day)) // it is zero after the end
+}
+
+func (w *world) offer(p *person) {
+	const day = 24 * 3600
+	x := p.transfer
+	terms := object{"residential": true, "answerIn": 7 * day, "arriveIn": 14*day - day/2} // it lapses at night, between two checks
+	x.id, x.isOffered = x.from.Offer(p.cases[x.from], x.to.Code, terms).ID, true
+	x.waitStage("offered")
+	w.record(p, x.from, "is offered")
+	x.then(w.answer, w.inDays(1, 1, 4))
+}
+
+func (w *world) answer(p *person) {
+	x := p.transfer
+	x.isOffered = false
+	if w.chance(15) {
+		w.decline(p)
+		return
+	}
+	x.to.Act(x.id, "accept", object{"worker": x.to.Worker()})
+	x.waitStage("accepted")
+	x.to.WaitPacket(x.id)
+	p.cases[x.to] = x.to.Handoff(x.id).Case
+	x.isAccepted, x.lapsed = true, 0
+	if p.sleepsAt == x.to {
+		w.record(p, x.to, "is accepted again")
+		x.then(w.handOver, w.inDays(1, 2, never))
+		return
+	}
+	w.record(p, x.to, "is accepted")
+	x.then(w.depart, w.inDays(1, 1, 1, 2, 2, 5, 12, never))
+}
+
+func (w *world) decline(p *person) {
+	x := p.transfer
+	x.to.Act(x.id, "decline", object{"reason": "penuh"})
+	x.waitStage("declined")
+	w.record(p, x.to, "is declined")
+	if p.sleepsAt == x.to {
+		x.then(w.goBack, w.inDays(1, 5))
+	} else {
+		p.transfer = nil
+	}
+}
+
+func (w *world) depart(p *person) {
+	x := p.transfer
+	if w.chance(15) {
+		w.record(p, x.from, "leaves without a recorded departure")
+		w.recordArrival(p)
+		return
+	}
+	x.from.Act(x.id, "depart", nil)
+	x.waitStage("departed")
+	x.departed, p.sleepsAt = w.day, nil
+	w.record(p, x.from, "departs")
+	x.then(w.arrive, w.inDays(1, 1, 1, 1, 2, 4, 13, never))
+}
+
+func (w *world) arrive(p *person) {
+	x := p.transfer
+	if w.chance(75) {
+		w.recordArrival(p)
+		return
+	}
+	p.sleepsAt, p.isRecorded = x.to, false
+	w.record(p, x.to, "arrives, which nobody records")
+	x.then(w.recordArrival, w.inDays(1, 3))
+}
+
+func (w *world) recordArrival(p *person) {
+	x := p.transfer
+	x.to.Must(lead, http.MethodPost, "/handoffs/"+string(x.id)+"/notes", object{"kind": "arrived", "text": "lelah"}, nil)
+	x.arrived, p.sleepsAt, p.isRecorded = w.day, x.to, true
+	w.giveBed(p)
+	w.record(p, x.to, "arrives")
+	x.then(w.handOver, w.inDays(1, 5, 9, never, never))
+}
+
+func (w *world) giveBed(p *person) {
+	b := p.sleepsAt
+	b.Must(lead, http.MethodPost, p.path(b, "/stays"), care.Admission{Bed: b.house.Beds[p.number].ID, From: w.date()}, nil)
+}
+
+func (w *world) handOver(p *person) {
+	x := p.transfer
+	x.to.Act(x.id, "receive", object{"form": nodetest.Record})
+	x.waitStage("received")
+	p.responsible, p.transfer = x.to, nil
+	w.record(p, x.to, "is handed over")
+}
+
+func (w *world) lapse(p *person) {
+	x := p.transfer
+	x.waitStage("lapsed")
+	w.settle()
+	x.isAccepted, x.lapsed = false, w.day
+	switch {
+	case x.arrived != 0:
+		w.record(p, x.to, lapsedInCare)
+		x.then(w.offer, w.inDays(1, 3, 20))
+		if w.chance(30) {
+			x.next = w.goBack
+		}
+	case x.departed != 0:
+		w.record(p, x.from, "lapses on the road")
+		p.sleepsAt = nil
+		x.then(w.comeHome, w.inDays(1, 2))
+	default:
+		w.record(p, x.from, "lapses before the departure")
+		p.transfer = nil
+	}
+}
+
+// goBack brings somebody back who lived at the destination. Either balai is the first to record that.
+func (w *world) goBack(p *person) {
+	x := p.transfer
+	if w.chance(50) {
+		w.recordReturn(p, x.from)
+		w.settle()
+	}
+	w.recordReturn(p, x.to)
+	w.comeHome(p)
+}
+
+func (w *world) recordReturn(p *person, b *balai) {
+	var file struct{ Case struct{ Lapsed string } }
+	b.Must(head, http.MethodGet, p.path(b, ""), nil, &file)
+	b.Must(lead, http.MethodPost, "/handoffs/"+file.Case.Lapsed+"/notes", object{"kind": "returned"}, nil)
+	w.record(p, b, "is recorded as returned")
+}
+
+func (w *world) comeHome(p *person) {
+	p.sleepsAt, p.isRecorded, p.transfer = p.responsible, true, nil
+	w.record(p, p.sleepsAt, "is back")
+}
