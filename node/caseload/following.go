@@ -97,6 +97,10 @@ func copyOf(tx casework.Tx, c casework.Case) (referral.Copy, error) {
 		return referral.Copy{}, nil
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
+	if c.State == casework.Arriving && h.AfterLapse == referral.LapseReplaced { // the file of the new transfer has not come
+		phone := h.Sender.Outage.Phone
+		return referral.Copy{State: referral.CopyIncomplete, From: h.From, Cause: referral.CauseEntriesPending, Phone: phone}, err
+	}
 	if err != nil || c.State != casework.OnOffer {
 		return h.CopyStatus(), err
 	}
@@ -124,11 +128,14 @@ func secrecyFollows(tx casework.Tx, c casework.Case, p casework.Patch) (bool, er
 		return false, nil
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	return SecrecyFollowsAt(h.Stage), err
+	return SecrecyFollowsAt(h.Stage) || h.CareContinues(), err
 }
 
 // hasSetOut reports whether the person of a case on offer has departed, or is known to have arrived.
 func hasSetOut(tx casework.Tx, c casework.Case) (bool, error) {
+	if c.Lapsed != "" && c.State != casework.Arriving {
+		return true, nil
+	}
 	if c.State != casework.OnOffer {
 		return false, nil
 	}

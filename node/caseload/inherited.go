@@ -63,6 +63,9 @@ func (s *recordSheet[T]) changeInherited(f *caseTx, r *care.Record[T], version u
 // endStaysElsewhere ends the stays at other balai once no transfer is under way: whoever is in the
 // care of this balai has left the bed of another. Until then both ends keep a bed.
 func (f *caseTx) endStaysElsewhere() error {
+	if f.c.Lapsed != "" {
+		return nil
+	}
 	transferEnds := f.was.State == casework.Arriving || f.was.State == casework.OnOffer
 	if f.c.From == "" && !transferEnds || f.c.State != casework.Open && f.c.State != casework.Closed {
 		return nil
@@ -96,6 +99,8 @@ func (m *merger) comesBack() bool {
 // it was entered, but nobody ends a record of this balai while it has the case.
 func (m *merger) joinCopies(kind care.Kind, have, came care.Record[care.Checked]) (_ care.Record[care.Checked], changed bool) {
 	switch {
+	case m.isBedInUse(kind, have):
+		return have, false
 	case have.Rewrites() < came.Rewrites() && m.mayChange(kind, have, came):
 		came, _ = kind.WithEnds(came, have)
 		return came, true

@@ -105,6 +105,10 @@ func changedNames(r stepRow) (names []string) {
 // changeNotes returns an addendum for each step by which somebody here changed fields of c.
 func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes []casework.Note, err error) {
 	rows, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
+	when := "sebelum balai itu tahu bahwa kasus sudah pindah"
+	if c.Lapsed != "" {
+		when = "setelah tenggat serah terima lewat"
+	}
 	for _, s := range rows {
 		if len(s.Changes) == 0 {
 			continue
@@ -123,8 +127,8 @@ func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes [
 			Version:      1,
 		}
 		text := []rune(strings.TrimSpace(fmt.Sprintf(
-			"Diubah di %s sebelum balai itu tahu bahwa kasus sudah pindah. Periksa, lalu terapkan bila perlu.\n%s\n%s",
-			s.Balai, strings.Join(s.Changes, "\n"), s.Words,
+			"Diubah di %s %s. Periksa, lalu terapkan bila perlu.\n%s\n%s",
+			s.Balai, when, strings.Join(s.Changes, "\n"), s.Words,
 		)))
 		for _, part := range []*string{&n.Text, &n.Response, &n.FollowUp} { // one field alone may fill a note
 			size := min(len(text), casework.MaxText)

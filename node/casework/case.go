@@ -177,6 +177,8 @@ type Case struct {
 
 	FormerNumber string `json:"formerNumber,omitempty" doc:"Its number in the register that it was imported from"`
 
+	Lapsed HandoffID `json:"lapsed,omitempty" doc:"A transfer that lapsed after the arrival, and whose destination still cares for the person"`
+
 	LostGroups int `json:"lostGroups,omitempty" hidden:"true"` // see GroupsBeforeRestore
 
 	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored

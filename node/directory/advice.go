@@ -110,6 +110,9 @@ func (d *Directory) Suggest(ctx context.Context, by casework.Actor, id casework.
 	}
 	best, because := propose(a.Choices, a.Wish, saidNo)
 	a.Proposed, a.Because = best.Code, because
+	if lapsed, isThere := casework.First(before, referral.Handoff.CareContinues); isThere && lapsed.Box == referral.Out {
+		a.After, a.Proposed, a.Because = lapsed.ID, lapsed.To, "the person is there already"
+	}
 	a.Warnings = a.Wish.Competence()
 	return a, nil
 }

@@ -271,6 +271,16 @@ func clipSummary(s referral.Summary) referral.Summary {
 
 // applyToCase updates the local case to match the handoff.
 func (svc *Service) applyToCase(tx casework.Tx, rec *record.Record, s pulledEvent) error {
+	if rec.Stage != ledger.Lapsed.String() { // a recovered federation may have lost the lapse
+		if err := record.SettleLapse(tx, rec, ""); err != nil {
+			return err
+		}
+	}
+	if s.Act == ledger.Accept && rec.Kind == referral.Transfer {
+		if err := svc.inheritJourney(tx, rec); err != nil {
+			return err
+		}
+	}
 	if rec.Box == referral.In {
 		return svc.applyAtDestination(tx, rec, s)
 	}
@@ -326,6 +336,9 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record.Record, s pulledEv
 			rec.Follow = record.FollowWanted
 			svc.fetches.Schedule(tx, rec.ID)
 		}
+		if err := record.ContinueCare(tx, rec); err != nil {
+			return err
+		}
 		_, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
 		return err
 	}
@@ -368,20 +381,7 @@ func (svc *Service) applyAtDestination(tx casework.Tx, rec *record.Record, s pul
 		}
 		return svc.families.AdoptLinks(tx, *rec)
 	case stage.Ended():
-		switch rec.Packet {
-		case record.PacketLost:
-			rec.Packet, rec.Trouble = record.PacketNone, ""
-		case record.PacketFetching:
-			rec.Packet = record.PacketNone
-		}
-		rec.Follow = "" // only a history that was lost had it received
-		if err := families.ReplaceHalves(tx, *rec, nil); err != nil {
-			return err
-		}
-		if rec.Case == "" {
-			return nil
-		}
-		return svc.changes.ReleaseCopy(tx, *rec)
+		return svc.endAtDestination(tx, rec)
 	}
 	return nil
 }
@@ -402,6 +402,8 @@ func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
 	// The command of the officers is the transfer that moved the case.
 	by := casework.HandoffID(s.cmd.ID.String())
 	switch {
+	case c.AwaitsHandover():
+		err = svc.reassignInCare(tx, c, s)
 	case to == svc.cfg.Balai && c.State != casework.Open:
 		if err = svc.endOpen(tx, &c, s); err == nil {
 			_, err = svc.cfg.Cases.TakeBack(tx, id, by, s.Outcome.Epoch)
@@ -422,6 +424,9 @@ func (svc *Service) applyReassignment(tx casework.Tx, s pulledEvent) error {
 
 // endOpen ends the transfer that was open when a case was reassigned.
 func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) error {
+	if _, err := record.ReplaceLapsed(tx, c.ID); err != nil {
+		return err
+	}
 	if c.State != casework.OnOffer && c.State != casework.Arriving {
 		return nil
 	}
@@ -429,8 +434,7 @@ func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) err
 	if err != nil || !found {
 		return err
 	}
-	rec.Stage, rec.Head, rec.Event, rec.Ended = ledger.Lapsed.String(), s.Outcome.Head, s.N, s.Time.Time()
-	rec.Deadline = record.WallTime(0)
+	endByReassignment(&rec, s)
 	if c.State == casework.OnOffer {
 		_, err = svc.cfg.Cases.Thaw(tx, c.ID, rec.ID)
 	} else {

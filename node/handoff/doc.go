@@ -41,7 +41,8 @@
 //
 // Until the handover, a note takes a departure or an arrival back: see journey.go in package record.
 //
-// If a transfer ends in any other way, applyAtSource thaws the case. A service referral
+// If a transfer ends in any other way, applyAtSource thaws the case. If it lapses after the arrival,
+// the destination goes on caring for the person: see lapse.go. A service referral
 // uses the same outbox and pull, but freezes no case and sends no file.
 //
 // Each step that lets something out asks package disclosure at its own moment. Package protective

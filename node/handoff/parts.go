@@ -70,6 +70,7 @@ func (svc *Service) connect() {
 	svc.notes = notes.New(notes.Config{
 		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions, FollowsTakingBack: cfg.FollowsTakingBack,
+		ApplyReturn: svc.applyReturn,
 	})
 	svc.documents = documents.New(documents.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Peers: cfg.Peers, Courier: cfg.Courier, Relayed: cfg.Relayed,

@@ -73,6 +73,9 @@ func DisputeArrival(svc *Service) func(casework.Tx, casework.HandoffID) error {
 		}
 		note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.records.Now()}
 		note.Kind = referral.NoteStillHere
+		if rec.CareContinues() {
+			note.Kind = referral.NoteReturned
+		}
 		if err := svc.notes.CheckOwnNote(rec, note); err != nil {
 			return err
 		}

@@ -150,7 +150,7 @@ func ofHandoff(h referral.Handoff) Item {
 	it := Item{Type: "handoff", ID: string(h.ID), Door: Balai, State: Ongoing, Group: h.Group, Staff: h.Staff}
 	e, waiting := waits.OfHandoff(h)
 	e.Handoff, e.Balai, e.Since, e.Secret, e.Dangers = h.ID, h.From, h.Created, h.Secret, nil
-	it.Status, it.Closed = cmp.Or(string(h.JourneyState()), h.Stage), cmp.Or(h.Ended, h.Aside)
+	it.Status, it.Closed = cmp.Or(string(h.JourneyState()), h.StageInFull()), cmp.Or(h.Ended, h.Aside)
 	if h.Box == referral.Out {
 		e.Balai, waiting = h.To, true
 	}

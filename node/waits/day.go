@@ -156,7 +156,7 @@ func (x *Index) sections(tx *casework.Reader, by casework.Actor, list []candidat
 
 // sectionOf needs now in the zone of the balai.
 func sectionOf(e Errand, by casework.Actor, now time.Time) string {
-	harm := KindOf(e.Kind).Harm
+	harm := e.harm()
 	switch {
 	case e.isAlarm(), e.Missed:
 		return SectionDanger

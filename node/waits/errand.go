@@ -84,6 +84,7 @@ type Errand struct {
 	Count   int                `json:"count,omitempty" doc:"How many cases it is about, if it is about several: ask for this kind to have each"`
 	Secret  bool               `json:"secret,omitempty" doc:"It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker"`
 
+	Departed time.Time     `json:"departed,omitzero" doc:"Since when the person is on the way here"`
 	NeedsBed bool          `json:"needsBed,omitempty" doc:"The offer of another balai asks for a bed here"`
 	Dangers  []danger.Kind `json:"dangers,omitempty" doc:"What is feared for the person"`
 	AtRisk   bool          `json:"atRisk,omitempty" doc:"The person has a risk mark that you may see; not set in the list of one case"`
@@ -125,11 +126,19 @@ func (e *Errand) appendPlace(to []byte) []byte {
 	} else if !e.At.IsZero() {
 		due = e.At.Unix()
 	}
-	rank := strconv.Itoa(int(e.tier())) + strconv.Itoa(int(KindOf(e.Kind).Harm-HarmSafety))
+	rank := strconv.Itoa(int(e.tier())) + strconv.Itoa(int(e.harm()-HarmSafety))
 	var times [16]byte
 	binary.BigEndian.PutUint64(times[:], uint64(max(due, 0)))
 	binary.BigEndian.PutUint64(times[8:], uint64(max(e.Since.Unix(), 0)))
 	return hex.AppendEncode(append(to, rank...), times[:])
+}
+
+// harm is that of the kind, but somebody on the road is in the care of neither balai.
+func (e *Errand) harm() Harm {
+	if !e.Departed.IsZero() {
+		return HarmSafety
+	}
+	return KindOf(e.Kind).Harm
 }
 
 // A tier is the first thing by which tasks are sorted.

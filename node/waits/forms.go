@@ -34,6 +34,7 @@ var formsBelow = map[string]string{
 	JourneyOut:       "/berangkat",
 	JourneyIn:        "/serah-terima",
 	ToReconcile:      "/cocokkan",
+	ToConfirmReturn:  "/sudah-kembali",
 	TripTeam:         "/ubah",
 	TripReport:       "/tutup",
 }

@@ -14,7 +14,7 @@ import (
 var groupPages = map[string]string{
 	ToAnswer: "/jawab", ToArrange: "/berangkat", JourneyOut: "/berangkat",
 	JourneyIn: "/tiba", Travels: "/tiba", ToHandOver: "/tiba",
-	BedAhead: "", ToTelephone: "",
+	BedAhead: "", ToTelephone: "", ArrivalLate: "", HandoverLate: "",
 }
 
 // foldGroups makes one task of the like tasks of a collective referral. The list has passed the access

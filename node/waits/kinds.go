@@ -49,6 +49,7 @@ var (
 	toCallNow = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: atOnce}
 
 	toConsider = Kind{Harm: HarmRoutine, Acknowledged: true, ReturnsAfter: never}
+	toAskDaily = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within}
 )
 
 // kinds is the registry of tasks. The test in node/tests/tasks fails unless each has a scenario.
@@ -69,6 +70,15 @@ var kinds = map[string]Kind{
 	DangerUnheard:    toWarn,
 	RecordUnheard:    toWarn,
 	NoDeparture:      toWarn,
+
+	// Transfers that take too long.
+	ArrivalLate:      toAskDaily,
+	HandoverLate:     toAskDaily,
+	LapsedHere:       toAskDaily,
+	ChartClosedThere: toAskDaily,
+	ToLocate:         toWarn,
+	ToOfferAgain:     {Harm: HarmSafety},
+	ToConfirmReturn:  {Harm: HarmSafety},
 
 	// Work in a case.
 	WorkSentBack:      {Harm: HarmCare},

@@ -49,7 +49,8 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 	}
 	out := &rounds{chart: file.Chart, about: Errand{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
 	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool { return m.Secrecy == "" })
-	if c.State == casework.OnOffer {
+	out.hasLeft = c.Lapsed != "" && c.State != casework.Arriving
+	if c.State == casework.OnOffer && !out.hasLeft {
 		transfer, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, c.Handoff)
 		if err != nil {
 			return nil, err

@@ -26,13 +26,21 @@ type notedHandoff struct {
 	Withheld time.Time `json:"withheld"`
 	Departed time.Time `json:"departed"`
 
-	WithheldFrom casework.BalaiCode `json:"withheldFrom"`
+	WithheldFrom casework.BalaiCode    `json:"withheldFrom"`
+	Sender       referral.SenderStatus `json:"sender"`
+	BackAtSender bool                  `json:"backAtSender"`
 }
 
 // ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
 // week, because nobody tells the node of the call.
 func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	list, err := r.ofHandoff(t, h.Handoff)
+	if err != nil {
+		return nil, err
+	}
+	h.withDeparture(list)
+	delays, err := r.ofJourney(t, h)
+	list = append(list, delays...)
 	if err == nil && h.Ended.IsZero() {
 		var more []Wait
 		more, err = r.ofHandoffDanger(t, h.ID)

@@ -43,7 +43,8 @@ func (f CaseFile) MayCare() bool { return f.Can(casework.AddToCase) && f.Case.In
 func (f CaseFile) TakesSecrecyInTransfer(v *Visit) bool {
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, f.Case.Handoff)
 	v.WarnIf(err, "the stage of a transfer is not known")
-	return err != nil || caseload.SecrecyFollowsAt(h.Stage)
+	follows := caseload.SecrecyFollowsAt(h.Stage) || h.CareContinues()
+	return err != nil || follows
 }
 
 // MayRecordDeath reports whether the reader may record, correct or take back a death.

@@ -197,6 +197,9 @@ func (v *Visit) HouseholdWords(f CaseFile) string {
 // arrivalState says whether the person of an arriving case is here, and what can be done until the handover.
 func arrivalState(v *Visit, c casework.Case) (title, more string) {
 	sender := v.SpokenBalai(c.From)
+	if c.Lapsed != "" {
+		return v.T("lapse.title"), v.T("lapse.in", "balai", sender)
+	}
 	if c.AwaitsHandover() {
 		return v.T("casefile.arrived", "time", words.Time(v.Ctx, c.Arrived)), v.T("casefile.arrived.more", "balai", sender)
 	}

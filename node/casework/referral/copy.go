@@ -43,6 +43,7 @@ type SenderStatus struct {
 	AsOf    time.Time `json:"asOf,omitzero"`
 	Last    bool      `json:"last,omitempty"`    // the sender knew then that the person had left
 	Ended   bool      `json:"ended,omitempty"`   // and that the transfer had ended
+	Closed  bool      `json:"closed,omitempty"`  // it took that for the end of the care at the destination too
 	Partial bool      `json:"partial,omitempty"` // it held entries back
 	Pending bool      `json:"pending,omitempty"` // it has announced more since
 	Older   bool      `json:"older,omitempty"`   // its release lets no changes follow
@@ -51,7 +52,9 @@ type SenderStatus struct {
 
 // CopyStatus returns how current the file is that s has brought.
 func (s Stored) CopyStatus() Copy {
-	if s.Box != In || s.Kind != Transfer || s.Case == "" || !s.Ended.IsZero() && s.Stage != "received" {
+	hasBroughtFile := s.Box == In && s.Kind == Transfer && s.Case != ""
+	isInUse := s.Ended.IsZero() || s.Stage == "received" || s.CareContinues()
+	if !hasBroughtFile || !isInUse {
 		return Copy{}
 	}
 	heard := s.Sender
@@ -60,6 +63,8 @@ func (s Stored) CopyStatus() Copy {
 	hasLast := heard.Last && heard.Outage.Cause == "" || s.Stage == "received" && s.Follow != AddendaWanted
 	hasLeft := !s.Departed.IsZero() || !s.Arrived.IsZero() || !s.Ended.IsZero()
 	switch {
+	case s.CareContinues() && heard.Closed:
+		c.Cause = CauseWithheld
 	case hasLast && !heard.Partial && !heard.Pending:
 		c.State = CopyComplete
 	case heard.Outage.Cause != "":

@@ -94,6 +94,10 @@ type Handoff struct {
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 
+	AfterLapse AfterLapse         `json:"afterLapse,omitempty" doc:"If it lapsed after the arrival: in-care, replaced or returned"`
+	Returned   time.Time          `json:"returned,omitzero" doc:"When either balai noted that the person has left the destination again"`
+	Replaces   casework.HandoffID `json:"replaces,omitempty" doc:"The lapsed transfer with which the person has already arrived"`
+
 	Copy     Copy     `json:"copy,omitzero" doc:"At the destination: how current its copy of the case is"`
 	Delivery Delivery `json:"delivery,omitzero" doc:"At the sender, from the acceptance on: what has not arrived; not in lists"`
 
@@ -140,6 +144,9 @@ func (h Handoff) Turn() string {
 // way for the person. An offer that somebody withdrew does not count: they already have another
 // plan. One that the person stopped does.
 func (h Handoff) CameToNothing() bool {
+	if h.AfterLapse != "" {
+		return false
+	}
 	ends := []string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}
 	return h.Box == Out && (slices.Contains(ends, h.Stage) || h.Stage == "withdrawn" && !h.Stopped.IsZero())
 }
@@ -250,7 +257,7 @@ type Stored struct {
 // ArrivedWithoutDeparture reports whether the destination says that the person has come, while the transfer is open
 // and nobody has recorded that they left.
 func (s Stored) ArrivedWithoutDeparture() bool {
-	isOpenTransfer := s.Kind == Transfer && s.Ended.IsZero()
+	isOpenTransfer := s.Kind == Transfer && s.Ended.IsZero() || s.CareContinues()
 	return isOpenTransfer && !s.Arrived.IsZero() && s.Departed.IsZero()
 }
 

@@ -21,11 +21,13 @@ const (
 	NoteNotDeparted NoteKind = "not-departed" // the source takes the departure back
 	NoteStillHere   NoteKind = "still-here"   // the source has the person, whose arrival the destination has recorded
 	NoteDeparted    NoteKind = "departed"     // the step "depart", after a departure was taken back
+
+	NoteReturned NoteKind = "returned" // after a lapse: the person has left the destination, or is back at the source
 )
 
 // NoteKinds lists the kinds of notes.
 var NoteKinds = []NoteKind{
-	NotePlanned, NoteArrived, NoteDiffers, NoteReconciled, NoteNotArrived, NoteNotDeparted, NoteStillHere, NoteDeparted,
+	NotePlanned, NoteArrived, NoteDiffers, NoteReconciled, NoteNotArrived, NoteNotDeparted, NoteStillHere, NoteDeparted, NoteReturned,
 }
 
 // OfJourney reports whether k tells of the journey, and so has a time.
@@ -39,7 +41,7 @@ func (k NoteKind) DisputesArrival() bool { return k == NoteNotDeparted || k == N
 
 // TellsWhereabouts reports whether k changes at which balai the person counts as being.
 func (k NoteKind) TellsWhereabouts() bool {
-	return k == NoteArrived || k == NoteDeparted || k.TakesBack()
+	return slices.Contains([]NoteKind{NoteArrived, NoteDeparted, NoteReturned}, k) || k.TakesBack()
 }
 
 // MaxText is the longest text of such a note. The condition on arrival must fit into the handover record.
@@ -52,7 +54,7 @@ func (k NoteKind) MaxText() int {
 
 // A NewHandoffNote is what a balai tells the other end of a handoff outside the ledger.
 type NewHandoffNote struct {
-	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart"`
+	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse"`
 	When   time.Time `json:"when,omitzero" doc:"planned: the departure. arrived: the arrival; without it: now"`
 	Escort string    `json:"escort,omitempty" doc:"planned: who travels with the person"`
 	Text   string    `json:"text,omitempty" doc:"planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds"`

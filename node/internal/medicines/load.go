@@ -214,7 +214,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 		case casework.WasReceived:
 			err = l.addArrival(h, s, steps)
 		case casework.WasThawed:
-			err = l.addCancellation(h, s)
+			err = l.addThaw(h, s, steps)
 		}
 		if err != nil {
 			return err
@@ -231,7 +231,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 
 // addArrival takes the step of a handover, or what is known of one that is still to come.
 func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []casework.Step) error {
-	came, _ := casework.First(steps, func(s casework.Step) bool { return s.What == casework.Came && s.Handoff == received.Handoff })
+	came := firstFile(steps, received.Handoff)
 	at := cmp.Or(received.Arrived, received.At)
 	arrival := medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai}
 	const halfDay = 12 * time.Hour
@@ -241,14 +241,16 @@ func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []
 	if arrival.Sometime {
 		journey.Until, journey.BackSometime = at.Add(-halfDay), true
 	}
-	return l.addJourney(h, received.Handoff, journey)
+	return l.addJourney(h, cmp.Or(came.Handoff, received.Handoff), journey)
 }
 
 // addCancellation treats a transfer that ended without a handover as an absence from the sender. If the destination
 // has written an order meanwhile, each line also waits for a confirmation.
-func (l Loader) addCancellation(h *medchart.History, ended casework.Step) error {
+func (l Loader) addCancellation(h *medchart.History, ended casework.Step, replaced casework.HandoffID) error {
 	isDestinationsOrder := func(s medchart.Step) bool {
-		return s.Handoff == ended.Handoff && s.Balai != ended.Balai && !s.Data.Confirms && s.Data.Stopped == ""
+		isOfTransfer := s.Handoff == ended.Handoff || s.Handoff == cmp.Or(replaced, ended.Handoff)
+		isOrder := !s.Data.Confirms && s.Data.Stopped == ""
+		return isOfTransfer && s.Balai != ended.Balai && isOrder
 	}
 	if ended.Handoff != "" && slices.ContainsFunc(h.Steps, isDestinationsOrder) {
 		l.addLeg(h, ended.Balai, medchart.Arrival{At: ended.At, FileCame: ended.At, Balai: ended.Balai, Cancelled: true})

@@ -24,11 +24,11 @@ type ReportedArrival struct {
 // reportedArrival returns nil for almost everybody.
 func (r request) reportedArrival(o occupant) (*ReportedArrival, error) {
 	c := o.Case()
-	if c.State != casework.OnOffer {
+	if c.State != casework.OnOffer && c.Lapsed == "" {
 		return nil, nil
 	}
-	h, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	if !h.ArrivedWithoutDeparture() {
+	h, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, cmp.Or(c.Lapsed, c.Handoff))
+	if h.Box != referral.Out || !h.ArrivedWithoutDeparture() {
 		return nil, err
 	}
 	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed}, err

@@ -84,7 +84,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 	case m.Handoff != nil:
 		h := m.Handoff
 		e.title = v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))
-		e.text = words.Dotted(v.T("handoff.stage."+h.Stage), words.Reason(v.Ctx, h.Reason))
+		e.text = words.Dotted(v.T("handoff.stage."+h.StageInFull()), words.Reason(v.Ctx, h.Reason))
 		e.href = "/rujukan/" + string(h.ID)
 	case m.Sheet != nil:
 		e.title, e.who = m.Sheet.Title.In(v.Lang), caseparts.Author(v.Visit, f, m.Sheet.Sheet.By, m.Sheet.Sheet.Balai)

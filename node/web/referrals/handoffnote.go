@@ -22,10 +22,11 @@ var noteSlugs = map[referral.NoteKind]string{
 	referral.NoteNotArrived:  "salah-tiba",
 	referral.NoteNotDeparted: "salah-berangkat",
 	referral.NoteStillHere:   "masih-di-sini",
+	referral.NoteReturned:    "sudah-kembali",
 }
 
 // shownStage is the stage of h, or what a note has added to it.
-func shownStage(h referral.Handoff) string { return cmp.Or(string(h.JourneyState()), h.Stage) }
+func shownStage(h referral.Handoff) string { return cmp.Or(string(h.JourneyState()), h.StageInFull()) }
 
 func (h handoffView) mayNote(kind referral.NoteKind) bool { return slices.Contains(h.MayNote, kind) }
 
@@ -91,8 +92,12 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 	return f
 }
 
+func hasOptionalText(kind referral.NoteKind) bool {
+	return kind.TakesBack() || kind == referral.NoteReturned
+}
+
 func noteTextLabel(v *visit, kind referral.NoteKind) string {
-	if kind.TakesBack() || kind == referral.NoteDeparted {
+	if hasOptionalText(kind) || kind == referral.NoteDeparted {
 		return v.T("handoff.note.remark")
 	}
 	return v.T("handoff.note.text." + string(kind))
@@ -114,7 +119,7 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 
 // takeBackActs stand beside the departure and the arrival that the page shows.
 func takeBackActs(v *visit, h handoffView) (acts []ui.Act) {
-	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived} {
+	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived, referral.NoteReturned} {
 		if h.mayNote(kind) {
 			acts = append(acts, v.noteAct(h, kind))
 		}

@@ -19,7 +19,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.NoteKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -80,7 +79,7 @@ func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.Not
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			props := ui.FieldProps{Rows: 3, Max: kind.MaxText(), Optional: kind.TakesBack()}
+			props := ui.FieldProps{Rows: 3, Max: kind.MaxText(), Optional: hasOptionalText(kind)}
 			templ_7745c5c3_Err = ui.TextArea(f, "text", noteTextLabel(v, kind), props).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -111,7 +110,6 @@ func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.Not
 	})
 }
 
-//go:noinline
 func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -139,7 +137,6 @@ func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNoteNotices(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -203,6 +200,12 @@ func handoffNoteNotices(v *visit, h handoffView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
+		if h.CareContinues() {
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("lapse.title"), v.T("lapse."+string(h.Box), "balai", v.BalaiName(otherBalai(h.Handoff)))).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if !h.Unreconciled.IsZero() {
 			templ_7745c5c3_Var8 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -248,7 +251,6 @@ func handoffNoteNotices(v *visit, h handoffView) templ.Component {
 	})
 }
 
-//go:noinline
 func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -298,7 +300,7 @@ func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 					var templ_7745c5c3_Var12 string
 					templ_7745c5c3_Var12, templ_7745c5c3_Err = templ.JoinStringErrs(v.Code("handoff.note.kind", string(n.Kind)))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffnote.templ`, Line: 66, Col: 53}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffnote.templ`, Line: 69, Col: 53}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var12))
 					if templ_7745c5c3_Err != nil {

@@ -69,7 +69,8 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 	if h.chart, err = currentChart(v, read); err != nil {
 		return err
 	}
-	if h.Case != "" && h.Ended.IsZero() { // the destination has the case, and so the name, from the acceptance on
+	isUnderWay := h.Ended.IsZero() || h.CareContinues()
+	if h.Case != "" && isUnderWay { // the destination has the case, and so the name, from the acceptance on
 		v.AboutCase(h.Case)
 	}
 	return v.Show(ui.PageProps{Title: v.T("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
@@ -161,7 +162,12 @@ func (v *visit) stepAct(h handoffView, s stepLink) ui.Act {
 func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	steps, casePath := h.steps, "/kasus/"+string(h.Case)
 	received := h.Box == referral.In && h.Stage == "received" && h.Case != ""
+	mayOfferAgain := h.CareContinues() && h.Box == referral.Out && v.May(casework.PrepareOffer)
 	switch {
+	case mayOfferAgain:
+		next = ui.GoTo(casePath+"/rujuk", v.T("today.act.offer again"))
+	case h.CareContinues():
+		next = ui.GoTo(casePath, v.T("handoff.case.open"))
 	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.May(casework.PrepareOffer):
 		next = ui.GoTo(casePath+"/rujuk", v.T("handoff.other"))
 		if h.Redirect != "" {
@@ -192,7 +198,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 
 // standing says in one sentence how a handoff stands.
 func (v *visit) standing(h referral.Handoff) string {
-	switch over := "handoff.over." + h.Stage; {
+	switch over := "handoff.over." + shownStage(h); {
 	case h.Box == referral.In && v.HasText(over):
 		return v.T(over)
 	case h.Undelivered() && h.Outage.Cause != "":

@@ -43,6 +43,9 @@ type journey struct {
 // isLast reports whether the sender's staff have stopped caring for the person.
 func (j journey) isLast() bool { return j.Ended || !j.Departed.IsZero() || !j.Arrived.IsZero() }
 
+// careContinues reports whether the author keeps the transfer in the state referral.LapseInCare.
+func (j journey) careContinues() bool { return j.Ended && !j.Arrived.IsZero() }
+
 // check returns what is wrong with s, which another balai made.
 func (s changeSet) check() error {
 	hasTooManyGroups := max(len(s.Groups), len(s.Heard)) > casework.MaxCodes
@@ -77,7 +80,7 @@ func (svc *Service) outgoingTo(tx casework.Tx, rec record.Record, to casework.Ba
 	if rec.Box == referral.Out && to == rec.To && !rec.HasFailed() {
 		out.set.Journey.Departed = rec.Departed
 	}
-	if !rec.HasEnded() {
+	if !rec.IsOver() {
 		out.set.Journey.Arrived = rec.Arrived
 	}
 	j := out.set.Journey
@@ -106,6 +109,12 @@ func (svc *Service) owedTo(tx casework.Tx, rec record.Record, to casework.BalaiC
 	}
 	if err != nil || !rec.HasEnded() {
 		return id, owed, err
+	}
+	if rec.SharesChanges() && to == rec.Other() {
+		if rec.Box == referral.Out { // the case is open here again, so its new entries are not marked as addenda
+			owed.Since = rec.Created
+		}
+		return id, owed, nil
 	}
 	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
 	passesOn := to == rec.Other() && !rec.LeftCopyBehind()
@@ -167,7 +176,7 @@ func setOf(tx casework.Tx, rec record.Record, b caseload.Bundle, to casework.Bal
 			return changeSet{}, err
 		}
 	}
-	if !rec.HasEnded() {
+	if !rec.IsOver() {
 		a.Letters = nil // one can still be revoked, and a copy of it could not
 	}
 	a.Documents = slices.DeleteFunc(a.Documents, func(d casework.Document) bool { return d.Sender == to && d.Awaited })

@@ -40,7 +40,7 @@ func takeProtection(tx casework.Tx, id casework.CaseID, rec record.Record, state
 		set.Groups = state.Groups
 	}
 	taken := record.Protection{Groups: state.Groups, Death: state.Death}
-	hasLastWord := rec.HasEnded() && rec.Follow != record.FollowWanted
+	hasLastWord := rec.IsOver() && rec.Follow != record.FollowWanted
 	set.noteNews(c, &taken, !hasLastWord)
 	if len(set.ToldGroups) > 0 && set.LostGroups == 0 {
 		set.ToldGroups = knownGroups(slices.Concat(set.ToldGroups, set.Groups))

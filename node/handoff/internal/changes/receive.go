@@ -230,6 +230,9 @@ func (svc *Service) take(tx casework.Tx, a fetch.Request, id casework.CaseID, se
 	if err := svc.takeJourney(tx, &rec, set.Journey); err != nil {
 		return err
 	}
+	if err := takeLapse(tx, &rec, set.Journey); err != nil {
+		return err
+	}
 	rec.Sender.AsOf, rec.Sender.Last, rec.Sender.Partial = asked, set.Journey.isLast(), set.Partial
 	isNew, err := newDocuments(tx, id, set.Documents)
 	if err != nil {
@@ -266,6 +269,19 @@ func (svc *Service) takeJourney(tx casework.Tx, rec *record.Record, j journey) e
 	}
 	rec.Arrived = plausible(j.Arrived)
 	return record.BeginCare(tx, *rec, now)
+}
+
+// takeLapse notes whether the other end goes on after a lapse. A sender that was cut off learns of the arrival only now.
+func takeLapse(tx casework.Tx, rec *record.Record, j journey) error {
+	rec.Sender.Closed = j.Ended && !j.careContinues()
+	isNews := rec.Box == referral.Out && rec.HasEnded() && rec.AfterLapse == ""
+	if !isNews || !j.careContinues() {
+		return nil
+	}
+	if rec.Arrived.IsZero() {
+		rec.Arrived = slices.MinFunc([]time.Time{j.Arrived.UTC(), rec.Ended}, time.Time.Compare)
+	}
+	return record.ContinueCare(tx, rec)
 }
 
 func newDocuments(tx casework.Tx, id casework.CaseID, listed []casework.Document) ([]casework.Document, error) {

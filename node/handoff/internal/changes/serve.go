@@ -134,7 +134,7 @@ func (svc *Service) confirm(tx casework.Tx, name packet.Name, caller casework.Ba
 		rec.Withheld, state.Phoned = time.Time{}, ""
 		p.DangerUnheard = p.DangerUnheard && !(p.DangerHeld && rec.HasDeparted()) // the signs have gone with the changes
 	}
-	rec.Settled = rec.HasEnded()
+	rec.Settled = rec.IsOver()
 	if err := svc.dropSealed(&rec); err != nil {
 		return err
 	}

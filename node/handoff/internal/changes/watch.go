@@ -155,7 +155,7 @@ func (svc *Service) stampOf(tx casework.Tx, rec record.Record) (string, error) {
 		return "", err
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
-	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), p.Changes.Older)
+	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), p.Changes.Older, rec.AfterLapse)
 	for _, one := range cases {
 		stamp += fmt.Sprint(" ", one.Revision)
 	}

@@ -98,7 +98,7 @@ const (
 // ScopeOfChanges asks what may follow now. The responsible balai gets everything. Before the handover the destination
 // gets it while the offer may leave, and what is vital once the person has set out, whatever they have said since.
 func (svc *Policy) ScopeOfChanges(tx casework.Tx, rec record.Record) (Scope, error) {
-	if rec.Box == referral.In || rec.HasEnded() {
+	if rec.Box == referral.In || rec.IsOver() {
 		return AllEntries, nil
 	}
 	_, err := svc.MayLeave(tx, rec)

@@ -288,7 +288,7 @@ func (svc *Service) FollowDocuments(tx casework.Tx, rec *record.Record, act ledg
 		rec.Documents = &referral.DocumentProgress{Total: len(rec.Docs)}
 	}
 	isTick := act == ledger.Deliver || act == ledger.Read || act == ledger.Fade
-	if isTick || !rec.HasEnded() || !rec.Accepted || rec.Kind != referral.Transfer || rec.Case == "" || rec.Erased {
+	if isTick || !rec.IsOver() || !rec.Accepted || rec.Kind != referral.Transfer || rec.Case == "" || rec.Erased {
 		return nil
 	}
 	if rec.Documents != nil { // the other end answers differently from now on

@@ -57,11 +57,15 @@ func (svc *Service) mayHave(tx casework.Tx, rec record.Record, a fetch.Request, 
 	if err != nil || owner == a.From {
 		return err
 	}
+	if rec, err = record.Current(tx, rec); err != nil {
+		return err
+	}
 	_, refused := svc.cfg.Recipients.MayFetch(a.From, rec.LedgerID(), packet.PartPacket)
-	isDestination := refused == nil
+	caresAfterLapse := rec.CareContinues() && a.From == rec.To
+	isDestination := refused == nil || caresAfterLapse
 	listed := slices.Contains(a.Listed, id) || isDestination && slices.Contains(rec.Docs, id)
 	switch {
-	case listed && rec.HasEnded():
+	case listed && rec.IsOver():
 		needs, err := svc.cfg.Recipients.StillNeedsFile(tx, rec, a.From)
 		if err != nil || needs {
 			return err

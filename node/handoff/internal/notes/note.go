@@ -141,6 +141,10 @@ func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.Hand
 	switch n.When = n.When.UTC(); {
 	case n.Kind == referral.NotePlanned:
 		rec.Planned = n.When
+	case isReturn(rec, n):
+		if err := svc.followReturn(tx, &rec, n); err != nil {
+			return 0, err
+		}
 	case n.Kind.TellsWhereabouts():
 		if err := svc.followJourney(tx, &rec, n); err != nil {
 			return 0, err

@@ -21,6 +21,9 @@ type Config struct {
 
 	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
 
+	// ApplyReturn ends the care under a lapsed transfer.
+	ApplyReturn func(casework.Tx, *record.Record) error
+
 	Records     *record.Store
 	Replica     *replica.Ledger
 	Disclosure  *disclosure.Policy

@@ -160,6 +160,7 @@ func (svc *Checker) checkOffered(tx casework.Tx, o referral.NewOffer, id casewor
 	return cmp.Or(
 		svc.CheckCaseState(c, o.Kind),
 		CheckFollows(tx, o.Follows, id),
+		checkLapsed(tx, o, c),
 		svc.checkSummarySize(tx, o, c),
 		svc.checkSize(tx, o, c),
 		refused,
@@ -184,6 +185,18 @@ func (svc *Checker) CheckCaseState(c casework.Case, kind referral.HandoffKind) e
 		return svc.CheckCustody(c)
 	}
 	return nil
+}
+
+// checkLapsed refuses to send somebody to a third balai who lives at the destination of a lapsed transfer.
+func checkLapsed(tx casework.Tx, o referral.NewOffer, c casework.Case) error {
+	if c.Lapsed == "" || o.Kind != referral.Transfer {
+		return nil
+	}
+	lapsed, err := record.Need(tx, c.Lapsed)
+	if err != nil || lapsed.To == o.To {
+		return err
+	}
+	return casework.Conflict.Because("the person is still at %s; refer them there again, or record their return first", lapsed.To)
 }
 
 // CheckCustody applies the ledger's rule for a transfer to this node's copy of the ledger.

@@ -32,6 +32,9 @@ type hideMessage struct {
 // hidingToTell reports whether the balai before rec must be told. What did not arrive is tried once
 // more at each start: that balai may run a newer release by then.
 func (svc *Service) hidingToTell(tx casework.Tx, rec record.Record) (bool, error) {
+	if rec.SharesChanges() { // they carry the groups, and the other balai still cares for the person
+		return false, nil
+	}
 	if !rec.LeftCopyBehind() || rec.HiddenAt != nil && (!rec.HideFailed || svc.standingBegun) {
 		return false, nil
 	}

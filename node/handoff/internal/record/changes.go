@@ -58,7 +58,16 @@ func (d DeathClaim) Outranks(other DeathClaim) bool {
 
 // SharesChanges reports whether changes follow between the two ends of r now. The steps of a merger come within seconds.
 func (r Record) SharesChanges() bool {
-	return r.Kind == referral.Transfer && r.Accepted && !r.HasEnded() && !r.Merger && !r.Erased && r.Case != ""
+	isUnderWay := r.Kind == referral.Transfer && r.Accepted && !r.IsOver()
+	hasCase := !r.Erased && r.Case != ""
+	return isUnderWay && hasCase && !r.Merger && !r.destinationLacksChart()
+}
+
+// destinationLacksChart reports at the sender that the destination has the person, but closed its copy at the lapse.
+// Release 0.7 and earlier do that.
+func (r Record) destinationLacksChart() bool {
+	hasClosed := r.Sender.Closed || r.Sender.Older
+	return r.Box == referral.Out && r.CareContinues() && hasClosed
 }
 
 // HasDeparted reports whether this node knows that the person has set out, with or without the ledger.

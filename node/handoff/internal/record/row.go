@@ -110,6 +110,8 @@ type Record struct {
 
 	Journey Journey `json:"journey,omitzero"`
 
+	BackAtSender bool `json:"backAtSender,omitempty"` // after a lapse, the sender's staff have said that they have the person
+
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
 	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then
 	HiddenAt   []casework.BalaiCode `json:"hiddenAt,omitempty"`   // who was told to hide the case

@@ -64,6 +64,8 @@ func (r Record) NoteGate(kind referral.NoteKind) casework.Action {
 		return casework.Answer
 	case kind == referral.NoteReconciled:
 		return casework.Offer
+	case kind == referral.NoteReturned && r.Box == referral.In:
+		return casework.PrepareAnswer
 	case kind == referral.NoteArrived || kind == referral.NoteNotArrived || r.Case == "":
 		return casework.PrepareAnswer
 	}
@@ -93,6 +95,8 @@ func (r Record) NoteFitsStage(kind referral.NoteKind) bool {
 		return !r.Unreconciled.IsZero()
 	case referral.NoteNotArrived, referral.NoteNotDeparted, referral.NoteStillHere:
 		return r.mayTakeBack(kind)
+	case referral.NoteReturned:
+		return r.CareContinues()
 	case referral.NoteDeparted: // only the step writes it
 		return false
 	}
@@ -109,6 +113,7 @@ func (r Record) KeepsNotes(p Correspondence) bool {
 func (r *Record) ClearNoteTimes() {
 	r.Planned, r.Arrived, r.Unreconciled, r.Unheard = time.Time{}, time.Time{}, time.Time{}, time.Time{}
 	r.Disputed, r.Journey.ArrivalTold, r.Journey.DepartureTold = time.Time{}, time.Time{}, time.Time{}
+	r.AfterLapse, r.Returned = "", time.Time{}
 }
 
 // SendsDocumentsSingly reports whether documents follow the packet that r has offered.

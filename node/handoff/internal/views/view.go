@@ -234,6 +234,9 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record.Re
 			return busy && !waiting.YieldsTo(a) || svc.cfg.Disclosure.MayTake(tx, rec, a, false) != nil
 		})
 	}
+	if rec.Replaces != "" && !rec.Departed.IsZero() {
+		acts = slices.DeleteFunc(acts, func(a ledger.Act) bool { return a == ledger.Depart })
+	}
 	mayLayAside := svc.Orphaned(rec) || rec.NeedsFollowUp()
 	if len(acts) == 0 && !mayLayAside {
 		return h, nil

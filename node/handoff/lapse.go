@@ -1,0 +1,106 @@
+package handoff
+
+import (
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/handoff/internal/families"
+	"serasi/node/handoff/internal/record"
+	"serasi/replication/ledger"
+)
+
+// inheritJourney lets an accepted transfer take the place of a lapsed one whose person is still at the destination.
+// Both ends do that at the same event, so nobody records the departure and the arrival again.
+func (svc *Service) inheritJourney(tx casework.Tx, rec *record.Record) error {
+	id, isKnown, err := svc.cfg.Cases.Place(tx, rec.Handle)
+	if err != nil || !isKnown {
+		return err
+	}
+	lapsed, err := record.ReplaceLapsed(tx, id)
+	if err != nil || lapsed.To != rec.To {
+		return err
+	}
+	rec.Replaces, rec.Departed, rec.Arrived = lapsed.ID, lapsed.Departed, lapsed.Arrived
+	return nil
+}
+
+// endAtDestination applies the end of a transfer that was not handed over.
+func (svc *Service) endAtDestination(tx casework.Tx, rec *record.Record) error {
+	switch rec.Packet {
+	case record.PacketLost:
+		rec.Packet, rec.Trouble = record.PacketNone, ""
+	case record.PacketFetching:
+		rec.Packet = record.PacketNone
+	}
+	rec.Follow = "" // only a history that was lost had it received
+	if err := families.ReplaceHalves(tx, *rec, nil); err != nil {
+		return err
+	}
+	if err := inheritCase(tx, rec); err != nil || rec.Case == "" {
+		return err
+	}
+	if err := record.ContinueCare(tx, rec); err != nil || rec.CareContinues() {
+		return err
+	}
+	return svc.changes.ReleaseCopy(tx, *rec)
+}
+
+// inheritCase gives a transfer whose file never came the case of the one that it replaced.
+func inheritCase(tx casework.Tx, rec *record.Record) error {
+	if rec.Case != "" || rec.Replaces == "" {
+		return nil
+	}
+	lapsed, err := record.Need(tx, rec.Replaces)
+	if err != nil {
+		return err
+	}
+	c, err := casework.CaseOf(tx, lapsed.Case)
+	if err != nil || c.State != casework.Arriving {
+		return err
+	}
+	rec.Case = c.ID
+	return caseload.KeepArriving(tx, c, rec.ID)
+}
+
+// applyReturn ends the care under a lapsed transfer, because the person has left its destination. The caller stores rec.
+func (svc *Service) applyReturn(tx casework.Tx, rec *record.Record) error {
+	if err := record.SettleLapse(tx, rec, referral.LapseReturned); err != nil {
+		return err
+	}
+	if rec.Box == referral.In {
+		if err := svc.changes.ReleaseCopy(tx, *rec); err != nil {
+			return err
+		}
+	}
+	return svc.documents.FollowDocuments(tx, rec, ledger.Lapse)
+}
+
+// reassignInCare applies the officers' decision to somebody who has arrived here. They keep their bed and chart,
+// whichever balai is responsible now.
+func (svc *Service) reassignInCare(tx casework.Tx, c casework.Case, s pulledEvent) error {
+	rec, err := record.Need(tx, c.Handoff)
+	if err != nil {
+		return err
+	}
+	if !rec.HasEnded() {
+		endByReassignment(&rec, s)
+	}
+	if err := record.ContinueCare(tx, &rec); err != nil {
+		return err
+	}
+	if casework.BalaiCode(s.Outcome.Owner) != svc.cfg.Balai {
+		return record.Put(tx, rec)
+	}
+	if err := record.SettleLapse(tx, &rec, referral.LapseReplaced); err != nil {
+		return err
+	}
+	if _, err := svc.cfg.Cases.TakeOver(tx, c.ID, rec.ID, s.Outcome.Epoch, s.Time.Time()); err != nil {
+		return err
+	}
+	return record.Put(tx, rec)
+}
+
+func endByReassignment(rec *record.Record, s pulledEvent) {
+	rec.Stage, rec.Head, rec.Event = ledger.Lapsed.String(), s.Outcome.Head, s.N
+	rec.Ended, rec.Deadline = s.Time.Time(), record.WallTime(0)
+}

@@ -1,0 +1,196 @@
+package medicines_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/nodetest"
+	"serasi/node/waits"
+)
+
+// withArrival begins when the resident has a bed at the destination, and has had her first dose there.
+func withArrival(t *testing.T, test func(*transfer)) {
+	withOffer(t, func(x *transfer) {
+		x.accept()
+		x.depart()
+		x.noteArrival(x.next.Now())
+		x.admit()
+		x.giveInsulin()
+		x.WaitFor("the arrival at the sender", func() bool { return !x.sender.Handoff(x.id).Arrived.IsZero() })
+		test(x)
+	})
+}
+
+// morning moves all clocks to a day in January, when the dose of 07:00 is due at both balai.
+func (x *transfer) morning(day int) {
+	for _, b := range x.Balai {
+		b.SetClock(time.Until(jan(day, 6, 30)))
+	}
+}
+
+func (x *transfer) lapse(day int) {
+	x.morning(day)
+	x.sender.WaitStage(x.id, "lapsed")
+	x.next.WaitStage(x.id, "lapsed")
+}
+
+func (r resident) isOfferedADose() bool {
+	for _, slot := range r.chart("").OpenDoses {
+		if slot.Offered {
+			return true
+		}
+	}
+	return false
+}
+
+func (x *transfer) wantCareAtDestination() {
+	x.T.Helper()
+	x.next.same([]any{x.next.takenBeds(), x.next.isOfferedADose(), x.sender.isOfferedADose()}, "[1 true false]")
+}
+
+func (x *transfer) noteReturn(at resident) {
+	at.browser("worker").open("/rujukan/" + string(x.id)).follow("Catat PM kembali").press("Simpan dan kirim")
+}
+
+func (x *transfer) offerAgain() {
+	x.id = x.sender.Offer(x.sender.id, "GWA", object{"residential": true}).ID
+	x.next.WaitStage(x.id, "offered")
+}
+
+func TestAfterALapseTheHeadOffersAgainAndCareNeverStops(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.morning(5)
+		x.sender.same(len(x.sender.tasks("head", waits.HandoverLate)), "0")
+		x.morning(6)
+		x.sender.same([]int{len(x.sender.tasks("head", waits.HandoverLate)), len(x.next.tasks("head", waits.HandoverLate))}, "[1 1]")
+		x.lapse(17)
+		x.wantCareAtDestination()
+		x.next.browser("head").open("/rujukan/"+string(x.id)).says("Tenggat serah terima sudah lewat", "!tidak tiba", "!Tidak tiba")
+		if _, err := x.sender.TryOffer(x.sender.id, "MGL", nil); err == nil {
+			x.T.Error("she is offered to a third balai, although she is not with the sender")
+		}
+
+		form := x.sender.browser("head").open("/").follow("Rujuk ulang").says("fisioterapi")
+		form.press("Tanda tangani", "sex", "P", "givenBy", "person", "how", "spoken")
+		x.WaitFor("the new offer", func() bool { return len(x.next.Handoffs(referral.In, "offered")) == 1 })
+		x.id = x.next.Handoffs(referral.In, "offered")[0].ID
+		x.wantCareAtDestination()
+		x.accept()
+		x.wantCareAtDestination()
+		x.next.Act(x.id, "receive", object{"form": nodetest.Record})
+		x.next.WaitStage(x.id, "received")
+		x.sender.WaitStage(x.id, "received")
+		x.next.same([]any{x.next.stays(), x.next.isOfferedADose(), x.sender.takenBeds()}, "[[GWA false TMG true] true 0]")
+		x.next.same(len(x.next.tasks("head", waits.LapsedHere)), "0")
+		x.Check()
+	})
+}
+
+func TestEntriesTravelAfterALapseAsFarAsThePersonAllows(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.lapse(17)
+		x.next.Note(x.next.id, "progress", "sudah betah")
+		x.sender.Note(x.sender.id, "progress", "keluarga menelepon")
+		letter := x.sender.Document(x.sender.id, "lainnya", "Surat", "%PDF-1.4 surat")
+		x.WaitFor("both notes", func() bool { return x.sender.hasNote("sudah betah") && x.next.hasNote("keluarga menelepon") })
+		x.WaitFor("the document", func() bool {
+			return slices.ContainsFunc(x.next.Documents(x.next.id), func(d casework.Document) bool { return d.ID == letter.ID && !d.Awaited })
+		})
+
+		x.sender.restrict()
+		x.sender.Note(x.sender.id, "progress", "jangan dikirim")
+		x.sender.setAllergies(object{"to": "udang"})
+		x.WaitFor("the allergy", func() bool { return x.next.allergicTo() == "udang" })
+		x.next.same(x.next.hasNote("jangan dikirim"), "false")
+		if _, err := x.sender.TryOffer(x.sender.id, "GWA", nil); err == nil {
+			x.T.Error("the new offer ignores today's restriction")
+		}
+	})
+}
+
+func TestOnlyTheDestinationEndsItsCareAfterALapse(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.lapse(17)
+		x.noteReturn(x.sender)
+		x.WaitFor("the question", func() bool { return len(x.next.tasks("worker", waits.ToConfirmReturn)) == 1 })
+		x.wantCareAtDestination()
+		x.sender.post("/doses/return", object{"changed": "no"}, nil)
+		x.sender.same(x.sender.isOfferedADose(), "true")
+		x.noteReturn(x.next)
+		x.next.same([]any{x.next.takenBeds(), x.next.file().State}, "[0 handed over]")
+		x.Check()
+	})
+}
+
+func TestASenderThatWasCutOffLearnsOfTheArrivalAfterTheLapse(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		x.sender.assign("nurse", access.Nurse)
+		x.accept()
+		x.depart()
+		x.Cut("GWA")
+		x.noteArrival(x.next.Now())
+		x.admit()
+		x.giveInsulin()
+		x.morning(17)
+		x.sender.WaitStage(x.id, "lapsed")
+		x.sender.same([]any{len(x.sender.tasks("nurse", waits.ToLocate)), x.sender.isOfferedADose()}, "[1 false]")
+		x.sender.setAllergies(object{"to": "udang"})
+
+		x.Heal("GWA")
+		x.WaitFor("the allergy", func() bool { return x.next.allergicTo() == "udang" })
+		x.sender.same([]int{len(x.sender.tasks("nurse", waits.ToLocate)), len(x.sender.tasks("head", waits.ToOfferAgain))}, "[0 1]")
+		x.wantCareAtDestination()
+		x.next.same(x.next.stays(), "[GWA false TMG false]")
+	})
+}
+
+func TestCareGoesOnIfTheNewTransferLapsesBeforeItsFileHasCome(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.lapse(17)
+		x.offerAgain()
+		x.Kill("TMG")
+		x.next.Act(x.id, "accept", nil)
+		x.next.WaitStage(x.id, "accepted")
+		x.next.same(x.next.chart("").Copy.State, "incomplete")
+		x.morning(32)
+		x.next.WaitStage(x.id, "lapsed")
+		x.sender.Start()
+		x.sender.WaitStage(x.id, "lapsed")
+		x.next.Note(x.next.id, "progress", "masih di sini")
+		x.WaitFor("the note", func() bool { return x.sender.hasNote("masih di sini") })
+		x.wantCareAtDestination()
+	})
+}
+
+func TestARestoreFromBeforeTheLapseKeepsTheCare(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		backups := []nodetest.Saved{x.sender.Backup(), x.next.Backup()}
+		x.lapse(17)
+		for i, end := range []resident{x.sender, x.next} {
+			end.Stop()
+			end.Restore(backups[i])
+			end.Start()
+			end.WaitStage(x.id, "lapsed")
+			x.wantCareAtDestination()
+		}
+	})
+}
+
+func TestSomebodyOnTheRoadStaysNearTheTop(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		x.accept()
+		x.depart()
+		x.next.browser("worker").open("/").says("Tidak dapat ditunda", "Dalam perjalanan dari")
+		x.next.same(x.next.tasks("worker", waits.Travels)[0].Due.In(jan(1, 0, 0).Location()).Day(), "4")
+		x.morning(5)
+		x.next.same([]int{len(x.sender.tasks("worker", waits.ArrivalLate)), len(x.next.tasks("worker", waits.ArrivalLate))}, "[1 1]")
+		x.lapse(17)
+		x.next.refuses(http.StatusConflict, "head", "/handoffs/"+string(x.id)+"/notes", object{"kind": "returned"})
+		x.next.same(x.next.file().State, "handed over")
+	})
+}
