@@ -44,13 +44,12 @@ func BenchmarkSignedRaft(b *testing.B) {
 
 type onlyChecks struct {
 	noState
-	pub      ed25519.PublicKey
-	verifier verifier
+	pub ed25519.PublicKey
 }
 
 func (c *onlyChecks) Apply(e *raft.Log) any {
 	digest := sha256.Sum256(e.Data[ed25519.SignatureSize:])
-	if !c.verifier.verify(c.pub, digest[:], e.Data[:ed25519.SignatureSize]) {
+	if !ed25519.Verify(c.pub, digest[:], e.Data[:ed25519.SignatureSize]) {
 		panic("a signature of the benchmark is bad")
 	}
 	return nil

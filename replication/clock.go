@@ -10,6 +10,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/transport"
 	"serasi/replication/ledger"
 )
 
@@ -20,14 +23,21 @@ import (
 
 // Clock bounds.
 const (
-	maxSkew  = time.Minute     // beyond it a node neither leads nor stands
-	maxAhead = 5 * time.Minute // no vote for a stamp further beyond the voters' clocks
-	maxLeap  = 24 * time.Hour  // beyond what it saw pass, the only voter asks a person
+	maxSkew  = time.Minute // beyond it a node neither leads nor stands
+	maxAhead = transport.MaxStampAhead
+	maxLeap  = 24 * time.Hour // beyond what it saw pass, the only voter asks a person
 )
 
 // ErrLeap means that the only voter decides nothing until a person has confirmed its clock:
 // see ConfirmTime. It comes with ErrUnknown.
 var ErrLeap = errors.New("replication: the clock of the only voter has leapt, and nobody has confirmed it")
+
+// A clock compares the wall clock with those of the voters, and with the time that this node has seen pass.
+type clock struct {
+	conf Config
+	fsm  *fsm.FSM
+	seen seenTime
+}
 
 // seenTime is how late it is for all that this node has seen. It follows the clock through
 // small steps, and runs on by itself through a leap.
@@ -41,59 +51,30 @@ type seenTime struct {
 }
 
 // stamp is the time the leader gives an entry.
-func (l *Log) stamp() ledger.Time { return ledger.At(l.conf.Clock()) }
+func (c *clock) stamp() ledger.Time { return ledger.At(c.conf.Clock()) }
 
-func (l *Log) skewed() bool {
-	off, known := l.conf.Skew()
+func (c *clock) skewed() bool {
+	off, known := c.conf.Skew()
 	return known && off.Abs() > maxSkew
 }
 
 // votersTime is what the voters' clocks show: their median, and this clock while too few
 // are known for one.
-func (l *Log) votersTime() ledger.Time {
-	now := l.conf.Clock()
-	if off, known := l.conf.Skew(); known {
+func (c *clock) votersTime() ledger.Time {
+	now := c.conf.Clock()
+	if off, known := c.conf.Skew(); known {
 		now = now.Add(-off)
 	}
 	return ledger.At(now)
 }
 
 // ahead reports whether a stamp is from the future.
-func (l *Log) ahead(stamp ledger.Time) bool { return stamp > l.votersTime().Add(maxAhead) }
+func (c *clock) ahead(stamp ledger.Time) bool { return stamp > c.votersTime().Add(maxAhead) }
 
 // premature reports whether an entry is stamped with the future.
-func (l *Log) premature(e *raft.Log) bool {
-	n, ok := commandIn(e)
-	return ok && l.ahead(n.Stamp)
-}
-
-func commandIn(e *raft.Log) (n ledger.Entry, ok bool) {
-	if e.Type != raft.LogCommand {
-		return n, false
-	}
-	n, err := ledger.DecodeEntry(e.Data)
-	return n, err == nil
-}
-
-func setsBack(s ledger.Signed) bool {
-	c, err := ledger.DecodeCommand(s.Bytes)
-	return err == nil && c.Act == ledger.SetBack
-}
-
-// loneVoter reports whether a configuration has one voter only.
-func loneVoter(c raft.Configuration) bool {
-	voters := 0
-	for _, s := range c.Servers {
-		if s.Suffrage == raft.Voter {
-			voters++
-		}
-	}
-	return voters == 1
-}
-
-// onlyVoter reports whether this node votes, and no other.
-func (l *Log) onlyVoter() bool {
-	return loneVoter(l.configuration()) && (&guard{l}).votesHere(string(serverID(l.conf.Raft)), string(l.conf.Self))
+func (c *clock) premature(e *raft.Log) bool {
+	n, ok := fsm.CommandIn(e)
+	return ok && c.ahead(n.Stamp)
 }
 
 // stampFor returns the stamp of a proposal, or why this leader holds it back. An entry that
@@ -102,11 +83,11 @@ func (l *Log) onlyVoter() bool {
 func (l *Log) stampFor(p ledger.Proposal) (ledger.Time, error) {
 	now := l.conf.Clock() // first: what is known of other clocks is dropped when this one is set
 	switch {
-	case loneVoter(l.configuration()):
-		if l.leap(now) > 0 {
+	case fsm.HasOneVoter(l.configuration()):
+		if l.clock.leap(now) > 0 {
 			return 0, fmt.Errorf("%w: %w", ErrUnknown, ErrLeap)
 		}
-	case !l.seconded(), !l.agreed() && setsBack(p.Signed):
+	case !l.clock.seconded(), !l.clock.agreed() && fsm.SetsTimeBack(p.Signed):
 		return 0, NotLeader{}
 	}
 	return ledger.At(now), nil
@@ -115,12 +96,12 @@ func (l *Log) stampFor(p ledger.Proposal) (ledger.Time, error) {
 // seconded reports whether another voter's clock is as far on as this one. Where none is
 // known it waits for one; in the end it leaves the matter to the followers, so that the
 // ledger does not depend on gossip.
-func (l *Log) seconded() bool {
-	if l.conf.Foremost == nil {
+func (c *clock) seconded() bool {
+	if c.conf.Foremost == nil {
 		return true
 	}
-	ahead, known := l.conf.Foremost()
-	s := &l.seen
+	ahead, known := c.conf.Foremost()
+	s := &c.seen
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if known {
@@ -130,29 +111,29 @@ func (l *Log) seconded() bool {
 	if s.unheard.IsZero() {
 		s.unheard = time.Now()
 	}
-	return time.Since(s.unheard) > 3*l.conf.Timing.Heartbeat
+	return time.Since(s.unheard) > 3*c.conf.Timing.Heartbeat
 }
 
 // agreed reports whether this clock is known to be neither ahead of the voters' nor behind.
-func (l *Log) agreed() bool {
-	if off, known := l.conf.Skew(); known || l.conf.Foremost == nil {
+func (c *clock) agreed() bool {
+	if off, known := c.conf.Skew(); known || c.conf.Foremost == nil {
 		return off.Abs() <= maxSkew
 	}
-	ahead, known := l.conf.Foremost()
+	ahead, known := c.conf.Foremost()
 	return known && ahead.Abs() <= maxAhead
 }
 
 // leap is how far a reading of the clock lies beyond what this node saw pass, or zero if
 // that is no more than maxLeap.
-func (l *Log) leap(now time.Time) time.Duration {
+func (c *clock) leap(now time.Time) time.Duration {
 	now = now.Round(0)
-	last, s := l.book.flushed.Load().time, &l.seen
+	last, s := c.fsm.Flushed().Time, &c.seen
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.wall.IsZero() {
 		s.wall, s.at = now, time.Now()
 		if last != 0 { // a ledger that is followed is never quiet for longer
-			s.wall = last.Time().Add(l.conf.Timing.TickEvery)
+			s.wall = last.Time().Add(c.conf.Timing.TickEvery)
 		}
 	}
 	s.wall, s.at = s.wall.Add(time.Since(s.at)), time.Now()
@@ -170,44 +151,44 @@ func (l *Log) unconfirmed() time.Duration {
 	if !l.onlyVoter() {
 		return 0
 	}
-	return l.leap(l.conf.Clock())
+	return l.clock.leap(l.conf.Clock())
 }
 
 // ConfirmTime takes a person's word that it is now that late. The only voter then goes on,
 // as long as its clock is not a day beyond it.
 func (l *Log) ConfirmTime(now time.Time) error {
-	l.seen.mu.Lock()
-	l.seen.wall, l.seen.at = now.Round(0), time.Now()
-	l.seen.mu.Unlock()
-	return l.writeSeenTime()
+	l.clock.seen.mu.Lock()
+	l.clock.seen.wall, l.clock.seen.at = now.Round(0), time.Now()
+	l.clock.seen.mu.Unlock()
+	return l.clock.writeSeenTime()
 }
 
-func (l *Log) seenTimePath() string { return filepath.Join(l.conf.Dir, "time") }
+func (c *clock) seenTimePath() string { return filepath.Join(c.conf.Dir, "time") }
 
 // writeSeenTime notes how late it is, so that after a start only the time without power
 // counts as not seen.
-func (l *Log) writeSeenTime() error {
-	s := &l.seen
+func (c *clock) writeSeenTime() error {
+	s := &c.seen
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	l.leap(l.conf.Clock())
+	c.leap(c.conf.Clock())
 	s.mu.Lock()
 	wall := s.wall
 	s.mu.Unlock()
-	return writeWhole(l.seenTimePath(), wall.UTC().Format(time.RFC3339)+"\n")
+	return disk.WriteFile(c.seenTimePath(), wall.UTC().Format(time.RFC3339)+"\n")
 }
 
 // readSeenTime reads that note. One that cannot be read is none: the ledger's own time
 // serves then.
-func (l *Log) readSeenTime() {
-	b, err := os.ReadFile(l.seenTimePath())
+func (c *clock) readSeenTime() {
+	b, err := os.ReadFile(c.seenTimePath())
 	if err != nil || len(b) == 0 {
 		return
 	}
 	if wall, err := time.Parse(time.RFC3339, string(b[:len(b)-1])); err == nil {
-		if now := l.conf.Clock(); l.conf.PlannedGap != nil && now.After(wall) && l.conf.PlannedGap(wall, now) {
+		if now := c.conf.Clock(); c.conf.PlannedGap != nil && now.After(wall) && c.conf.PlannedGap(wall, now) {
 			wall = now.Round(0) // a declared weekend is no leap
 		}
-		l.seen.wall, l.seen.at = wall, time.Now()
+		c.seen.wall, c.seen.at = wall, time.Now()
 	}
 }

@@ -1,8 +1,12 @@
 package replication
 
 import (
+	"log/slog"
 	"slices"
+	"sync"
 
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/instance"
 	"serasi/replication/ledger"
 )
 
@@ -14,12 +18,12 @@ type historyPoint struct {
 
 // claim is what another node says its history is, and what we found.
 type claim struct {
-	newest  historyPoint
-	applied uint64       // an index of the log at which it had newest; zero if unknown
-	waiting historyPoint // the oldest that this node has not reached. A node that skips an event never reaches the newest
-	judged  historyPoint
-	differs bool // at judged
-	lacks   bool // this node has applied as much, and has fewer events
+	newest   historyPoint
+	applied  uint64       // an index of the log at which it had newest; zero if unknown
+	waiting  historyPoint // the oldest that this node has not reached. A node that skips an event never reaches the newest
+	compared historyPoint
+	differs  bool // at compared
+	lacks    bool // this node has applied as much, and has fewer events
 }
 
 // Compare takes what another node says its history is: the first bytes of H(n). It may be
@@ -33,81 +37,106 @@ func (l *Log) CompareAt(code string, applied, n uint64, hash [8]byte) {
 	if n == 0 {
 		return
 	}
-	l.mu.Lock()
-	c := l.claims[code]
-	c.newest, c.applied = historyPoint{n, hash}, applied
-	if c.waiting.n == 0 || n <= c.waiting.n {
+	l.histories.noteClaim(code, applied, historyPoint{n, hash})
+	l.histories.compareClaim(code, l.appliedAt)
+	l.histories.noteDivergence()
+}
+
+// appliedAt returns up to which committed index the state stays as it is at index.
+func (l *Log) appliedAt(index uint64) uint64 {
+	return l.store.SkipNonCommands(index, l.raft.CommitIndex())
+}
+
+// histories compares this node's history with what other members say of theirs.
+type histories struct {
+	fsm     *fsm.FSM
+	tracker *instance.Tracker
+	checks  checkQueue
+	log     *slog.Logger
+
+	mu     sync.Mutex // guards claims
+	claims map[string]claim
+}
+
+func newHistories(state *fsm.FSM, tracker *instance.Tracker, checks checkQueue, log *slog.Logger) *histories {
+	claims := map[string]claim{}
+	for _, code := range tracker.State().DivergedFrom {
+		claims[code] = claim{differs: true}
+	}
+	return &histories{fsm: state, tracker: tracker, checks: checks, log: log, claims: claims}
+}
+
+func (h *histories) noteClaim(code string, applied uint64, newest historyPoint) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	c := h.claims[code]
+	c.newest, c.applied = newest, applied
+	if c.waiting.n == 0 || newest.n <= c.waiting.n {
 		c.waiting = c.newest
 	}
-	l.claims[code] = c
-	l.mu.Unlock()
-	l.others.judgeClaim(code)
-	l.others.noteDivergence()
+	h.claims[code] = c
 }
 
-// A comparer judges what other members say of their history.
-type comparer struct{ *Log }
-
-// judgeClaims judges the claims that this node has reached since.
-func (l comparer) judgeClaims() {
-	for _, code := range l.claimants(func(c claim) bool { return c.newest != c.judged }) {
-		l.judgeClaim(code)
+// compareClaims compares the claims that this node has reached since.
+func (h *histories) compareClaims(appliedAt func(uint64) uint64) {
+	for _, code := range h.claimants(func(c claim) bool { return c.newest != c.compared }) {
+		h.compareClaim(code, appliedAt)
 	}
-	l.noteDivergence()
+	h.noteDivergence()
 }
 
-func (l comparer) judgeClaim(code string) {
-	here := l.book.flushed.Load()
-	l.mu.Lock()
-	was := l.claims[code]
-	l.mu.Unlock()
+func (h *histories) compareClaim(code string, appliedAt func(uint64) uint64) {
+	here := h.fsm.Flushed()
+	h.mu.Lock()
+	was := h.claims[code]
+	h.mu.Unlock()
 	c, point := was, was.newest
-	if point.n > here.event {
+	if point.n > here.Event {
 		point = c.waiting
 	}
-	isBehind := c.applied > 0 && c.newest.n > here.event
-	c.lacks = isBehind && l.skipNonCommands(here.index, l.raft.CommitIndex()) >= c.applied
-	if point != c.judged && point.n <= here.event {
+	isBehind := c.applied > 0 && c.newest.n > here.Event
+	c.lacks = isBehind && appliedAt(here.Index) >= c.applied
+	if point != c.compared && point.n <= here.Event {
 		var ours ledger.Hash
 		known := false
-		if err := l.View(func(v ledger.View) error { ours, known = v.HashAt(point.n); return nil }); err != nil || !known {
+		if err := h.fsm.View(func(v ledger.View) error { ours, known = v.HashAt(point.n); return nil }); err != nil || !known {
 			return // the next claim repeats the comparison
 		}
-		c.judged, c.differs = point, [8]byte(ours[:8]) != point.hash
+		c.compared, c.differs = point, [8]byte(ours[:8]) != point.hash
 	}
-	if c.waiting.n <= here.event {
+	if c.waiting.n <= here.Event {
 		c.waiting = c.newest
 	}
-	l.mu.Lock()
-	if l.claims[code] == was {
-		l.claims[code] = c
+	h.mu.Lock()
+	if h.claims[code] == was {
+		h.claims[code] = c
 	}
-	l.mu.Unlock()
+	h.mu.Unlock()
 	newlyDiffers, newlyLacks := c.differs && !was.differs, c.lacks && !was.lacks
 	if newlyDiffers {
-		l.log.Error("another node tells another history", "peer", code, "event", point.n)
+		h.log.Error("another node tells another history", "peer", code, "event", point.n)
 	}
 	if newlyDiffers || newlyLacks {
-		l.checks.suspectDamage()
+		h.checks.suspectDamage()
 	}
 }
 
 // noteDivergence stores whether most voters differ. A node that has stopped following could not find out again.
-func (l comparer) noteDivergence() {
+func (h *histories) noteDivergence() {
 	var odd []string
-	if l.Diverged() {
-		odd = l.divergentPeers()
+	if h.mostVotersDiffer() {
+		odd = h.divergentPeers()
 	}
-	if !slices.Equal(odd, l.instance.get().DivergedFrom) {
-		l.files.noteInstance(func(s *instanceState) { s.DivergedFrom = odd })
+	if !slices.Equal(odd, h.tracker.State().DivergedFrom) {
+		h.tracker.TryUpdate(func(s *instance.State) { s.DivergedFrom = odd })
 	}
 }
 
 // claimants returns the codes of those whose claim is of a kind, in order.
-func (l comparer) claimants(is func(claim) bool) (codes []string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for code, c := range l.claims {
+func (h *histories) claimants(is func(claim) bool) (codes []string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for code, c := range h.claims {
 		if is(c) {
 			codes = append(codes, code)
 		}
@@ -117,26 +146,28 @@ func (l comparer) claimants(is func(claim) bool) (codes []string) {
 }
 
 // isContradicted reports whether anybody has other events than this node, or more at the same index.
-func (l comparer) isContradicted() bool {
-	return len(l.claimants(func(c claim) bool { return c.differs || c.lacks })) > 0 || l.instance.get().Contradicted
+func (h *histories) isContradicted() bool {
+	return len(h.claimants(func(c claim) bool { return c.differs || c.lacks })) > 0 || h.tracker.State().Contradicted
 }
 
-// behindMostVoters reports whether most voters say that they have events this node lacks.
-func (l comparer) behindMostVoters() bool {
-	here := l.book.flushed.Load().event
-	return areMostOf(l.present().voters(), l.claimants(func(c claim) bool { return c.newest.n > here }))
+// isBehindMostOf reports whether most voters say that they have events this node lacks.
+func (h *histories) isBehindMostOf(voters []ledger.NodeID) bool {
+	here := h.fsm.Flushed().Event
+	return areMostOf(voters, h.claimants(func(c claim) bool { return c.newest.n > here }))
 }
 
 // divergentPeers returns the codes of those whose history differs from ours.
-func (l comparer) divergentPeers() []string {
-	return l.claimants(func(c claim) bool { return c.differs })
+func (h *histories) divergentPeers() []string {
+	return h.claimants(func(c claim) bool { return c.differs })
 }
 
 // Diverged reports whether most voters tell another history than this node.
 // Edits must stop then.
-func (l *Log) Diverged() bool {
-	odd := l.others.divergentPeers()
-	return len(odd) > 0 && areMostOf(l.book.roster.Load().voters(), odd)
+func (l *Log) Diverged() bool { return l.histories.mostVotersDiffer() }
+
+func (h *histories) mostVotersDiffer() bool {
+	odd := h.divergentPeers()
+	return len(odd) > 0 && areMostOf(h.fsm.Roster().Voters(), odd)
 }
 
 func areMostOf(voters []ledger.NodeID, codes []string) bool {

@@ -9,6 +9,7 @@ import (
 	"net"
 	"time"
 
+	"serasi/replication/internal/instance"
 	"serasi/replication/ledger"
 )
 
@@ -164,7 +165,7 @@ type Config struct {
 	// production. An error it returns is taken as the error of that moment.
 	Point func(name string) error
 
-	omitted safeguards // none, except in tests
+	omitted instance.Safeguards // none, except in tests
 }
 
 // Check returns all that is wrong with c.
@@ -246,3 +247,7 @@ func (c Config) filled() Config {
 	}
 	return c
 }
+
+// Carrying is how much longer a call may take because it carries so many bytes,
+// where nobody sees them move: a second for each KiB, a quarter of the poorest line.
+func Carrying(bytes int) time.Duration { return time.Duration(bytes) * time.Second / 1024 }

@@ -2,6 +2,7 @@ package replication_test
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"flag"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -134,6 +136,7 @@ var everyDamage = flag.Bool("every-damage", false, "try every block of the ledge
 
 // Every block of both kinds of files is tried, and some bits. The node needs nobody to rebuild ledger.db.
 func TestNoDamageToOneFileCrashesOrForksANode(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		tr := newTrial(t, 3, func(c *replication.Config) {
 			c.SnapshotThreshold, c.TrailingLogs, c.Timing.Snapshot = 25, 5, trialTimeout
@@ -303,4 +306,61 @@ func TestTheOddOneOutKeepsItsHistory(t *testing.T) {
 			s.switchOn(s.leader)
 		}
 	})
+}
+
+func TestAMissingEventIsAnErrorAndStartsTheRepair(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		tr := withSevenEvents(t)
+		changeBook(t, tr.nodes["CCC"].conf.Dir, func(tx *bbolt.Tx) error {
+			return tx.Bucket([]byte("rows")).Delete(binary.BigEndian.AppendUint64([]byte("e"), 4))
+		})
+		tr.switchOn("CCC")
+		if events, err := tr.nodes["CCC"].Since(0, 100); !errors.Is(err, replication.ErrDamaged) {
+			t.Fatalf("it lists %d events, and says %v", len(events), err)
+		}
+		tr.pass(2 * trialTimeout)
+		requireSevenRepairedEvents(t, tr.nodes["CCC"])
+	})
+}
+
+func TestAWrongRowCountIsRepairedAtTheStart(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		tr := withSevenEvents(t)
+		path := tr.path("CCC", "ledger.db")
+		file, err := os.ReadFile(path)
+		tr.require(err)
+		hash := tr.history[4]
+		event := append(binary.BigEndian.AppendUint64([]byte("e"), 4), hash[:]...)
+		const countAt = 10
+		for at, size := 0, os.Getpagesize(); at < len(file); at += size {
+			if page := file[at : at+size]; bytes.Contains(page, event) {
+				tr.require(writeAt(path, at+countAt, []byte{page[countAt] - 1}))
+			}
+		}
+		tr.switchOn("CCC")
+		requireSevenRepairedEvents(t, tr.nodes["CCC"])
+	})
+}
+
+// withSevenEvents returns a trial whose nodes are all off.
+func withSevenEvents(t *testing.T) *trial {
+	t.Helper()
+	tr := newTrial(t, 3, nil)
+	for range 6 {
+		tr.commit("AAA")
+	}
+	tr.settled(7)
+	tr.switchOff(tr.codes...)
+	return tr
+}
+
+func requireSevenRepairedEvents(t *testing.T, n *node) {
+	t.Helper()
+	events, err := n.Since(0, 100)
+	if err != nil || len(events) != 7 {
+		t.Errorf("it lists %d events, and says %v", len(events), err)
+	}
+	if s := n.Status(); s.Repaired.IsZero() || s.Abstains != "" {
+		t.Errorf("it shows %+v", s)
+	}
 }

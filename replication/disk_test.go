@@ -13,6 +13,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
@@ -157,6 +158,7 @@ func TestFarBehindFollowerTakesASnapshot(t *testing.T) {
 // A long history reaches a slow disk in pieces, each of which the watchdog lets
 // pass.
 func TestARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testARebuiltLedgerIsSyncedOnTheWay)
 }
 

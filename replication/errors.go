@@ -3,6 +3,9 @@ package replication
 import (
 	"errors"
 	"fmt"
+
+	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
 )
 
 // Errors of the log. None of them is an answer of the ledger: an answer is a
@@ -15,7 +18,7 @@ var (
 	// It proposes nothing until an operator has looked.
 	ErrDiverged = errors.New("replication: history differs from the voters'")
 	// ErrStopped means that the log was closed or has failed.
-	ErrStopped = errors.New("replication: stopped")
+	ErrStopped = fsm.ErrStopped
 	// ErrRestart means that the state on disk is whole but raft's memory of it
 	// is not: close the log and open it again.
 	ErrRestart = errors.New("replication: must be opened anew")
@@ -24,16 +27,16 @@ var (
 	// join under a new raft id. The cases of the node are not touched by that.
 	ErrRejoin = errors.New("replication: must rejoin under a new raft id")
 	// ErrDamaged means that ledger.db is not what this node has written. Open rebuilds it.
-	ErrDamaged = errors.New("replication: the ledger's file is damaged")
+	ErrDamaged = disk.ErrDamaged
 	// ErrStalled means that the disk did not answer in time.
-	ErrStalled = errors.New("replication: storage stalled")
+	ErrStalled = disk.ErrStalled
 	// ErrDisk means that a write failed, after which nothing is written again.
-	ErrDisk = errors.New("replication: storage failed")
+	ErrDisk = disk.ErrDisk
 	// ErrRefused means that the ledger refused a command of the log's own.
 	ErrRefused = errors.New("replication: refused by the ledger")
 	// ErrForeign means that the files belong to another node, incarnation or
 	// federation.
-	ErrForeign = errors.New("replication: files of another member")
+	ErrForeign = fsm.ErrForeign
 )
 
 // NotLeader is the error of a service that only the leader gives. Leader is its

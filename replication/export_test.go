@@ -1,21 +1,23 @@
 package replication
 
+import "serasi/replication/internal/instance"
+
 // A Safeguard is a check that Omit takes out.
-type Safeguard = safeguards
+type Safeguard = instance.Safeguards
 
 // The safeguards.
 const (
-	NewInstanceGivesNoVote         = newInstanceGivesNoVote
-	NewInstanceAcknowledgesNothing = newInstanceAcknowledgesNothing
-	FilesAreComparedAtStart        = filesAreComparedAtStart
-	CopyWaits                      = copyWaits
-	VotersAreAskedAtStart          = votersAreAskedAtStart
-	AnswererIsChecked              = answererIsChecked
-	AnswersAreRemembered           = answersAreRemembered
+	NewInstanceGivesNoVote         = instance.NewInstanceGivesNoVote
+	NewInstanceAcknowledgesNothing = instance.NewInstanceAcknowledgesNothing
+	FilesAreComparedAtStart        = instance.FilesAreComparedAtStart
+	CopyWaits                      = instance.CopyWaits
+	VotersAreAskedAtStart          = instance.VotersAreAskedAtStart
+	AnswererIsChecked              = instance.AnswererIsChecked
+	AnswersAreRemembered           = instance.AnswersAreRemembered
 
 	// OlderCaller is what releases up to 0.6 lack when they call, and OlderAnswerer when they answer.
-	OlderCaller   = answererIsChecked | answersAreRemembered
-	OlderAnswerer = newInstanceGivesNoVote | newInstanceAcknowledgesNothing | filesAreComparedAtStart | copyWaits
+	OlderCaller   = instance.AnswererIsChecked | instance.AnswersAreRemembered
+	OlderAnswerer = instance.NewInstanceGivesNoVote | instance.NewInstanceAcknowledgesNothing | instance.FilesAreComparedAtStart | instance.CopyWaits
 )
 
 // Omit takes safeguards out of a node.

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // A Handover is a stopping leader's request that another voter lead. The successor stands at once, and voters
@@ -26,8 +27,8 @@ func (l *Log) LeaderID() ledger.NodeID { return ledger.NodeID(l.leader()) }
 func (l *Log) BeginHandover() Handover {
 	var able []ledger.NodeID
 	for _, s := range l.configuration().Servers {
-		code, contact := ledger.NodeID(s.Address), l.trans.peers.get(string(s.Address))
-		follows := l.caughtUp(string(code)) && time.Since(contact.obeyed) < l.conf.Timing.Lease
+		code, contact := ledger.NodeID(s.Address), l.transport.Peers.Get(string(s.Address))
+		follows := l.caughtUp(string(code)) && time.Since(contact.LastFollowed) < l.conf.Timing.Lease
 		if s.Suffrage == raft.Voter && code != l.conf.Self && follows {
 			able = append(able, code)
 		}
@@ -36,7 +37,7 @@ func (l *Log) BeginHandover() Handover {
 		return Handover{}
 	}
 	h := Handover{From: l.conf.Self, To: slices.MinFunc(able, l.compareAsVoters), Term: l.raft.CurrentTerm()}
-	l.ways.handover.Store(&h)
+	l.transport.ExpectSuccessor(h.To, h.Term+1)
 	return h
 }
 
@@ -62,20 +63,15 @@ func (l *Log) FollowHandover(ctx context.Context, h Handover) {
 	if h.From != l.LeaderID() || h.Term != l.raft.CurrentTerm() {
 		return
 	}
-	l.ways.handover.Store(&h)
-	if h.To != l.conf.Self || !(&guard{l}).votesHere(string(serverID(l.conf.Raft)), string(l.conf.Self)) {
+	l.transport.ExpectSuccessor(h.To, h.Term+1)
+	if h.To != l.conf.Self || !l.isRaftVoter() {
 		return
 	}
 	select {
 	case <-ctx.Done():
 	case <-time.After(l.conf.Timing.Heartbeat / 20): // the other voters must hear of it first
-		if h.Term == l.raft.CurrentTerm() && !l.mustNotLead() {
-			l.standNow(ctx)
+		if h.Term == l.raft.CurrentTerm() && l.may(participation.Lead) {
+			l.transport.Campaign(ctx)
 		}
 	}
-}
-
-func (l *Log) isSuccessor(peer string, term uint64) bool {
-	h := l.ways.handover.Load()
-	return h != nil && string(h.To) == peer && term == h.Term+1
 }

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
+	"reflect"
 	"time"
 
+	"serasi/replication/internal/instance"
+	"serasi/replication/internal/storage"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 const witnessEvery = time.Minute
@@ -40,7 +42,7 @@ func (l *Log) runHousekeeping() {
 		case <-l.raft.LeaderCh(): // a new leader has most to do
 		}
 		l.housekeepAsMember()
-		if l.haltedBy() == "" && l.leads() {
+		if l.leads() && l.may(participation.Propose) {
 			ctx, cancel := context.WithTimeout(l.ctx, max(10*l.conf.Timing.Housekeeping, 5*time.Second))
 			if err := l.housekeepAsLeader(ctx); err != nil && l.ctx.Err() == nil {
 				l.log.Warn("housekeeping of the leader", "err", err)
@@ -53,41 +55,41 @@ func (l *Log) runHousekeeping() {
 // housekeepAsMember is what every node does.
 func (l *Log) housekeepAsMember() {
 	l.checkWitness()
-	l.others.judgeClaims()
+	l.histories.compareClaims(l.appliedAt)
 	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
 		l.housekeeping.witnessed = now
-		if err := errors.Join(l.writeWitness(), l.writeSeenTime()); err != nil {
+		if err := errors.Join(l.writeWitness(), l.clock.writeSeenTime()); err != nil {
 			l.log.Warn("writing the witness and the time", "err", err)
 		}
-		if err := l.trans.arriving.tidy(); err != nil {
+		if err := l.transport.DropStaleSnapshot(); err != nil {
 			l.log.Warn("dropping what came of a snapshot", "err", err)
 		}
-		if err := l.files.dropFormer(); err != nil {
+		if err := l.dropFormer(); err != nil {
 			l.log.Warn("dropping the files of the former instance", "err", err)
 		}
-		l.files.notePosition(0)
-		l.checks.followRepairRequest()
+		l.notePosition(0)
+		l.followRepairRequest()
 	}
-	if now := time.Now(); l.haltedBy() == "" && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
+	if now := time.Now(); !l.isHalted() && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
 		first := l.housekeeping.asked.IsZero()
 		l.housekeeping.asked = now
 		// After a power cut nobody has a leader yet, and all would ask all. Only a voter could go on in a group that was given up.
-		if first && !l.book.roster.Load().members[l.conf.Self].Voter && len(l.knownPeers()) > enoughAnswers {
+		if first && !l.fsm.Roster().Members[l.conf.Self].Voter && len(l.learner.knownPeers()) > enoughAnswers {
 			l.Learn()
 		} else {
-			l.suspectRecovery()
+			l.learner.SuspectRecovery()
 		}
 	}
-	if l.haltedBy() == "" && l.notInRoster() {
+	if !l.isHalted() && l.learner.notInRoster() {
 		l.Learn()
 	}
-	l.reviewStanding()
-	self, known := l.book.roster.Load().members[l.conf.Self]
+	l.reviewProgress()
+	self, known := l.fsm.Roster().Members[l.conf.Self]
 	if !known { // yet
 		return
 	}
-	if why := dismissed(self, l.conf.Raft, l.housekeeping.member); why != "" {
-		l.haltAndLeave(why)
+	if reason, cause := dismissed(self, l.conf.Raft, l.housekeeping.member); cause != nil {
+		l.halt(reason, cause)
 	}
 	l.housekeeping.member = l.housekeeping.member || self.Raft == l.conf.Raft
 }
@@ -95,18 +97,18 @@ func (l *Log) housekeepAsMember() {
 // dismissed says why an incarnation is no part of the group any more, from what the ledger
 // knows of its balai; was tells whether it has been a member. A returning node first
 // replays the end of its previous incarnation.
-func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) string {
+func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) (participation.Reason, error) {
 	switch {
 	case self.Raft != incarnation && was:
-		return ErrReplaced.Error()
+		return participation.Replaced, ErrReplaced
 	case self.Raft != incarnation:
-		return ""
+		return "", nil
 	case self.Standing == ledger.Revoked:
-		return "this balai was revoked"
+		return participation.Excluded, errors.New("this balai was revoked")
 	case self.Standing == ledger.Left:
-		return "this balai has left the federation"
+		return participation.Excluded, errors.New("this balai has left the federation")
 	}
-	return ""
+	return "", nil
 }
 
 // housekeepAsLeader is what the leader does.
@@ -114,16 +116,16 @@ func (l *Log) housekeepAsLeader(ctx context.Context) error {
 	if term := l.raft.CurrentTerm(); term != l.housekeeping.term {
 		l.housekeeping.term, l.housekeeping.since = term, time.Now()
 		l.housekeeping.configured = l.raft.LastIndex()
-		l.trans.peers.resetForTerm()
+		l.transport.Peers.ResetForTerm()
 	}
 	if err := l.settle(ctx); err != nil {
 		return err
 	}
-	if !l.book.roster.Load().founded {
-		if l.genesis == nil {
+	if !l.fsm.Roster().Founded {
+		if l.dir.genesis == nil {
 			return nil
 		}
-		_, err := l.decide(ctx, string(l.conf.Self), ledger.Proposal{Signed: *l.genesis})
+		_, err := l.commit(ctx, string(l.conf.Self), ledger.Proposal{Signed: *l.dir.genesis})
 		return err
 	}
 	if _, err := l.stampFor(ledger.Proposal{}); err != nil { // Status says so, once and not in every round
@@ -144,10 +146,10 @@ func (l *Log) tick(ctx context.Context) error {
 		prev = v.HeadFor(ledger.Tick, ledger.Federation())
 		return nil
 	})
-	now := l.stamp()
+	now := l.clock.stamp()
 	every := l.conf.Timing.TickEvery
 	quiet := now >= last.Add(every) || last > now.Add(every) && time.Since(l.housekeeping.ticked) >= every
-	if err != nil || (due == 0 || due > now) && !quiet || !l.book.roster.Load().members[l.conf.Self].Voter {
+	if err != nil || (due == 0 || due > now) && !quiet || !l.fsm.Roster().Members[l.conf.Self].Voter {
 		return err
 	}
 	l.housekeeping.ticked = time.Now()
@@ -165,7 +167,7 @@ func (l *Log) propose(ctx context.Context, c ledger.Command) error {
 	if err != nil {
 		return fmt.Errorf("sign %v: %w", c.Act, err)
 	}
-	r, err := l.decide(ctx, string(l.conf.Self), ledger.Proposal{Signed: signed})
+	r, err := l.commit(ctx, string(l.conf.Self), ledger.Proposal{Signed: signed})
 	if err == nil && r.Refused != ledger.NotRefused {
 		err = refusal{c.Act, r.Refused}
 	}
@@ -181,31 +183,21 @@ func (r refusal) Unwrap() error { return ErrRefused }
 
 func (r refusal) Error() string { return fmt.Sprintf("replication: %v refused: %v", r.act, r.why) }
 
-// installed notes that a snapshot of the leader took the place of the log.
-func (l *Log) installed(index, term, last uint64) {
-	if l.installedBefore(index, term) >= 3 {
-		l.fail(fmt.Errorf("%w: the same snapshot came three times", errRaftFiles))
+// notePosition stores how far Raft has got. last is zero while it runs.
+func (l *Log) notePosition(last uint64) {
+	had := l.tracker.State()
+	next := had
+	next.Term, next.Applied, next.Last = max(had.Term, l.raft.CurrentTerm()), max(had.Applied, l.fsm.Flushed().Index), last
+	end := l.raft.LastIndex()
+	// Raft stores an entry before it changes its configuration, so the disk is asked last.
+	if isCommitted, conf := end == l.raft.CommitIndex(), l.configuration(); isCommitted && end == l.store.End() {
+		next.Configuration, next.ConfigurationAt = storage.ChecksumOf(conf), end
+	}
+	if had.Damaged || reflect.DeepEqual(had, next) {
 		return
 	}
-	if last > index {
-		// Raft now believes in a log that is empty, and would refuse every entry.
-		l.fail(fmt.Errorf("%w: a snapshot took the place of a longer log", ErrRestart))
-	}
-}
-
-// installedBefore counts how often this snapshot was installed, on disk.
-func (l *Log) installedBefore(index, term uint64) int {
-	path := filepath.Join(l.conf.Dir, "raft", "installed")
-	var i, t uint64
-	var n int
-	if b, err := os.ReadFile(path); err == nil {
-		if _, err := fmt.Sscan(string(b), &i, &t, &n); err != nil || i != index || t != term {
-			n = 0
-		}
-	}
-	n++
-	if err := os.WriteFile(path, fmt.Appendln(nil, index, term, n), 0o600); err != nil {
-		l.log.Warn("counting installed snapshots", "err", err)
-	}
-	return n
+	l.tracker.TryUpdate(func(s *instance.State) {
+		s.Term, s.Applied, s.Last = max(s.Term, next.Term), next.Applied, next.Last
+		s.Configuration, s.ConfigurationAt = next.Configuration, next.ConfigurationAt
+	})
 }

@@ -10,7 +10,7 @@ import (
 
 // IsCurrent reports whether id is the incarnation of a member, as far as can be proven here.
 func (l *Log) IsCurrent(code ledger.NodeID, id ledger.RaftID) bool {
-	return id != ledger.RaftID{} && l.present().members[code].Raft == id
+	return id != ledger.RaftID{} && l.learner.Present().Members[code].Raft == id
 }
 
 // IsFormer reports whether signed acts prove that another incarnation of a member has followed id. One that
@@ -25,7 +25,7 @@ func (l *Log) IsFormer(code ledger.NodeID, id ledger.RaftID) bool {
 		return nil
 	})
 	// The members are read after the view, so they are at least as new.
-	current := l.present().members[code].Raft
+	current := l.learner.Present().Members[code].Raft
 	return err == nil && listed && current != id && current != ledger.RaftID{}
 }
 
@@ -34,7 +34,7 @@ func (l *Log) Replaced() (since time.Time, replaced bool) {
 	if !l.IsFormer(l.conf.Self, l.conf.Raft) && !l.predecessorWasReplaced() {
 		return since, false
 	}
-	if at := l.endedAt.Load(); at != nil {
+	if at := l.learner.endedAt.Load(); at != nil {
 		return at.Time(), true
 	}
 	_ = l.View(func(v ledger.View) error { // without the time it is replaced all the same
@@ -44,24 +44,24 @@ func (l *Log) Replaced() (since time.Time, replaced bool) {
 	return since, true
 }
 
-func (l *Log) isListedIn(v ledger.View) bool {
+func (l *learner) isListedIn(v ledger.View) bool {
 	self, _ := v.Member(l.conf.Self)
-	return l.isOfThisMachine(self.Raft)
+	return l.conf.isOfThisMachine(self.Raft)
 }
 
-func (l *Log) isOfThisMachine(id ledger.RaftID) bool {
-	return id == l.conf.Raft || slices.Contains(l.conf.Succeeds, id)
+func (c Config) isOfThisMachine(id ledger.RaftID) bool {
+	return id == c.Raft || slices.Contains(c.Succeeds, id)
 }
 
 // MayFollow reports whether this incarnation may take the place of the listed one. A recovery leaves none listed.
 func (l *Log) MayFollow(listed ledger.RaftID) bool {
-	return len(l.conf.Succeeds) == 0 || listed == ledger.RaftID{} || l.isOfThisMachine(listed)
+	return len(l.conf.Succeeds) == 0 || listed == ledger.RaftID{} || l.conf.isOfThisMachine(listed)
 }
 
 // predecessorWasReplaced reports whether signed acts prove that another machine has followed this one.
 // An unknown incarnation alone proves nothing: the history known here may end before this machine's began.
 func (l *Log) predecessorWasReplaced() bool {
-	return l.endedAt.Load() != nil && !l.MayFollow(l.present().members[l.conf.Self].Raft)
+	return l.learner.endedAt.Load() != nil && !l.MayFollow(l.learner.Present().Members[l.conf.Self].Raft)
 }
 
 // beginningOf returns the event with which the newest incarnation of a member began; none for a founder's first.

@@ -1,14 +1,11 @@
 package replication
 
-// What cannot be reached through the front door without a hostile network, and
-// is worth the exception: decoders, and what is kept of terms and members.
-
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -16,24 +13,18 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/storage"
 	"serasi/replication/ledger"
 )
 
-func FuzzPreamble(f *testing.F) {
-	f.Add(preamble{federation: ledger.Hash{1}, raft: ledger.RaftID{2}, position: position{3, 4, 5}}.encode())
-	f.Add([]byte(preambleMagic))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		p, err := decodePreamble(b)
-		if err == nil && !bytes.Equal(p.encode(), b) {
-			t.Errorf("%x decodes, and encodes to %x", b, p.encode())
-		}
-	})
-}
+// What cannot be reached through the front door without a hostile network, and
+// is worth the exception: decoders, and what is kept of terms and members.
 
 func FuzzLesson(f *testing.F) {
-	f.Add(be(7))
-	f.Add(append(be(7), 0, 0, 0, 2, 'a', 'b', 0, 0, 0, 0))
-	f.Add(append(be(7), 255, 255, 255, 255))
+	f.Add(binary.BigEndian.AppendUint64(nil, 7))
+	f.Add(append(binary.BigEndian.AppendUint64(nil, 7), 0, 0, 0, 2, 'a', 'b', 0, 0, 0, 0))
+	f.Add(append(binary.BigEndian.AppendUint64(nil, 7), 255, 255, 255, 255))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		_, entries, err := decodeLesson(b)
 		n := 8
@@ -46,54 +37,16 @@ func FuzzLesson(f *testing.F) {
 	})
 }
 
-func FuzzConfiguration(f *testing.F) {
-	f.Add(raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{{ID: "a", Address: "AAA"}}}))
-	f.Add([]byte{0xc1})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		c, err := decodeConfiguration(b)
-		if err == nil && !slices.ContainsFunc(c.Servers, func(s raft.Server) bool { return s.Suffrage == raft.Voter }) {
-			t.Error("a configuration without a voter is taken")
-		}
-	})
-}
-
 func FuzzWitness(f *testing.F) {
 	f.Add("12 " + ledger.Hash{1}.String() + "\n")
 	f.Add("")
 	f.Fuzz(func(t *testing.T, s string) {
 		if w, err := parseWitness(s); err == nil {
-			if again, err := parseWitness(fmt.Sprintf("%d %s\n", w.event, w.head)); err != nil || again != w {
+			if again, err := parseWitness(fmt.Sprintf("%d %s\n", w.Event, w.Head)); err != nil || again != w {
 				t.Errorf("%q reads as %v and then %v, %v", s, w, again, err)
 			}
 		}
 	})
-}
-
-func TestTermsOfAppliedEntries(t *testing.T) {
-	b := &book{runs: []run{{5, 9, 2}, {12, 20, 4}}}
-	rows := map[string]struct {
-		index, term uint64
-		want        bool
-	}{
-		"in a run":                {7, 2, true},
-		"in a run, another term":  {7, 3, false},
-		"between two, the first":  {10, 2, true},
-		"between two, a middle":   {11, 3, true},
-		"between two, the second": {10, 4, true},
-		"between two, older":      {10, 1, false},
-		"between two, newer":      {10, 5, false},
-		"before all":              {3, 1, true},
-		"before all, newer":       {3, 3, false},
-		"after all":               {25, 4, true},
-		"after all, older":        {25, 3, false},
-	}
-	for name, row := range rows {
-		t.Run(name, func(t *testing.T) {
-			if got := b.fits(row.index, row.term); got != row.want {
-				t.Errorf("fits: %v, want %v", got, row.want)
-			}
-		})
-	}
 }
 
 // A balai that returns reads of its own revocation on the way to the present.
@@ -118,8 +71,8 @@ func TestWhoIsDismissed(t *testing.T) {
 	}
 	for name, row := range rows {
 		t.Run(name, func(t *testing.T) {
-			got := dismissed(ledger.Member{Raft: row.raft, Standing: row.standing}, ours, row.was)
-			if (got == "") != (row.want == "") || !strings.Contains(got, row.want) {
+			reason, got := dismissed(ledger.Member{Raft: row.raft, Standing: row.standing}, ours, row.was)
+			if (reason == "") != (row.want == "") || !strings.Contains(fmt.Sprint(got), row.want) {
 				t.Errorf("dismissed for %q, want %q", got, row.want)
 			}
 		})
@@ -197,9 +150,9 @@ func TestNextChange(t *testing.T) {
 	}
 	for name, row := range rows {
 		t.Run(name, func(t *testing.T) {
-			r := &roster{members: map[ledger.NodeID]ledger.Member{}}
+			r := &fsm.Roster{Members: map[ledger.NodeID]ledger.Member{}}
 			for _, m := range row.members {
-				r.members[m.Code] = m
+				r.Members[m.Code] = m
 			}
 			c := nextChange(raft.Configuration{Servers: row.conf}, r, func(s raft.Server) bool { return string(s.Address) != row.away })
 			got := ""
@@ -225,7 +178,7 @@ func TestInstalledSnapshotThatRaftCannotGoOnFrom(t *testing.T) {
 		{"in the place of a shorter log", 1, 40, nil},
 		{"twice", 2, 40, nil},
 		{"in the place of a longer log", 1, 60, ErrRestart},
-		{"three times", 3, 40, errRaftFiles},
+		{"three times", 3, 40, storage.ErrUnusable},
 	}
 	for _, row := range rows {
 		t.Run(row.name, func(t *testing.T) {
@@ -236,9 +189,9 @@ func TestInstalledSnapshotThatRaftCannotGoOnFrom(t *testing.T) {
 				if err := l.openFiles(); err != nil {
 					t.Fatal(err)
 				}
-				l.installed(50, 1, row.last)
+				l.afterSnapshotInstall(50, 1, row.last)
 				l.stop()
-				if err := errors.Join(l.stores.close(), l.book.close()); err != nil {
+				if err := errors.Join(l.store.Close(), l.fsm.Close()); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -3,16 +3,16 @@ package replication
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/raft"
-	"go.etcd.io/bbolt"
-
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/instance"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // A node that was away, that is new or that was restored does not know the
@@ -35,9 +35,9 @@ var errFalseLesson = errors.New("replication: a member told a history of members
 // learningState is what was learnt so far, on top of the events that ledger.db has.
 // Only the goroutine that learns uses it.
 type learningState struct {
-	base  uint64 // events in ledger.db when it began
-	upto  uint64 // event up to which members told
-	rows  *layer // nil: to begin anew
+	base  uint64     // events in ledger.db when it began
+	upto  uint64     // event up to which members told
+	rows  *fsm.Layer // nil: to begin anew
 	heads map[ledger.Hash]bool
 	group ledger.Hash // a recovery that was heard late, for which it began anew
 	began time.Time
@@ -47,22 +47,64 @@ type learningState struct {
 }
 
 // Learn asks other members who is a member now. It never waits.
-func (l *Log) Learn() {
+func (l *Log) Learn() { l.learner.Learn() }
+
+// A learner finds out who is a member before the local ledger has caught up.
+type learner struct {
+	ctx        context.Context
+	conf       Config
+	fsm        *fsm.FSM
+	clock      *clock
+	tracker    *instance.Tracker
+	introduced []Introduced
+	onNews     func()
+	halt       func(participation.Reason, error)
+
+	wake     chan struct{} // has a token when members should be asked
+	askAll   atomic.Bool   // there may have been a recovery, so all are asked
+	hints    atomic.Pointer[hints]
+	endedAt  atomic.Pointer[ledger.Time] // of the act that ended this instance, if a member has told of one
+	progress learningState
+}
+
+// hints are the members after events that others have proved, and that the local ledger lacks.
+type hints struct {
+	roster  *fsm.Roster
+	learned time.Time
+	heads   map[ledger.Hash]bool // all changes that are in them
+}
+
+// covers reports whether nothing changed among the members of now that hints do not know
+// of. Whatever else the source of the hints says, it cannot hide a revocation that way.
+func (h *hints) covers(now *fsm.Roster) bool {
+	if now.Founded && !(h.heads[now.Realm.Head] && h.heads[now.Realm.SeatHead]) {
+		return false
+	}
+	for _, m := range now.Members {
+		if !h.heads[m.Head] {
+			return false
+		}
+	}
+	return true
+}
+
+// Learn implements transport.Members.
+func (l *learner) Learn() {
 	select {
-	case l.lacking <- struct{}{}:
+	case l.wake <- struct{}{}:
 	default:
 	}
 }
 
-// runLearner learns whenever somebody asked for it. The more often there is nothing
+// run learns whenever somebody asked for it. The more often there is nothing
 // new, the longer it rests, for strangers can knock for ever.
-func (l *Log) runLearner() {
+func (l *learner) run() {
 	least := l.conf.Timing.Housekeeping
 	for rest := least; ; {
 		select {
 		case <-l.ctx.Done():
 			return
-		case <-l.lacking:
+		case <-l.wake:
 		}
 		if l.learnFromPeers() {
 			rest = least
@@ -78,14 +120,18 @@ func (l *Log) runLearner() {
 }
 
 // notInRoster reports whether this node does not find itself among the members.
-func (l *Log) notInRoster() bool { return l.present().members[l.conf.Self].Raft != l.conf.Raft }
+func (l *learner) notInRoster() bool { return l.Present().Members[l.conf.Self].Raft != l.conf.Raft }
 
-// present is who is a member, as far as can be proven here: by the ledger, or by
+// Present is who is a member, as far as can be proven here: by the ledger, or by
 // what others told of later.
-func (l *Log) present() *roster {
-	now := l.book.roster.Load()
-	if later := l.hints.Load(); later != nil && time.Since(later.learned) < hintsLast && later.event > now.event && later.covers(now) {
-		return later
+func (l *learner) Present() *fsm.Roster {
+	now := l.fsm.Roster()
+	later := l.hints.Load()
+	if later == nil || time.Since(later.learned) >= hintsLast {
+		return now
+	}
+	if later.roster.Event > now.Event && later.covers(now) {
+		return later.roster
 	}
 	return now
 }
@@ -94,33 +140,33 @@ func (l *Log) present() *roster {
 // ahead of View, and holds members and nothing else. It reports false, and does
 // not call f, while this node was told of no history that it is part of.
 func (l *Log) Present(f func(ledger.View)) bool {
-	r := l.present()
-	if len(r.members[l.conf.Self].Sign) == 0 {
+	r := l.learner.Present()
+	if len(r.Members[l.conf.Self].Sign) == 0 {
 		return false
 	}
-	f(r.view())
+	f(r.View())
 	return true
 }
 
 // PresentSerial is a number that stays the same for as long as Present tells the same. Take it
 // before you read.
-func (l *Log) PresentSerial() uint64 { return l.present().serial }
+func (l *Log) PresentSerial() uint64 { return l.learner.Present().Serial }
 
 // learnFromPeers asks members, in no order that one of them could use, until one has news or enough have none.
 // A node that may be of another group than the others asks all, and so does one for as long as it is
 // not in its own roster: the first to answer may know as little as itself.
-func (l *Log) learnFromPeers() (news bool) {
+func (l *learner) learnFromPeers() (news bool) {
 	if l.conf.Forward == nil {
 		return false
 	}
-	all := l.doubt.Swap(false)
+	all := l.askAll.Swap(false)
 	answers := 0
 	for _, code := range l.knownPeers() {
 		some, err := l.learnFrom(string(code))
 		if err == nil {
 			answers++
 		} else if l.ctx.Err() == nil {
-			l.log.Warn("asking for later members failed", "peer", code, "err", err)
+			l.conf.Log.Warn("asking for later members failed", "peer", code, "err", err)
 		}
 		if news = news || some; (news || answers >= enoughAnswers) && !all && !l.notInRoster() {
 			return true
@@ -130,15 +176,18 @@ func (l *Log) learnFromPeers() (news bool) {
 }
 
 // knownPeers are the members known here, others than this node.
-func (l *Log) knownPeers() (codes []ledger.NodeID) {
-	r := l.present()
-	for code, m := range r.members {
+func (l *learner) knownPeers() (codes []ledger.NodeID) {
+	r := l.Present()
+	for code, m := range r.Members {
 		if code != l.conf.Self && m.Standing == ledger.Active {
 			codes = append(codes, code)
 		}
 	}
 	for _, i := range l.introduced { // a node that is not in its roster may know only old history
-		if m, known := r.members[i.Code]; i.Code != l.conf.Self && (!known || l.notInRoster() && m.Standing != ledger.Active && m.Raft != i.Raft) {
+		m, known := r.Members[i.Code]
+		mayHaveReturned := l.notInRoster() && m.Standing != ledger.Active && m.Raft != i.Raft
+		isUnknown := !known || mayHaveReturned
+		if i.Code != l.conf.Self && isUnknown {
 			codes = append(codes, i.Code)
 		}
 	}
@@ -147,7 +196,7 @@ func (l *Log) knownPeers() (codes []ledger.NodeID) {
 }
 
 // learnFrom takes lessons from one member until it has no more.
-func (l *Log) learnFrom(code string) (news bool, err error) {
+func (l *learner) learnFrom(code string) (news bool, err error) {
 	for l.ctx.Err() == nil {
 		from := l.learnedUpTo()
 		b, err := l.lesson(code, from)
@@ -156,10 +205,10 @@ func (l *Log) learnFrom(code string) (news bool, err error) {
 		}
 		some, again, err := l.absorb(b)
 		news = news || some
-		if err == nil && l.course.odd {
+		if err == nil && l.progress.odd {
 			err = l.retrace(code)
 		}
-		if err != nil || !again && l.course.upto == from {
+		if err != nil || !again && l.progress.upto == from {
 			return news, err
 		}
 	}
@@ -167,7 +216,7 @@ func (l *Log) learnFrom(code string) (news bool, err error) {
 }
 
 // lesson asks a member what it knows of members after event from.
-func (l *Log) lesson(code string, from uint64) ([]byte, error) {
+func (l *learner) lesson(code string, from uint64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(l.ctx, l.conf.Timing.RPC+Carrying(lessonSize))
 	defer cancel()
 	return l.conf.Forward.Events(ctx, code, from)
@@ -175,25 +224,25 @@ func (l *Log) lesson(code string, from uint64) ([]byte, error) {
 
 // learnedUpTo is the event up to which this node knows the members. It begins anew when
 // the ledger has moved on by itself, and when nothing came of it for long.
-func (l *Log) learnedUpTo() uint64 {
-	here, c := l.book.flushed.Load().event, &l.course
+func (l *learner) learnedUpTo() uint64 {
+	here, c := l.fsm.Flushed().Event, &l.progress
 	if c.rows == nil || c.base != here || time.Since(c.began) > hintsLast {
-		*c = learningState{base: here, upto: here, rows: &layer{}, group: c.group, began: time.Now(), retraced: c.retraced}
+		*c = learningState{base: here, upto: here, rows: &fsm.Layer{}, group: c.group, began: time.Now(), retraced: c.retraced}
 	}
 	return c.upto
 }
 
 // absorb tries a lesson on what is known, and says whether there was news in it,
 // and whether the same member must be asked again from the start.
-func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
+func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 	upto, entries, err := decodeLesson(lesson)
 	if err != nil {
 		return false, false, err
 	}
-	c := &l.course
-	var later *roster
-	err = l.withStateCopy(c.rows, func(at mark, s *stack) error {
-		if at.event != c.base { // the ledger moved on, which is better than any lesson
+	c := &l.progress
+	var later *hints
+	err = l.fsm.Speculate(c.rows, func(at fsm.Mark, s ledger.KV) error {
+		if at.Event != c.base { // the ledger moved on, which is better than any lesson
 			c.rows = nil
 			return nil
 		}
@@ -221,8 +270,7 @@ func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
 		}
 		c.upto = max(c.upto, upto)
 		if news {
-			later = newRoster(readHot(s), c.upto)
-			later.learned, later.heads = time.Now(), maps.Clone(c.heads)
+			later = &hints{roster: fsm.RosterOf(s, c.upto), learned: time.Now(), heads: maps.Clone(c.heads)}
 		}
 		return nil
 	})
@@ -236,31 +284,34 @@ func (l *Log) absorb(lesson []byte) (news, again bool, err error) {
 }
 
 // adoptHints makes what was learnt the hints, unless those say more.
-func (l *Log) adoptHints(later *roster) {
-	if had := l.hints.Load(); had == nil || l.present() != had || later.event >= had.event || later.cluster.ID != had.cluster.ID {
+func (l *learner) adoptHints(later *hints) {
+	had := l.hints.Load()
+	hasNone := had == nil || l.Present() != had.roster
+	replaces := hasNone || later.roster.Event >= had.roster.Event || later.roster.Cluster.ID != had.roster.Cluster.ID
+	if replaces {
 		l.hints.Store(later)
-		l.ring()
+		l.onNews()
 	}
-	l.stopIfSuperseded(later)
+	l.stopIfSuperseded(later.roster)
 }
 
 // tryOut applies one entry of a lesson to s, and reports whether it was news. A
 // refusal is no fault: what a command rests on outside the members, such as who
 // answers for a case, is in no lesson; and it changes nothing.
-func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
-	if !entryAboutMembers(entry) {
+func (l *learner) tryOut(s ledger.KV, entry []byte) (news bool, err error) {
+	if !fsm.EntryAboutMembers(entry) {
 		return false, nil
 	}
 	n, err := ledger.DecodeEntry(entry)
-	state := ledger.New(s, l.verified.check)
+	state := ledger.New(s, l.fsm.VerifySignature)
 	if err != nil || l.endsSuspensionEarly(state.View, n.Stamp) {
 		return false, errFalseLesson
 	}
 	before, _, _ := state.Head()
 	listed := l.isListedIn(state.View)
 	r, err := state.Apply(entry)
-	if errors.Is(err, ledger.ErrNewer) && !l.voting.lists(l.configuration()) { // a new instance gets no entry that would tell it
-		l.halt(err.Error())
+	if errors.Is(err, ledger.ErrNewer) && l.tracker.Facts().Unlisted { // a new instance gets no entry that would tell it
+		l.halt(participation.NeedsUpgrade, err)
 	}
 	if err != nil {
 		return false, err
@@ -277,8 +328,9 @@ func (l *Log) tryOut(s *stack, entry []byte) (news bool, err error) {
 // endsSuspensionEarly reports whether a stamp would end a suspension that the clocks have
 // not ended. Else one from the future does no harm in a lesson, and a true history has such
 // stamps if its time has leapt.
-func (l *Log) endsSuspensionEarly(v ledger.View, stamp ledger.Time) bool {
-	return l.ahead(stamp) && slices.ContainsFunc(v.Members(), func(m ledger.Member) bool { return m.Until <= stamp && l.ahead(m.Until) })
+func (l *learner) endsSuspensionEarly(v ledger.View, stamp ledger.Time) bool {
+	endsEarly := func(m ledger.Member) bool { return m.Until <= stamp && l.clock.ahead(m.Until) }
+	return l.clock.ahead(stamp) && slices.ContainsFunc(v.Members(), endsEarly)
 }
 
 // headsOf are the last changes of all members and of the council and the voters.
@@ -289,49 +341,4 @@ func headsOf(v ledger.View) map[ledger.Hash]bool {
 		heads[m.Head] = true
 	}
 	return heads
-}
-
-// withStateCopy calls f with a copy of the state on disk, with rows on top.
-func (l *Log) withStateCopy(rows *layer, f func(mark, *stack) error) error {
-	return l.book.view(func(tx *bbolt.Tx) error {
-		base := l.book.rowsOf(tx)
-		return f(readMark(tx), &stack{layers: []*layer{rows}, base: func() reader { return base }})
-	})
-}
-
-// pending is who will be a member with which role when the entries before index
-// are applied: those in our log, and those earlier in the same batch.
-func (l *Log) pending(index uint64, batch []*raft.Log) (r *roster, err error) {
-	try := func(s *stack, e *raft.Log) error {
-		if e.Type != raft.LogCommand || !entryAboutMembers(e.Data) {
-			return nil // it changes nobody's role
-		}
-		_, err := ledger.New(s, l.verified.check).Apply(e.Data)
-		return err
-	}
-	err = l.withStateCopy(&layer{}, func(at mark, s *stack) error {
-		next := index
-		if len(batch) > 0 {
-			next = batch[0].Index
-		}
-		for i := at.index + 1; i < next; i++ {
-			var e raft.Log
-			if err := l.stores.logs.GetLog(i, &e); err != nil {
-				return fmt.Errorf("entry %d before a configuration: %w", i, err)
-			}
-			if err := try(s, &e); err != nil {
-				return err
-			}
-		}
-		for _, e := range batch {
-			if e.Index > at.index {
-				if err := try(s, e); err != nil {
-					return err
-				}
-			}
-		}
-		r = l.book.roster.Load().next(readHot(s), 0)
-		return nil
-	})
-	return r, err
 }

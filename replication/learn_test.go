@@ -139,3 +139,27 @@ func (a *asker) Events(ctx context.Context, peer string, from uint64) ([]byte, e
 	a.asked[peer] = true
 	return a.port.Events(ctx, peer, from)
 }
+
+func TestANodeKnowsThatItCatchesUp(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		tr := newTrial(t, 3, nil)
+		for name, fallBehind := range map[string]func(){
+			"it was cut off": func() {
+				tr.commit("AAA")
+				tr.gossip(3)
+			},
+			"it has rejoined": func() {
+				tr.rejoin("CCC")
+				tr.switchOn("CCC")
+			},
+		} {
+			tr.mesh.set("CCC", true)
+			fallBehind()
+			if !tr.nodes["CCC"].IsCatchingUp() || tr.nodes["AAA"].IsCatchingUp() {
+				t.Errorf("%s, and the wrong node says so:\n%s", name, tr.report())
+			}
+			tr.finish()
+			wait.For(t, "it to be level", func() bool { return !tr.nodes["CCC"].IsCatchingUp() })
+		}
+	})
+}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/memnet"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
@@ -15,6 +16,7 @@ import (
 // A member that was away has all that it missed soon after its poor line is back,
 // which is cut again and again, and hardly anything goes over it twice.
 func TestCatchUpOverAPoorLine(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	const threshold = 5
 	for name, trims := range map[string]bool{"from the log": false, "from a snapshot": true} {

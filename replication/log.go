@@ -3,8 +3,6 @@ package replication
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -13,50 +11,40 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/sync/semaphore"
 
-	"serasi/replication/ledger"
+	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/instance"
+	"serasi/replication/internal/storage"
+	"serasi/replication/internal/transport"
+	"serasi/replication/participation"
 )
 
 // Log is the replicated ledger of this node. All methods may be called from any
 // goroutine.
 type Log struct {
-	conf         Config
-	log          *slog.Logger
-	book         *book
-	stores       *stores
-	verified     *signatureCache
-	dog          *watchdog
-	trans        *transport
-	raft         *raft.Raft
-	introduced   []Introduced
-	genesis      *ledger.Signed         // of a founder; proposed until it has happened
-	hints        atomic.Pointer[roster] // what others told of later events
-	course       learningState
+	conf Config
+	log  *slog.Logger
+
+	raft      *raft.Raft
+	fsm       *fsm.FSM
+	store     *storage.Store
+	transport *transport.Transport
+	tracker   *instance.Tracker
+
+	watchdog  *disk.Watchdog
+	dir       *dataDir
+	learner   *learner
+	histories *histories
+	clock     *clock
+	checks    checkQueue
+
 	leadership   atomic.Pointer[leadership]
 	budgets      budgets
-	ways         ways
-	latency      durations
-	seen         seenTime
+	reachability reachability
+	latency      disk.Latencies
 	housekeeping housekeeping
-	remembered   *mark // the witness, until the ledger has passed it
-	instance     *instanceFile
-	voting       abstainer
-	checks       checker
-	files        logFiles
-	others       comparer
-	damage       error // why the stores are spare ones
-
-	started  atomic.Bool   // raft is set
-	hearing  atomic.Bool   // a node with a past has not heard a majority yet
-	admitted atomic.Bool   // a new instance has found itself among the members
-	untimely atomic.Bool   // it stands back for a while: see reviewStanding
-	stalled  atomic.Bool   // it gave up leading, and nothing was committed since
-	settled  atomic.Uint64 // term in which a barrier passed, at the leader
-	lacking  chan struct{} // has a token when we met a leader we do not know
-	doubt    atomic.Bool   // perhaps there is another group now
-
-	suspicion chan struct{} // has a token when the ledger should be checked
-	requested chan struct{} // and when that cannot wait
-	checking  chan struct{} // is full during a check
+	stalled      atomic.Bool   // for Status: it gave up leading, and nothing was committed since
+	settled      atomic.Uint64 // term in which a barrier passed, at the leader
 
 	// Of intake a proposal holds one share while it enters the log, and the leader all
 	// while it changes the raft configuration: nothing may come between the state it
@@ -70,15 +58,13 @@ type Log struct {
 	shutdown func() raft.Future // once
 	down     atomic.Bool        // shutdown was called; raft may call itself a follower once more after that
 
-	mu     sync.Mutex // guards what follows
-	fault  error      // fail-stop
-	halted string     // why the ledger is not followed
-	bells  map[chan struct{}]struct{}
-	claims map[string]claim // what others say their history is
-	closed bool
+	mu          sync.Mutex // guards what follows
+	fault       error      // fail-stop
+	witness     *fsm.Mark  // the witness, until the ledger has passed it
+	subscribers map[chan struct{}]struct{}
+	closed      bool
 
-	endedAt    atomic.Pointer[ledger.Time] // of the act that ended this incarnation, if a member has told of one
-	beginnings sync.Map                    // what beginningOf has found
+	beginnings sync.Map // what beginningOf has found
 
 	snapshotReplaced atomic.Pointer[time.Time] // when replaceSnapshot last did
 }
@@ -104,115 +90,62 @@ func Open(c Config) (*Log, error) {
 	}
 	// Read before raft starts: the entry that replaces this incarnation may arrive before
 	// the first round of housekeeping.
-	l.housekeeping.member = l.book.roster.Load().members[l.conf.Self].Raft == l.conf.Raft
-	l.wg.Go(func() { l.dog.run(l.ctx) })
+	l.housekeeping.member = l.fsm.Roster().Members[l.conf.Self].Raft == l.conf.Raft
+	l.wg.Go(func() { l.watchdog.Run(l.ctx) })
 	if err := l.startRaft(); err != nil {
 		l.stop()
 		l.wg.Wait()
-		return nil, errors.Join(err, l.trans.Close(), l.book.close(), l.stores.close())
+		l.fsm.Flush()
+		return nil, errors.Join(err, l.transport.Close(), l.fsm.Close(), l.store.Close())
 	}
-	l.refuseOld()
-	l.voting.abstainIfUnfit()
-	l.trans.start()
-	l.wg.Go(l.checks.runChecker)
-	l.wg.Go(func() { l.book.runFlusher(l.ctx) })
+	l.haltIfSuperseded()
+	l.haltIfUnfit()
+	l.transport.Start()
+	l.wg.Go(l.runChecker)
+	l.wg.Go(func() { l.fsm.RunFlusher(l.ctx) })
 	l.wg.Go(l.runHousekeeping)
-	l.wg.Go(func() { l.voting.confirmPosition(); l.leadIfOnlyVoter() })
-	l.wg.Go(l.runLearner)
-	if len(l.introduced) > 0 && l.notInRoster() {
+	l.wg.Go(func() { l.confirmPosition(); l.leadIfOnlyVoter() })
+	l.wg.Go(l.learner.run)
+	if len(l.learner.introduced) > 0 && l.learner.notInRoster() {
 		l.Learn()
 	}
-	l.wg.Go(l.watchWays)
+	l.wg.Go(l.watchReachability)
 	l.wg.Go(l.watchLeader)
 	return l, nil
 }
 
+// newLog connects the parts that work without Raft. It opens no database.
 func newLog(c Config) *Log {
-	l := &Log{
-		conf: c, log: c.Log, verified: &signatureCache{}, introduced: c.Introduced, lacking: make(chan struct{}, 1),
-		bells: map[chan struct{}]struct{}{}, claims: map[string]claim{}, instance: newInstanceFile(c),
-		suspicion: make(chan struct{}, 1), requested: make(chan struct{}, 1), checking: make(chan struct{}, 1),
-	}
-	l.voting, l.checks, l.files, l.others = abstainer{l}, checker{l}, logFiles{l}, comparer{l}
+	l := &Log{conf: c, log: c.Log, subscribers: map[chan struct{}]struct{}{}, checks: newCheckQueue()}
 	l.intake = semaphore.NewWeighted(allShares)
 	l.budgets.limit = c.Budget
 	l.leadership.Store(newLeadership())
 	l.ctx, l.stop = context.WithCancel(context.Background())
-	l.dog = newWatchdog(c.Timing.StallAfter, l.fail)
-	l.book = newBook(c, l.verified.check, l.dog, l.fail, l.ring)
-	l.book.suspect = l.checks.suspectDamage
+	l.watchdog = disk.NewWatchdog(c.Timing.StallAfter, l.fail)
+	l.tracker = instance.Load(instance.Config{
+		Dir: c.Dir, Federation: c.Federation, Raft: c.Raft, Clock: c.Clock, Log: c.Log, Omitted: c.omitted,
+	})
+	l.fsm = fsm.New(fsm.Config{
+		Dir:        c.Dir,
+		Federation: c.Federation,
+		Raft:       c.Raft,
+		Watchdog:   l.watchdog,
+		Point:      c.Point,
+		OnFlush:    l.notifySubscribers,
+		OnFault:    l.fail,
+		OnDamage:   l.checks.suspectDamage,
+	}, l.tracker.HasRun())
+	l.dir = &dataDir{conf: c, fsm: l.fsm, tracker: l.tracker, storeConfig: storage.Config{
+		SegmentSize:    c.WALSegment,
+		Logger:         newHclog(c.Log),
+		Watchdog:       l.watchdog,
+		Point:          c.Point,
+		VerifySnapshot: l.verifySnapshot,
+		OnTerm:         l.tracker.NoteTerm,
+		OnFault:        l.fail,
+	}}
+	l.clock = &clock{conf: c, fsm: l.fsm}
 	return l
-}
-
-// fail stops the log for good: nothing is written after a fault of the disk.
-func (l *Log) fail(err error) {
-	err = l.files.prepareRepair(err)
-	l.mu.Lock()
-	first := l.fault == nil && !l.closed
-	if first {
-		l.fault, l.halted = err, err.Error()
-	}
-	l.mu.Unlock()
-	if !first {
-		return
-	}
-	l.log.Error("the ledger is stopped", "err", err)
-	l.stores.disk.broken.Store(true)
-	if l.started.Load() {
-		l.shutdown()
-	}
-	l.conf.Fatal(err)
-}
-
-// prepareRepair notes damage for the next Open, and returns the error that asks for it.
-func (l logFiles) prepareRepair(err error) error {
-	var noted error
-	switch {
-	case errors.Is(err, ErrRejoin):
-		return err
-	case errors.Is(err, errRaftFiles):
-		noted = l.instance.update(func(s *instanceState) { s.Damaged = true })
-	case errors.Is(err, ErrDamaged):
-		noted = RequestRepair(l.conf.Dir)
-	default:
-		return err
-	}
-	if noted != nil { // a restart would only meet the same damage again
-		return errors.Join(err, noted)
-	}
-	return fmt.Errorf("%w: %w", ErrRestart, err)
-}
-
-func (l checker) hasFailed() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.fault != nil || l.closed
-}
-
-// halt ends following the ledger and nothing else: what is applied stays
-// readable, and the node goes on with its own cases.
-func (l *Log) halt(why string) {
-	l.mu.Lock()
-	first := l.halted == "" || l.halted != why && why == ErrSuperseded.Error() // its remedy cures the others too
-	if first {
-		l.halted = why
-	}
-	l.mu.Unlock()
-	if first {
-		l.log.Error("the ledger is not followed any more", "why", why)
-	}
-}
-
-// haltAndLeave is halt for a node that is no part of the group any more.
-func (l *Log) haltAndLeave(why string) {
-	l.halt(why)
-	l.shutdown()
-}
-
-func (l *Log) haltedBy() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.halted
 }
 
 // Close stops taking part and writes what is left to write. It waits for all
@@ -229,74 +162,23 @@ func (l *Log) Close() error {
 	l.stop()
 	l.awaitFutures()
 	done := l.shutdown()
-	err := errors.Join(l.trans.Close(), done.Error())
+	err := errors.Join(l.transport.Close(), done.Error())
 	l.wg.Wait()
-	l.checking <- struct{}{}
-	defer func() { <-l.checking }()
+	l.checks.checking <- struct{}{}
+	defer func() { <-l.checks.checking }()
 	if fault == nil {
-		l.book.flush()
-		l.files.notePosition(l.files.storedEnd())
-		err = errors.Join(err, l.writeWitness(), l.writeSeenTime())
+		l.fsm.Flush()
+		l.notePosition(l.store.End())
+		err = errors.Join(err, l.writeWitness(), l.clock.writeSeenTime())
 	}
-	return errors.Join(err, l.book.shut(), l.stores.close())
+	return errors.Join(err, l.fsm.Close(), l.store.Close())
 }
 
-// fsm is how raft drives the log. It has no rules of its own.
-type fsm struct{ *Log }
-
-func (f fsm) Apply(e *raft.Log) any               { return f.ApplyBatch([]*raft.Log{e})[0] }
-func (f fsm) ApplyBatch(es []*raft.Log) []any     { return f.apply(es) }
-func (f fsm) Snapshot() (raft.FSMSnapshot, error) { return f.capture() }
-func (f fsm) Restore(rc io.ReadCloser) error      { return f.restore(rc) }
-
-var _ raft.BatchingFSM = fsm{}
-
-func (l *Log) apply(es []*raft.Log) []any {
-	answers, err := l.book.apply(es)
-	switch {
-	case errors.Is(err, ledger.ErrNewer):
-		l.halt(err.Error())
-	case err != nil && !errors.Is(err, ErrStopped):
-		l.fail(err)
-	}
-	return answers
-}
-
-// capture is the state for a snapshot. All that was applied is on disk by then,
-// so a snapshot never holds less than its index says.
-func (l *Log) capture() (raft.FSMSnapshot, error) {
-	if why := l.haltedBy(); why != "" {
-		return nil, fmt.Errorf("%w: %s", ErrStopped, why) // else raft drops entries that were never applied
-	}
-	if l.started.Load() && l.trans.hold.putsOff(l.leads()) {
-		return nil, errHeld
-	}
-	l.book.flush()
-	if l.book.flushed.Load().index < l.book.applied.Load() {
-		return nil, ErrDisk
-	}
-	tx, err := l.book.begin()
-	if err != nil {
-		return nil, err
-	}
-	return capture{l.book, tx}, nil
-}
-
-// restore exchanges the state for that of a snapshot. A node whose state is
-// half exchanged must not go on.
-func (l *Log) restore(rc io.ReadCloser) error {
-	err := errors.Join(l.book.restore(rc), rc.Close())
-	if err != nil {
-		l.fail(fmt.Errorf("restore snapshot: %w", err))
-	}
-	return err
-}
-
-// ring wakes all subscribers; it never waits for them.
-func (l *Log) ring() {
+// notifySubscribers wakes all subscribers; it never waits for them.
+func (l *Log) notifySubscribers() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for bell := range l.bells {
+	for bell := range l.subscribers {
 		select {
 		case bell <- struct{}{}:
 		default: // a token is waiting; one is enough
@@ -311,31 +193,24 @@ func (l *Log) Subscribe() (wake <-chan struct{}, cancel func()) {
 	bell := make(chan struct{}, 1)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.bells[bell] = struct{}{}
+	l.subscribers[bell] = struct{}{}
 	return bell, func() {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		delete(l.bells, bell)
+		delete(l.subscribers, bell)
 	}
 }
 
+// may reports whether this node has a permission now.
+func (l *Log) may(p participation.Permissions) bool { return l.tracker.Decide().May(p) }
+
 // leads reports whether this node leads as far as it knows.
-func (l *Log) leads() bool { return l.raft.State() == raft.Leader && !l.mustNotLead() }
+func (l *Log) leads() bool { return l.raft.State() == raft.Leader && l.may(participation.Lead) }
 
 // leader returns the code of the leader, or nothing.
 func (l *Log) leader() string {
 	addr, _ := l.raft.LeaderWithID()
 	return string(addr)
-}
-
-// mustNotLead reports whether this node must neither lead nor stand for election.
-func (l *Log) mustNotLead() bool {
-	isInDoubt := l.hearing.Load() || l.instance.get().abstention() != ""
-	if !l.started.Load() || isInDoubt {
-		return true
-	}
-	standsBack := l.ways.yields.Load() || l.untimely.Load()
-	return standsBack || l.skewed()
 }
 
 func (l *Log) configuration() raft.Configuration {

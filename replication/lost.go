@@ -46,14 +46,14 @@ func canProposeAgain(v ledger.View, e ledger.Event) bool {
 // fillIn finds sealed payloads that the ledger has dropped, since their handoff has ended,
 // in the raft log.
 func (l *Log) fillIn(all []ledger.Proposal, place map[ledger.Hash]int) error {
-	first, err1 := l.stores.disk.FirstIndex()
-	last, err2 := l.stores.disk.LastIndex()
+	first, err1 := l.store.WAL.FirstIndex()
+	last, err2 := l.store.WAL.LastIndex()
 	if err := errors.Join(err1, err2); err != nil || first == 0 {
 		return err
 	}
 	for i := last; i >= first && len(place) > 0; i-- {
 		var e raft.Log
-		if err := l.stores.disk.GetLog(i, &e); err != nil {
+		if err := l.store.WAL.GetLog(i, &e); err != nil {
 			return fmt.Errorf("entry %d: %w", i, err)
 		}
 		if e.Type != raft.LogCommand {

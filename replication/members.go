@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
 )
 
@@ -22,13 +23,13 @@ type change struct {
 // first; nobody loses a vote before those who gained one have it; and a vote
 // that would leave an even number, because others who gained one are not there,
 // waits: two voters are worse than one.
-func nextChange(conf raft.Configuration, r *roster, ready func(raft.Server) bool) *change {
+func nextChange(conf raft.Configuration, r *fsm.Roster, ready func(raft.Server) bool) *change {
 	have := map[raft.ServerID]raft.Server{}
 	votes := 0 // there will be
 	var relieved []raft.Server
 	for _, s := range conf.Servers {
-		m, known := r.members[ledger.NodeID(s.Address)]
-		if !known || !belongs(m) || serverID(m.Raft) != s.ID {
+		m, known := r.Members[ledger.NodeID(s.Address)]
+		if !known || !fsm.BelongsInRaft(m) || fsm.ServerID(m.Raft) != s.ID {
 			return &change{fmt.Sprintf("remove %s", s.Address), func(rf *raft.Raft) raft.IndexFuture { return rf.RemoveServer(s.ID, 0, enqueueTimeout) }}
 		}
 		have[s.ID] = s
@@ -40,11 +41,11 @@ func nextChange(conf raft.Configuration, r *roster, ready func(raft.Server) bool
 	}
 	var promoted []raft.Server
 	waiting := false // someone who gained a vote cannot have it yet
-	for _, code := range r.codes() {
-		m := r.members[code]
-		s, in := have[serverID(m.Raft)]
+	for _, code := range r.Codes() {
+		m := r.Members[code]
+		s, in := have[fsm.ServerID(m.Raft)]
 		switch {
-		case !belongs(m):
+		case !fsm.BelongsInRaft(m):
 		case !in:
 			s = server(m, raft.Nonvoter)
 			return &change{fmt.Sprintf("add %s", code), func(rf *raft.Raft) raft.IndexFuture { return rf.AddNonvoter(s.ID, s.Address, 0, enqueueTimeout) }}
@@ -78,9 +79,9 @@ func (l *Log) reconcile(ctx context.Context) error {
 
 func (l *Log) nextChange() *change {
 	isReady := func(s raft.Server) bool { // it gives no vote before it has the entry that added it
-		return l.caughtUp(string(s.Address)) && l.trans.peers.get(string(s.Address)).match >= l.housekeeping.configured
+		return l.caughtUp(string(s.Address)) && l.transport.Peers.Get(string(s.Address)).Match >= l.housekeeping.configured
 	}
-	return nextChange(l.configuration(), l.book.roster.Load(), isReady)
+	return nextChange(l.configuration(), l.fsm.Roster(), isReady)
 }
 
 // changeOnce makes one change on exactly the state that the entries before it
@@ -116,22 +117,23 @@ func (l *Log) changeOnce(ctx context.Context) error {
 // caughtUp reports whether a peer was just reached and has nearly all of the log.
 func (l *Log) caughtUp(code string) bool {
 	const lag = 256
-	k := l.trans.peers.get(code)
-	return time.Since(k.obeyed) < 3*l.conf.Timing.Heartbeat && k.match > 0 && k.match+lag >= l.raft.CommitIndex()
+	k := l.transport.Peers.Get(code)
+	return time.Since(k.LastFollowed) < 3*l.conf.Timing.Heartbeat && k.Match > 0 && k.Match+lag >= l.raft.CommitIndex()
 }
 
 // candidates are the members that have been well for PromoteAfter, the longest first.
-func (l *Log) candidates(r *roster) (codes []ledger.NodeID) {
+func (l *Log) candidates(r *fsm.Roster) (codes []ledger.NodeID) {
 	type steady struct {
 		code  ledger.NodeID
 		since time.Time
 	}
 	var all []steady
-	for code, m := range r.members {
+	for code, m := range r.Members {
 		if m.Standing != ledger.Active || m.Voter || code == l.conf.Self {
 			continue
 		}
-		if since := l.trans.peers.steady(string(code), l.caughtUp(string(code))); !since.IsZero() && time.Since(since) >= l.conf.Timing.PromoteAfter {
+		since := l.transport.Peers.StableSince(string(code), l.caughtUp(string(code)))
+		if !since.IsZero() && time.Since(since) >= l.conf.Timing.PromoteAfter {
 			all = append(all, steady{code, since})
 		}
 	}
@@ -160,14 +162,14 @@ func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 
 // seat proposes the next change of voters, if there is one.
 func (l *Log) seat(ctx context.Context) error {
-	r := l.book.roster.Load()
+	r := l.fsm.Roster()
 	free := l.candidates(r)
-	mayPropose := r.members[l.conf.Self].Voter && !time.Now().Before(l.housekeeping.seatRest)
+	mayPropose := r.Members[l.conf.Self].Voter && !time.Now().Before(l.housekeeping.seatRest)
 	if len(free) == 0 || !mayPropose || l.nextChange() != nil {
 		return nil
 	}
 	history, err := l.VoterHistory()
-	if err != nil || history.Head != r.realm.SeatHead { // the last change is not on disk yet
+	if err != nil || history.Head != r.Realm.SeatHead { // the last change is not on disk yet
 		return err
 	}
 	next := l.situation(r, history, free).Next()
@@ -176,11 +178,30 @@ func (l *Log) seat(ctx context.Context) error {
 	}
 	slices.Sort(next)
 	err = l.propose(ctx, ledger.Command{
-		Act: ledger.Seat, Subject: ledger.Federation(), Prev: r.realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
+		Act: ledger.Seat, Subject: ledger.Federation(), Prev: r.Realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
 	})
 	if err != nil {
 		l.housekeeping.seatRest = time.Now().Add(60 * l.conf.Timing.Housekeeping)
 		return err
 	}
 	return l.reconcile(ctx) // members already see the new voters, and may rely on them
+}
+
+// server is how the raft group names a member; its address is its code.
+func server(m ledger.Member, s raft.ServerSuffrage) raft.Server {
+	return raft.Server{ID: fsm.ServerID(m.Raft), Address: raft.ServerAddress(m.Code), Suffrage: s}
+}
+
+func voter(code ledger.NodeID, id ledger.RaftID) raft.Server {
+	return raft.Server{ID: fsm.ServerID(id), Address: raft.ServerAddress(code), Suffrage: raft.Voter}
+}
+
+// isRaftVoter reports whether Raft's latest configuration gives this instance a vote.
+func (l *Log) isRaftVoter() bool {
+	return slices.Contains(l.configuration().Servers, voter(l.conf.Self, l.conf.Raft))
+}
+
+// onlyVoter reports whether this node votes, and no other.
+func (l *Log) onlyVoter() bool {
+	return fsm.HasOneVoter(l.configuration()) && l.isRaftVoter()
 }

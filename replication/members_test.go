@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
@@ -382,7 +383,10 @@ func testHistoryThatDiffers(t *testing.T) {
 }
 
 // All the relays are off as planned, so a voter behind NAT is away without a fault of its own.
-func TestAVoterIsNotReplacedWhileItsRelaysAreOff(t *testing.T) { virtual.Test(t, testRelaysAreOff) }
+func TestAVoterIsNotReplacedWhileItsRelaysAreOff(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testRelaysAreOff)
+}
 
 func testRelaysAreOff(t *testing.T) {
 	var isNight atomic.Bool

@@ -7,7 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // Propose offers p to the group, through whoever leads, and waits for the
@@ -19,9 +21,6 @@ import (
 //
 // The answer says what the ledger holds, not that Since shows it here already.
 func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
-	if l.Diverged() {
-		return ledger.Result{}, ErrDiverged
-	}
 	for {
 		r, err := l.attempt(ctx, p)
 		if none := (NotLeader{}); !errors.As(err, &none) {
@@ -42,12 +41,28 @@ func (l *Log) pollInterval() time.Duration {
 	return min(max(l.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
 }
 
+// checkMayPropose puts a refusal into the errors that Propose promises.
+func (l *Log) checkMayPropose() error {
+	facts := l.tracker.Facts()
+	d := participation.Decide(facts)
+	if d.May(participation.Propose) {
+		return nil
+	}
+	if facts.Diverged {
+		return ErrDiverged
+	}
+	if cause := l.tracker.HaltedBy(); cause != nil {
+		return stoppedBy(cause)
+	}
+	return fmt.Errorf("%w: %s", ErrStopped, d.Reason)
+}
+
 func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
-	if why := l.haltedBy(); why != "" {
-		return ledger.Result{}, fmt.Errorf("%w: %s", ErrStopped, why)
+	if err := l.checkMayPropose(); err != nil {
+		return ledger.Result{}, err
 	}
 	if l.leads() {
-		return l.decide(ctx, string(l.conf.Self), p)
+		return l.commit(ctx, string(l.conf.Self), p)
 	}
 	leader := l.leader()
 	if leader == "" || leader == string(l.conf.Self) || l.conf.Forward == nil {
@@ -57,7 +72,7 @@ func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 	ctx, end := l.whileLeads(ctx, leader)
 	b, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
 	deposed := end()
-	l.ways.noteAnswer(asked, err)
+	l.reachability.noteAnswer(asked, err)
 	if none := (NotLeader{}); errors.As(err, &none) || err != nil && deposed {
 		return ledger.Result{}, none // the same bytes go to the next one
 	}
@@ -83,16 +98,16 @@ func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte
 	if !l.leads() {
 		return nil, NotLeader{l.leader()}
 	}
-	r, err := l.decide(ctx, from, p)
+	r, err := l.commit(ctx, from, p)
 	if err != nil {
 		return nil, err
 	}
 	return r.Encode(), nil
 }
 
-// decide orders p as the leader. What it refuses by itself rests on facts that
+// commit orders p as the leader. What it refuses by itself rests on facts that
 // every node's Apply would find too.
-func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
+func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
 	stamp, err := l.stampFor(p)
 	if err != nil {
 		return ledger.Result{}, err
@@ -116,14 +131,14 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 	if err := l.await(ctx, f); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err) // raft's errors do not say whether it was taken
 	}
-	a, ok := f.Response().(answer)
+	a, ok := f.Response().(fsm.Response)
 	if !ok {
 		return ledger.Result{}, ErrUnknown
 	}
-	if a.err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, a.err)
+	if a.Err != nil {
+		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, a.Err)
 	}
-	l.latency.add(time.Since(start))
+	l.latency.Add(time.Since(start))
 	if err := l.conf.Point("leader.after-commit"); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
@@ -132,16 +147,16 @@ func (l *Log) decide(ctx context.Context, from string, p ledger.Proposal) (ledge
 
 // screen keeps out of the log what every guard would refuse to store.
 func (l *Log) screen(entry []byte) ledger.Reason {
-	members := l.book.roster.Load()
-	known, err := members.view().Remembering(&l.book.vetted).Vet(entry, l.verified.checkOnce)
+	members := l.fsm.Roster()
+	known, err := l.fsm.Vet(members, entry)
 	switch {
 	case errors.Is(err, ledger.ErrMalformed):
 		return ledger.Malformed
 	case err != nil:
 		return ledger.BadSignature
-	case known, !members.founded && (&guard{l}).isGenesis(entry):
+	case known:
 		return ledger.NotRefused
-	case !members.founded:
+	case !members.Founded:
 		return ledger.NoFederation
 	default:
 		return ledger.UnknownKey

@@ -7,17 +7,16 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"go.etcd.io/bbolt"
 
 	"serasi/replication/ledger"
 )
 
 // Since returns at most limit events after number n, oldest first. They are on
-// disk here: no crash takes them back.
+// disk here: no crash takes them back. If one is missing, the error wraps ErrDamaged and a repair starts.
 func (l *Log) Since(n uint64, limit int) (events []ledger.Event, err error) {
 	err = l.View(func(v ledger.View) error {
-		events = v.Since(n, limit)
-		return nil
+		events, err = v.EventsSince(n, limit)
+		return err
 	})
 	return events, err
 }
@@ -26,7 +25,7 @@ func (l *Log) Since(n uint64, limit int) (events []ledger.Event, err error) {
 // f must be quick, and keep nothing but what it copied; the keys and certificates of
 // members are shared, and must not be changed. It returns f's error.
 func (l *Log) View(f func(ledger.View) error) error {
-	return l.book.view(func(tx *bbolt.Tx) error { return f(ledger.On(l.book.rowsOf(tx)).With(l.book.roster.Load().decoded)) })
+	return l.fsm.View(f)
 }
 
 // ReadIndex says how far a node must have applied the log to answer like the
@@ -41,7 +40,7 @@ func (l *Log) ReadIndex(ctx context.Context) (ReadPoint, error) {
 	if err := l.settle(ctx); err != nil {
 		return ReadPoint{}, err
 	}
-	at := ReadPoint{Index: l.book.applied.Load(), Event: l.book.flushed.Load().event}
+	at := ReadPoint{Index: l.fsm.Applied(), Event: l.fsm.Flushed().Event}
 	for term, now := l.settled.Load(), time.Now(); !l.majorityFollowed(term, now); {
 		if err := l.await(ctx, l.raft.VerifyLeader()); err != nil {
 			return ReadPoint{}, notLeading(err)
@@ -61,7 +60,9 @@ func (l *Log) majorityFollowed(term uint64, since time.Time) bool {
 			continue
 		}
 		voters++
-		if k := l.trans.peers.get(string(s.Address)); s.Address == raft.ServerAddress(l.conf.Self) || k.term == term && k.obeyed.After(since) {
+		k := l.transport.Peers.Get(string(s.Address))
+		hasFollowed := k.Term == term && k.LastFollowed.After(since)
+		if s.Address == raft.ServerAddress(l.conf.Self) || hasFollowed {
 			yes++
 		}
 	}
@@ -104,13 +105,13 @@ func (l *Log) Fresh(ctx context.Context) (asOf uint64, err error) {
 	wake, cancel := l.Subscribe()
 	defer cancel()
 	for {
-		if here := l.book.flushed.Load(); here.index >= at.Index {
-			return here.event, nil
+		if here := l.fsm.Flushed(); here.Index >= at.Index {
+			return here.Event, nil
 		}
-		if l.book.applied.Load() >= at.Index {
-			l.book.flush()
-			if here := l.book.flushed.Load(); here.index >= at.Index {
-				return here.event, nil
+		if l.fsm.Applied() >= at.Index {
+			l.fsm.Flush()
+			if here := l.fsm.Flushed(); here.Index >= at.Index {
+				return here.Event, nil
 			}
 		}
 		select {
@@ -134,4 +135,28 @@ func (l *Log) readPoint(ctx context.Context) (ReadPoint, error) {
 	ctx, end := l.whileLeads(ctx, leader)
 	defer end()
 	return l.conf.Forward.ReadIndex(ctx, leader)
+}
+
+// IsCatchingUp reports whether View is known to be old, so that a balai that it lacks may be a member all the same.
+// Ask before you read. A node that hears nobody cannot know what it has missed.
+func (l *Log) IsCatchingUp() bool {
+	hasOwnAdmission := false
+	err := l.View(func(v ledger.View) error {
+		self, _ := v.Member(l.conf.Self)
+		hasOwnAdmission = self.Raft == l.conf.Raft || v.HadIncarnation(l.conf.Raft)
+		return nil
+	})
+	if err != nil {
+		return false // the caller's own read fails too
+	}
+	if !hasOwnAdmission {
+		return true
+	}
+	if l.isHalted() {
+		return false
+	}
+	last := l.raft.LastIndex()
+	ahead := l.histories.claimants(func(c claim) bool { return c.applied > last })
+	present := l.learner.Present()
+	return present.Event > l.fsm.Roster().Event || areMostOf(present.Voters(), ahead)
 }

@@ -6,7 +6,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
+	"serasi/replication/internal/instance"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // Remains is how far the ledger reaches in one data folder, when the voters that could
@@ -40,7 +44,7 @@ type Remains struct {
 func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
 	var begun *Log
 	err := withStoppedLog(c, func(l *Log) error {
-		if err := l.files.seedSpare(); err != nil {
+		if err := l.seedSpare(); err != nil {
 			return err
 		}
 		last, err := l.lastEntry()
@@ -58,53 +62,52 @@ func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) 
 	if err != nil || begun == nil {
 		return err
 	}
-	return begun.files.trustFiles()
+	return begun.dir.trustFiles()
 }
 
 // seedSpare makes ledger.db the snapshot of the spare files, if those are in use.
-func (l logFiles) seedSpare() error {
-	at := *l.book.flushed.Load()
-	if l.damage == nil || at.event == 0 {
+func (l *Log) seedSpare() error {
+	at := l.fsm.Flushed()
+	if l.dir.damage == nil || at.Event == 0 {
 		return nil
 	}
 	_, peers := raft.NewInmemTransport("") // it only encodes addresses
 	alone := aloneConfiguration(l.conf)
-	sink, err := l.stores.snaps.FileSnapshotStore.Create(raft.SnapshotVersionMax, at.index, at.term, alone, at.index, peers)
+	sink, err := l.store.Snapshots.FileSnapshotStore.Create(raft.SnapshotVersionMax, at.Index, at.Term, alone, at.Index, peers)
 	if err != nil {
 		return err
 	}
-	if err := l.View(func(v ledger.View) error { return ledger.WriteSnapshot(sink, v, at.index, at.term) }); err != nil {
+	if err := l.View(func(v ledger.View) error { return ledger.WriteSnapshot(sink, v, at.Index, at.Term) }); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
 	if err := sink.Close(); err != nil {
 		return err
 	}
-	return l.stores.disk.SetUint64(currentTermKey, max(at.term, l.instance.get().Term))
+	return l.store.WAL.SetTerm(max(at.Term, l.tracker.State().Term))
 }
 
 // trustFiles ends every doubt in this instance, since the officers have made its history the federation's.
-func (l logFiles) trustFiles() error {
-	if l.damage != nil {
-		if err := keepFormerRaft(l.conf.Dir); err != nil {
+func (d *dataDir) trustFiles() error {
+	if d.damage != nil {
+		if err := keepFormerRaft(d.conf.Dir); err != nil {
 			return err
 		}
-		if err := moveInto(sparePath(l.conf.Dir), raftPath(l.conf.Dir)); err != nil {
-			return err
-		}
-	}
-	if l.instance.get().Contradicted {
-		if err := Forget(l.conf.Dir); err != nil {
+		if err := disk.Rename(sparePath(d.conf.Dir), raftPath(d.conf.Dir)); err != nil {
 			return err
 		}
 	}
-	return l.instance.update(func(s *instanceState) {
-		*s = instanceState{Format: s.Format, Federation: s.Federation, Raft: s.Raft, Repairs: s.Repairs}
+	if d.tracker.State().Contradicted {
+		if err := Forget(d.conf.Dir); err != nil {
+			return err
+		}
+	}
+	return d.tracker.Update(func(s *instance.State) {
+		*s = instance.State{Format: s.Format, Federation: s.Federation, Raft: s.Raft, Repairs: s.Repairs}
 	})
 }
 
 func aloneConfiguration(c Config) raft.Configuration {
-	self := raft.Server{ID: serverID(c.Raft), Address: raft.ServerAddress(c.Self), Suffrage: raft.Voter}
-	return raft.Configuration{Servers: []raft.Server{self}}
+	return raft.Configuration{Servers: []raft.Server{voter(c.Self, c.Raft)}}
 }
 
 // withStoppedLog opens the files of a node that does not run, calls f and closes them.
@@ -114,42 +117,42 @@ func withStoppedLog(c Config, f func(*Log) error) (err error) {
 	}
 	l := newLog(c.filled())
 	defer l.stop()
-	l.files.loadInstance()
-	if err := l.book.open(); err != nil { // also keeps others out
+	if err := l.fsm.Open(); err != nil { // also keeps others out
 		return err
 	}
-	defer func() { err = errors.Join(err, l.book.shut()) }() // unflushed: what is applied here is only looked at
-	if err := l.files.openRaft(); err != nil {
+	defer func() { err = errors.Join(err, l.fsm.Close()) }() // unflushed: what is applied here is only looked at
+	l.store, err = l.dir.openRaft()
+	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, l.stores.close()) }()
+	defer func() { err = errors.Join(err, l.store.Close()) }()
 	return f(l)
 }
 
 // lastEntry finds where the log ends. It refuses files that do not fit each other.
 func (l *Log) lastEntry() (last raft.Log, err error) {
-	list, err := l.stores.snaps.List()
+	list, err := l.store.Snapshots.List()
 	if err != nil {
 		return last, fmt.Errorf("list snapshots: %w", err)
 	}
 	if len(list) > 0 {
 		last.Index, last.Term = list[0].Index, list[0].Term
 	}
-	at := *l.book.flushed.Load()
-	if last.Index > at.index {
+	at := l.fsm.Flushed()
+	if last.Index > at.Index {
 		return last, errors.New("replication: a snapshot waits to be read: start this node once, stop it, and recover then")
 	}
-	end, err := l.stores.disk.LastIndex()
+	end, err := l.store.WAL.LastIndex()
 	if err != nil {
 		return last, err
 	}
 	if end > last.Index {
-		if err := l.stores.disk.GetLog(end, &last); err != nil {
+		if err := l.store.WAL.GetLog(end, &last); err != nil {
 			return last, err
 		}
 	}
-	if at.index > last.Index || last.Index == 0 {
-		return last, fmt.Errorf("%w: applied up to %d, but the raft log ends at %d", ErrRejoin, at.index, last.Index)
+	if at.Index > last.Index || last.Index == 0 {
+		return last, fmt.Errorf("%w: applied up to %d, but the raft log ends at %d", ErrRejoin, at.Index, last.Index)
 	}
 	return last, nil
 }
@@ -157,17 +160,17 @@ func (l *Log) lastEntry() (last raft.Log, err error) {
 // applyTail applies the log up to its end, and returns the last entry that counts. No other voter
 // has taken a stamp of the future, or anything behind it, so that was never decided. A clock that
 // is behind the ledger's own time cannot judge that.
-func (l *Log) applyTail(flushed mark, end raft.Log) (last raft.Log, err error) {
-	last = raft.Log{Index: flushed.index, Term: flushed.term}
-	for i := flushed.index + 1; i <= end.Index; i++ {
+func (l *Log) applyTail(flushed fsm.Mark, end raft.Log) (last raft.Log, err error) {
+	last = raft.Log{Index: flushed.Index, Term: flushed.Term}
+	for i := flushed.Index + 1; i <= end.Index; i++ {
 		var e raft.Log
-		if err := l.stores.disk.GetLog(i, &e); err != nil {
+		if err := l.store.WAL.GetLog(i, &e); err != nil {
 			return last, fmt.Errorf("entry %d: %w", i, err)
 		}
-		if !l.ahead(flushed.time) && l.premature(&e) {
+		if !l.clock.ahead(flushed.Time) && l.clock.premature(&e) {
 			return last, nil
 		}
-		if _, err := l.book.apply([]*raft.Log{&e}); err != nil {
+		if _, err := l.fsm.ApplyBatch([]*raft.Log{&e}); err != nil {
 			return last, fmt.Errorf("entry %d: %w", i, err)
 		}
 		last = e
@@ -176,16 +179,26 @@ func (l *Log) applyTail(flushed mark, end raft.Log) (last raft.Log, err error) {
 }
 
 func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
-	flushed := *l.book.flushed.Load()
+	flushed := l.fsm.Flushed()
 	last, err := l.applyTail(flushed, end)
 	if err != nil {
 		return err
 	}
-	signed, at, err := l.showRemains(Remains{Term: last.Term, Last: last.Index, Future: end.Index - last.Index}, flushed, look)
+	at := Remains{Term: last.Term, Last: last.Index, Future: end.Index - last.Index}
+	facts := l.tracker.Facts()
+	facts.Damaged = l.dir.damage != nil // it is not stored, because looking must change nothing
+	at.Abstains = participation.Decide(facts).Abstention != ""
+	var signed *ledger.Signed
+	err = l.fsm.ViewApplied(func(v ledger.View) (err error) {
+		at.Event, at.Head, at.Time = v.Head()
+		at.Tail = at.Event - flushed.Event
+		signed, err = look(at, v)
+		return err
+	})
 	if err != nil || signed == nil {
 		return err
 	}
-	voted, err := l.stores.disk.GetUint64(currentTermKey)
+	voted, err := l.store.WAL.Term()
 	if err != nil {
 		return fmt.Errorf("read the term: %w", err)
 	}
@@ -200,34 +213,20 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 		},
 		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(aloneConfiguration(l.conf))},
 	}
-	answers, err := l.book.apply(entries[:1])
+	answers, err := l.fsm.ApplyBatch(entries[:1])
 	if err != nil {
 		return err
 	}
-	if a := answers[0].(answer); a.Refused != ledger.NotRefused {
+	if a := answers[0].(fsm.Response); a.Refused != ledger.NotRefused {
 		return refusal{ledger.Recover, a.Refused}
 	}
-	if err := l.stores.disk.SetUint64(currentTermKey, term); err != nil {
+	if err := l.store.WAL.SetTerm(term); err != nil {
 		return err
 	}
 	if last.Index < end.Index {
-		if err := l.stores.disk.DeleteRange(last.Index+1, end.Index); err != nil {
+		if err := l.store.WAL.DeleteRange(last.Index+1, end.Index); err != nil {
 			return err
 		}
 	}
-	return l.stores.disk.StoreLogs(entries)
-}
-
-// showRemains lets look see the state in memory.
-func (l *Log) showRemains(at Remains, flushed mark, look func(Remains, ledger.View) (*ledger.Signed, error)) (signed *ledger.Signed, _ Remains, err error) {
-	l.book.mu.Lock()
-	defer l.book.mu.Unlock()
-	s, end := l.book.stack()
-	defer end()
-	v := ledger.On(s)
-	at.Event, at.Head, at.Time = v.Head()
-	at.Tail = at.Event - flushed.event
-	at.Abstains = l.damage != nil || l.instance.get().abstention() != ""
-	signed, err = look(at, v)
-	return signed, at, err
+	return l.store.WAL.StoreLogs(entries)
 }

@@ -277,3 +277,28 @@ func testNothingIsRecoveredFromHalf(t *testing.T) {
 		t.Errorf("recovered without a raft log and a ledger: %v", err)
 	}
 }
+
+// EEE misses that CCC has a new instance, and so refuses the only candidate that has the whole log.
+func TestIntactVotersThatElectNobodyAreRecovered(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		tr := newTrial(t, 5, nil)
+		tr.switchOff("EEE")
+		tr.rejoin("CCC")
+		tr.switchOn("CCC")
+		wait.For(t, "the new instance to vote", func() bool { return tr.nodes["CCC"].Status().RaftVoter })
+		tr.commit("CCC")
+		tr.switchOff("BBB")
+		tr.commit("CCC")
+		tr.switchOff(tr.codes...)
+		tr.lose("AAA", "raft")
+		tr.lose("DDD", "raft")
+		tr.switchOn(tr.codes...)
+		tr.tryAll()
+		if !tr.hasMajority() || tr.nodes["CCC"].LeaderID() != "" {
+			t.Fatalf("this test shows nothing:\n%s", tr.report())
+		}
+		if !tr.finish() || len(tr.violations()) > 0 {
+			t.Errorf("%v\n%s", tr.violations(), tr.report())
+		}
+	})
+}

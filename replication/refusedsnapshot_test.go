@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
@@ -103,6 +104,7 @@ func testARefusedSnapshotIsReplaced(t *testing.T) {
 
 // The leader must not count the entries that the lost machine had.
 func TestAReplacementVotesOnlyWhenItHasTheLog(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAReplacementVotesOnlyWhenItHasTheLog)
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 )
@@ -79,6 +80,7 @@ func testASlowFollowerCatchesUpWithABusyLeader(t *testing.T) {
 }
 
 func TestAFollowerThatHangsPutsSnapshotsOffForAnHour(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAFollowerThatHangsPutsSnapshotsOffForAnHour)
 }
 

@@ -8,15 +8,23 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )
 
 var (
-	schedules     = flag.Uint64("schedules", 100, "how many schedules TestRepairsOverlapWithFaults draws")
+	schedules     = flag.Uint64("schedules", usualSchedules(), "how many schedules TestRepairsOverlapWithFaults draws")
 	firstSchedule = flag.Uint64("first-schedule", 1, "the seed of the first")
 )
+
+func usualSchedules() uint64 {
+	if long.Enabled() {
+		return 100
+	}
+	return 3
+}
 
 // A schedule is a trial whose faults and repairs are drawn from a seed. Raft's own time-outs are not seeded.
 type schedule struct {

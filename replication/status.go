@@ -7,7 +7,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // A Role is what a node is in the group.
@@ -55,6 +57,9 @@ type Status struct {
 	LastContact time.Duration
 	Peers       []Peer // all other members in the raft group, by code
 
+	// Reason says why this node may not answer, vote, lead or propose; empty if it may do all.
+	Reason participation.Reason
+
 	Halted string // why the ledger is not followed any more; empty if it is
 	// Abstains says why this node gives no vote, whatever the configuration says.
 	Abstains Abstention
@@ -99,8 +104,10 @@ type Spread struct{ P50, P99 time.Duration }
 
 // Status says how the log stands.
 func (l *Log) Status() Status {
-	at, r := l.book.flushed.Load(), l.book.roster.Load()
-	self, instance := r.members[l.conf.Self], l.instance.get()
+	at, r := l.fsm.Flushed(), l.fsm.Roster()
+	self, stored := r.Members[l.conf.Self], l.tracker.State()
+	facts := l.tracker.Facts()
+	decision := participation.Decide(facts)
 	s := Status{
 		Role:          l.role(),
 		Leader:        ledger.NodeID(l.leader()),
@@ -109,34 +116,37 @@ func (l *Log) Status() Status {
 		Term:          l.raft.CurrentTerm(),
 		Last:          l.raft.LastIndex(),
 		Commit:        l.raft.CommitIndex(),
-		Applied:       l.book.applied.Load(),
-		Flushed:       at.index,
-		Event:         at.event,
-		Head:          at.head,
-		Time:          at.time,
+		Applied:       l.fsm.Applied(),
+		Flushed:       at.Index,
+		Event:         at.Event,
+		Head:          at.Head,
+		Time:          at.Time,
 		LastContact:   -1,
-		Halted:        l.haltedBy(),
-		Skewed:        l.skewed(),
+		Reason:        decision.Reason,
+		Skewed:        facts.ClockSkewed,
 		Stalled:       l.stalled.Load(),
 		Leap:          l.unconfirmed(),
-		Unanswered:    l.ways.unanswered.Load() == l.leadership.Load(),
-		Abstains:      l.voting.abstention(),
-		Repaired:      instance.Repairs.Rebuilt,
-		Diverge:       l.Diverged() || instance.Contradicted,
-		Odd:           l.others.divergentPeers(),
-		Regress:       l.trans.peers.regressing(),
-		Newer:         r.realm.Version > ledger.Version || l.haltedBy() == ledger.ErrNewer.Error(),
-		Fsync:         l.stores.disk.fsync.spread(),
-		CommitLatency: l.latency.spread(),
-		Pending:       l.book.pendingRows(),
-		SnapshotIndex: l.book.snapshot.Load(),
-		Hanging:       l.dog.longest(),
+		Unanswered:    l.reachability.unanswered.Load() == l.leadership.Load(),
+		Abstains:      Abstention(decision.Abstention),
+		Repaired:      stored.Repairs.Rebuilt,
+		Diverge:       facts.Diverged || facts.Contradicted,
+		Odd:           l.histories.divergentPeers(),
+		Regress:       l.transport.Peers.ReportingRevert(),
+		Newer:         r.Realm.Version > ledger.Version || facts.NeedsUpgrade,
+		Pending:       l.fsm.PendingRows(),
+		SnapshotIndex: l.store.Snapshots.LatestIndex(),
+		Hanging:       l.watchdog.Longest(),
 	}
-	if by := instance.RevertedBy; by != "" && !slices.Contains(s.Regress, by) {
+	s.Fsync.P50, s.Fsync.P99 = l.store.WAL.Fsync.Percentiles()
+	s.CommitLatency.P50, s.CommitLatency.P99 = l.latency.Percentiles()
+	if cause := l.tracker.HaltedBy(); cause != nil {
+		s.Halted = cause.Error()
+	}
+	if by := stored.RevertedBy; by != "" && !slices.Contains(s.Regress, by) {
 		s.Regress = append(s.Regress, by)
 	}
-	s.First, _ = l.stores.disk.FirstIndex() // known without the disk; a closed log has none
-	s.Applied = l.skipNonCommands(s.Applied, s.Commit)
+	s.First, _ = l.store.WAL.FirstIndex() // known without the disk; a closed log has none
+	s.Applied = l.store.SkipNonCommands(s.Applied, s.Commit)
 	if heard := l.raft.LastContact(); s.Role == Leader {
 		s.LastContact = 0
 	} else if !heard.IsZero() {
@@ -144,7 +154,7 @@ func (l *Log) Status() Status {
 	}
 	for _, srv := range l.configuration().Servers {
 		if string(srv.Address) == string(l.conf.Self) {
-			s.RaftVoter = srv.ID == serverID(l.conf.Raft) && srv.Suffrage == raft.Voter
+			s.RaftVoter = srv.ID == fsm.ServerID(l.conf.Raft) && srv.Suffrage == raft.Voter
 			continue
 		}
 		s.Peers = append(s.Peers, l.peer(srv))
@@ -158,32 +168,21 @@ func (l *Log) Status() Status {
 func (l *Log) End() (term, index uint64) {
 	var e raft.Log
 	index = l.raft.LastIndex()
-	if l.stores.disk.wal.GetLog(index, &e) == nil {
+	if l.store.WAL.Peek(index, &e) == nil {
 		return e.Term, index
 	}
-	at := l.book.flushed.Load() // the log is empty behind a snapshot, which is applied
-	return at.term, max(index, at.index)
-}
-
-// skipNonCommands skips the committed entries that the state machine never sees: those by
-// which raft begins a term and changes its configuration. It reads past guardedWAL,
-// because a failed read should stop the log only when raft needs the entry.
-func (l *Log) skipNonCommands(applied, commit uint64) uint64 {
-	var e raft.Log
-	for applied < commit && l.stores.disk.wal.GetLog(applied+1, &e) == nil && e.Type != raft.LogCommand {
-		applied++
-	}
-	return applied
+	at := l.fsm.Flushed() // the log is empty behind a snapshot, which is applied
+	return at.Term, max(index, at.Index)
 }
 
 func (l *Log) peer(srv raft.Server) Peer {
-	p := Peer{Code: ledger.NodeID(srv.Address), Raft: raftIDOf(srv.ID), Voter: srv.Suffrage == raft.Voter, Age: -1}
-	k := l.trans.peers.get(string(srv.Address))
-	if !k.at.IsZero() {
-		p.Age = time.Since(k.at)
+	p := Peer{Code: ledger.NodeID(srv.Address), Raft: fsm.RaftIDOf(srv.ID), Voter: srv.Suffrage == raft.Voter, Age: -1}
+	k := l.transport.Peers.Get(string(srv.Address))
+	if !k.LastHeard.IsZero() {
+		p.Age = time.Since(k.LastHeard)
 	}
 	if l.leads() {
-		p.Match, p.Astray = k.match, l.astray(k)
+		p.Match, p.Astray = k.Match, l.astray(k)
 	}
 	return p
 }
@@ -203,3 +202,16 @@ func (l *Log) role() Role {
 		return Stopped
 	}
 }
+
+// An Abstention says why a node gives no vote. The empty one says that nothing keeps it from voting.
+type Abstention string
+
+// The abstentions.
+const (
+	NewInstance  Abstention = "new"           // the leader has not added this instance to the group yet
+	Copied       Abstention = "copied"        // its folder is a copy; it waits for a leader, or for all voters
+	Reverted     Abstention = "reverted"      // a voter remembers a later state of it; it waits for a rejoin
+	Damaged      Abstention = "damaged"       // Raft's files are unusable; it rejoins once a majority has its events
+	DamagedAgain Abstention = "damaged again" // so soon after its last rejoin that it waits for a person
+	Diverged     Abstention = "diverged"      // its history differs; it waits for the officers
+)

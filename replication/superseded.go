@@ -1,13 +1,14 @@
 package replication
 
 import (
-	"crypto/sha256"
 	"errors"
 	"os"
 	"path/filepath"
 	"time"
 
+	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // After a recovery there may be two groups of one federation: the one that the
@@ -24,34 +25,10 @@ var ErrReplaced = errors.New("replication: this balai has begun anew elsewhere; 
 // as a new incarnation.
 var ErrSuperseded = errors.New("replication: the federation was recovered without this node; it returns by: serasi restore")
 
-// group is what two nodes must have in common to speak raft. A node whose
-// ledger is still empty can be of any.
-func (l *Log) group() (tag ledger.Hash, known bool) {
-	r := l.book.roster.Load()
-	cluster := r.cluster.ID
-	if later := l.present(); later.members[l.conf.Self].Raft == l.conf.Raft {
-		cluster = later.cluster.ID // this incarnation came after the recovery
-	}
-	if cluster.IsZero() {
-		return l.conf.Federation, r.founded
-	}
-	return sha256.Sum256(append(l.conf.Federation[:], cluster[:]...)), true
-}
-
-// judgePreamble judges what a peer says of itself. A peer of another group makes this
-// node ask what happened.
-func (l *Log) judgePreamble(peer string, p preamble) verdict {
-	if tag, known := l.group(); known && p.federation != tag {
-		l.suspectRecovery()
-		return foreign
-	}
-	return l.book.admit(peer, p)
-}
-
-// suspectRecovery asks every member, and not just the first that answers, whether there
+// SuspectRecovery asks every member, and not just the first that answers, whether there
 // is another group now.
-func (l *Log) suspectRecovery() {
-	l.doubt.Store(true)
+func (l *learner) SuspectRecovery() {
+	l.askAll.Store(true)
 	l.Learn()
 }
 
@@ -85,12 +62,12 @@ func isUnknownRecovery(v ledger.View, entry []byte) bool {
 // council here, or it is not the first recovery since. This incarnation is over if enough
 // of the officers that it knows signed one. If other signatures were enough, keys that
 // were taken from their officers long ago could stop every node.
-func (l *Log) retrace(code string) error {
-	l.course.odd = false
-	if time.Since(l.course.retraced) < retraceEvery {
+func (l *learner) retrace(code string) error {
+	l.progress.odd = false
+	if time.Since(l.progress.retraced) < retraceEvery {
 		return nil
 	}
-	now, told := l.book.roster.Load(), &stack{layers: []*layer{{}}}
+	now, told := l.fsm.Roster(), fsm.EmptyState()
 	for upto := uint64(0); l.ctx.Err() == nil; {
 		b, err := l.lesson(code, upto)
 		if err != nil {
@@ -107,7 +84,7 @@ func (l *Log) retrace(code string) error {
 				return err
 			}
 			if some && binds {
-				l.stopIfSuperseded(newRoster(readHot(told), next))
+				l.stopIfSuperseded(fsm.RosterOf(told, next))
 				return nil
 			}
 		}
@@ -116,7 +93,7 @@ func (l *Log) retrace(code string) error {
 		}
 		upto = next
 	}
-	l.course.retraced = time.Now()
+	l.progress.retraced = time.Now()
 	return nil
 }
 
@@ -126,45 +103,45 @@ const retraceEvery = time.Hour
 
 // isBindingRecovery reports whether an entry, on the state told before it, is a recovery
 // that is not in the ledger here and that enough of the current officers signed.
-func (l *Log) isBindingRecovery(entry []byte, told ledger.View, now *roster) bool {
+func (l *learner) isBindingRecovery(entry []byte, told ledger.View, now *fsm.Roster) bool {
 	_, body := recoveryIn(entry)
 	if body == nil {
 		return false
 	}
 	fresh := false
-	err := l.View(func(v ledger.View) error {
+	err := l.fsm.View(func(v ledger.View) error {
 		fresh = isUnknownRecovery(v, entry)
 		return nil
 	})
 	m := told.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
-	return err == nil && fresh && m.SignedBy(now.realm.Officers, body.Approvals, l.verified.check) >= int(now.realm.K)
+	return err == nil && fresh && m.SignedBy(now.Realm.Officers, body.Approvals, l.fsm.VerifySignature) >= int(now.Realm.K)
 }
 
 // stopIfSuperseded ends this incarnation if the members, as a lesson has them, were
 // recovered without it.
-func (l *Log) stopIfSuperseded(later *roster) {
-	now := l.book.roster.Load()
-	if later.cluster.ID.IsZero() || later.cluster.ID == now.cluster.ID ||
-		now.members[l.conf.Self].Raft != l.conf.Raft || later.members[l.conf.Self].Raft == l.conf.Raft {
+func (l *learner) stopIfSuperseded(later *fsm.Roster) {
+	now := l.fsm.Roster()
+	if later.Cluster.ID.IsZero() || later.Cluster.ID == now.Cluster.ID ||
+		now.Members[l.conf.Self].Raft != l.conf.Raft || later.Members[l.conf.Self].Raft == l.conf.Raft {
 		return
 	}
-	if err := writeMark(l.supersededPath(), later.cluster.Base, later.cluster.ID); err != nil {
-		l.log.Warn("noting that the federation was recovered", "err", err)
+	if err := writeMark(l.supersededPath(), later.Cluster.Base, later.Cluster.ID); err != nil {
+		l.conf.Log.Warn("noting that the federation was recovered", "err", err)
 	}
-	l.haltAndLeave(ErrSuperseded.Error())
+	l.halt(participation.Superseded, ErrSuperseded)
 }
 
-func (l *Log) supersededPath() string { return filepath.Join(l.conf.Dir, "superseded") }
+func (l *learner) supersededPath() string { return filepath.Join(l.conf.Dir, "superseded") }
 
-// refuseOld keeps a node stopped that was passed over before it was restarted. If
+// haltIfSuperseded keeps a node stopped that was passed over before it was restarted. If
 // the note of it is damaged, the others say it again.
-func (l *Log) refuseOld() {
+func (l *Log) haltIfSuperseded() {
 	_, yes, err := Superseded(l.conf.Dir)
 	if err != nil {
 		l.log.Error("the note of a recovery is damaged", "err", err)
 	}
-	if yes && l.book.roster.Load().members[l.conf.Self].Raft == l.conf.Raft {
-		l.haltAndLeave(ErrSuperseded.Error())
+	if yes && l.fsm.Roster().Members[l.conf.Self].Raft == l.conf.Raft {
+		l.halt(participation.Superseded, ErrSuperseded)
 	}
 }
 
@@ -180,5 +157,5 @@ func Superseded(dir string) (base uint64, yes bool, err error) {
 		return 0, false, err
 	}
 	at, err := parseWitness(string(b))
-	return at.event, err == nil, err
+	return at.Event, err == nil, err
 }

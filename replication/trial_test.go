@@ -20,6 +20,7 @@ import (
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // A trial is a federation whose machines fail and are repaired. It does for each machine what package member
@@ -301,7 +302,10 @@ func (tr *trial) acknowledge(event uint64, p ledger.Proposal) {
 func (tr *trial) look(n *node) {
 	tr.t.Helper()
 	events, err := n.Since(0, 1<<20)
-	tr.require(err)
+	awaitsRepair := errors.Is(err, ledger.ErrGap) && n.Status().Reason == participation.Failed
+	if !awaitsRepair { // else the events before the gap are compared
+		tr.require(err)
+	}
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	for _, e := range events {
@@ -371,9 +375,56 @@ func (tr *trial) tryAll() {
 	tr.clients.Wait()
 }
 
-// hasMajority reports whether some node could win an election among the voters that have forgotten nothing.
-// All nodes must run.
+// longestIntact returns the node with the longest log among those that have forgotten nothing, or nil.
+func (tr *trial) longestIntact() (longest *node) {
+	var end [2]uint64
+	for _, n := range tr.running() {
+		term, index := n.End()
+		if tr.machines[n.conf.Self].intact && slices.Compare([]uint64{term, index}, end[:]) > 0 {
+			longest, end = n, [2]uint64{term, index}
+		}
+	}
+	return longest
+}
+
+// hasMajority reports whether most voters of the longest log have forgotten nothing. All nodes must run.
 func (tr *trial) hasMajority() bool {
+	longest := tr.longestIntact()
+	if longest == nil {
+		return false
+	}
+	voters, intact := votersAt(longest), 0
+	for code, id := range voters {
+		if tr.machines[code].intact && tr.nodes[code].conf.Raft == id {
+			intact++
+		}
+	}
+	return 2*intact > len(voters)
+}
+
+// recoverIfLeaderless does what serasi restore says when most voters answer and elect nobody.
+func (tr *trial) recoverIfLeaderless() {
+	tr.t.Helper()
+	tr.tryAll()
+	if tr.canElect() {
+		return
+	}
+	survivor := tr.longestIntact().conf.Self
+	tr.t.Logf("the intact voters elect nobody, so the officers recover from %s", survivor)
+	tr.switchOff(tr.codes...)
+	tr.require(replication.Recover(tr.nodes[survivor].conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
+		return tr.recovery(survivor, at, v), nil
+	}))
+	for _, code := range tr.codes {
+		if code != survivor {
+			tr.rejoin(code)
+		}
+	}
+	tr.switchOn(tr.codes...)
+}
+
+// canElect reports whether some node could win an election among the voters that have forgotten nothing.
+func (tr *trial) canElect() bool {
 	return slices.ContainsFunc(tr.running(), func(candidate *node) bool {
 		voters, votes := votersAt(candidate), 0
 		for code, id := range voters {
@@ -412,7 +463,11 @@ func (tr *trial) finish() (hadMajority bool) {
 		tr.mesh.set(string(code), false)
 	}
 	tr.switchOn(tr.codes...)
-	if !tr.hasMajority() {
+	switch {
+	case tr.canElect():
+	case tr.hasMajority():
+		tr.recoverIfLeaderless()
+	default:
 		tr.tryAll()
 		return false
 	}

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
 )
 
@@ -37,16 +39,16 @@ func witnessLastEvent(dir string) error {
 	last := witness
 	_ = Peek(dir, func(v ledger.View) error { // a ledger that cannot be read has nothing to add
 		n, head, _ := v.Head()
-		seen, _ := v.HashAt(witness.event)
-		if stored, _ := v.HashAt(n); seen == witness.head && stored == head {
-			last = mark{event: n, head: head}
+		seen, _ := v.HashAt(witness.Event)
+		if stored, _ := v.HashAt(n); seen == witness.Head && stored == head {
+			last = fsm.Mark{Event: n, Head: head}
 		}
 		return nil
 	})
 	if last == witness {
 		return nil
 	}
-	return writeMark(path, last.event, last.head)
+	return writeMark(path, last.Event, last.Head)
 }
 
 func formerPath(dir string) string { return filepath.Join(dir, "former") }
@@ -56,10 +58,10 @@ func keepFormer(dir string) error {
 	former := formerPath(dir)
 	witness, errWitness := readMarkFile(filepath.Join(dir, "witness"))
 	kept, errKept := readMarkFile(filepath.Join(former, "witness"))
-	hasFormer := exists(filepath.Join(former, "ledger.db")) && errKept == nil
+	hasFormer := disk.Exists(filepath.Join(former, "ledger.db")) && errKept == nil
 	gotNoFurther := kept == witness || errWitness != nil
 	isKept := hasFormer && gotNoFurther
-	if isKept || !exists(filepath.Join(dir, "ledger.db")) {
+	if isKept || !disk.Exists(filepath.Join(dir, "ledger.db")) {
 		return nil
 	}
 	if err := keepFormerRaft(dir); err != nil {
@@ -68,42 +70,42 @@ func keepFormer(dir string) error {
 	if err := Forget(former); err != nil {
 		return err
 	}
-	if err := moveInto(filepath.Join(dir, "ledger.db"), filepath.Join(former, "ledger.db")); err != nil || errWitness != nil {
+	if err := disk.Rename(filepath.Join(dir, "ledger.db"), filepath.Join(former, "ledger.db")); err != nil || errWitness != nil {
 		return err
 	}
-	return writeMark(filepath.Join(former, "witness"), witness.event, witness.head)
+	return writeMark(filepath.Join(former, "witness"), witness.Event, witness.Head)
 }
 
 func keepFormerRaft(dir string) error {
 	former := formerPath(dir)
-	if err := os.MkdirAll(former, 0o700); err != nil || !exists(raftPath(dir)) {
+	if err := os.MkdirAll(former, 0o700); err != nil || !disk.Exists(raftPath(dir)) {
 		return err
 	}
 	if err := os.RemoveAll(raftPath(former)); err != nil {
 		return err
 	}
-	return moveInto(raftPath(dir), raftPath(former))
+	return disk.Rename(raftPath(dir), raftPath(former))
 }
 
 // formerKept is how long the files of a former incarnation stay if the federation's history is another.
 const formerKept = 30 * 24 * time.Hour
 
 // dropFormer removes them once the history here has all that they have, or after that time.
-func (l logFiles) dropFormer() error {
+func (l *Log) dropFormer() error {
 	former := formerPath(l.conf.Dir)
 	info, err := os.Stat(former)
-	if err != nil || l.voting.abstention() != "" {
-		return ignore(err, os.ErrNotExist)
+	if err != nil || l.tracker.Decide().Abstention != "" {
+		return disk.Ignore(err, os.ErrNotExist)
 	}
 	isContained := false
 	if witness, err := readMarkFile(filepath.Join(former, "witness")); err == nil {
 		_ = l.View(func(v ledger.View) error { // a ledger that cannot be read contains nothing
-			hash, _ := v.HashAt(witness.event)
-			isContained = hash == witness.head
+			hash, _ := v.HashAt(witness.Event)
+			isContained = hash == witness.Head
 			return nil
 		})
 	}
-	if !isContained && l.book.flushed.Load().time.Time().Sub(info.ModTime()) < formerKept {
+	if !isContained && l.fsm.Flushed().Time.Time().Sub(info.ModTime()) < formerKept {
 		return nil
 	}
 	return os.RemoveAll(former)

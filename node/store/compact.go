@@ -11,7 +11,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/loop"
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // bbolt never gives pages back and keeps the bytes of what was deleted. So the

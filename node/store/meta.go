@@ -14,7 +14,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // errNewer is why an older program does not open a folder: it would lose what it

@@ -20,7 +20,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/internal/durable"
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // The files of a store. What begins with a dot is half made and removed at

@@ -9,7 +9,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // A reader is a read transaction, with what belongs to its file. Commits reach the file before they leave

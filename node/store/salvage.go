@@ -10,7 +10,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // A salvager replaces a damaged node.db with a sound one that has every row that still opens. bbolt therefore

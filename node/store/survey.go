@@ -12,7 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
-	"serasi/node/store/internal/pages"
+	"serasi/replication/pages"
 )
 
 // A survey reads a file that may be damaged, without bbolt. It opens every key and row, and finds out from

@@ -3,6 +3,7 @@ package ledger
 import (
 	"crypto/ed25519"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"slices"
 )
@@ -162,16 +163,28 @@ func (v View) HashAt(n uint64) (Hash, bool) {
 	return Hash(b[:32]), true
 }
 
-// Since returns at most limit events after number n, oldest first.
-func (v View) Since(n uint64, limit int) (events []Event) {
-	for len(events) < limit {
-		n++
-		e, ok := v.Event(n)
+// ErrGap means that an event before the head is missing or unreadable, so the stored state is damaged.
+var ErrGap = errors.New("ledger: an event is missing")
+
+// EventsSince returns at most limit events after number n, oldest first. With ErrGap it returns those before the gap.
+func (v View) EventsSince(n uint64, limit int) (events []Event, err error) {
+	head, _, _ := v.Head()
+	for ; len(events) < limit; n++ {
+		e, ok := v.Event(n + 1)
+		if !ok && n < head {
+			return events, fmt.Errorf("%w: number %d of %d", ErrGap, n+1, head)
+		}
 		if !ok {
 			break
 		}
 		events = append(events, e)
 	}
+	return events, nil
+}
+
+// Since is EventsSince without the error: it ends at a gap as it does at the head.
+func (v View) Since(n uint64, limit int) (events []Event) {
+	events, _ = v.EventsSince(n, limit)
 	return events
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/replication/voting"
 )
 
@@ -178,6 +179,7 @@ func (c country) faultOf(next []string) string {
 
 // The first day is a Monday, so that every member is on for a part of it.
 func TestVotersSettleOnTheFirstDay(t *testing.T) {
+	long.Test(t)
 	changes := 0
 	for seed := range uint64(*federations) {
 		random := rand.New(rand.NewPCG(seed, 0))

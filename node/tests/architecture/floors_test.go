@@ -49,9 +49,9 @@ var caseworkParts = []string{
 // node/trace uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
 	"github.com/go-json-experiment/json":  {"node/store"},
-	"go.etcd.io/bbolt":                    {"node/store", "replication"},
-	"github.com/hashicorp/raft":           {"replication", "node/nodetest"}, // there to attack it
-	"github.com/hashicorp/raft-wal":       {"replication"},
+	"go.etcd.io/bbolt":                    {"node/store", "replication/internal/fsm", "replication/internal/disk"},
+	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/nodetest"}, // there to attack it
+	"github.com/hashicorp/raft-wal":       {"replication/internal/storage"},
 	"github.com/hashicorp/memberlist":     {"federation"},
 	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace", sideBySide},
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb", sideBySide},
@@ -66,7 +66,6 @@ var fences = map[string][]string{
 	"github.com/yuin/goldmark":            {"node/web/handbook"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
 	"github.com/andybalholm/brotli":       {"node/web/gen"},
-	"filippo.io/edwards25519":             {"replication"},
 	"filippo.io/age":                      {"node/store"},
 	"github.com/xuri/excelize/v2":         {}, // tests read workbooks with it
 	"rsc.io/qr":                           {"node/web/ui", cliDir + "terminal"},
@@ -87,7 +86,9 @@ var fences = map[string][]string{
 }
 
 // pure rooms run the same everywhere, so they may not touch the world.
-var pure = append([]string{"node/casework", "node/membership", "node/waits", "replication/ledger"}, caseworkParts...)
+var pure = append([]string{
+	"node/casework", "node/membership", "node/waits", "replication/ledger", "replication/participation",
+}, caseworkParts...)
 
 var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
 

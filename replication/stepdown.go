@@ -1,0 +1,98 @@
+package replication
+
+import (
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"serasi/replication/internal/fsm"
+)
+
+// A node may be elected and still decide nothing: the others refuse an entry of the future
+// that it holds, or no clock bears its own out. It then stands back, so that another can
+// lead. It never does so for good, because no other may be able to.
+
+// standing is what a node remembers of that. Only the goroutine of housekeeping uses it.
+type standing struct {
+	until  time.Time // it stands back until then
+	future bool      // the log holds an entry of the future
+	commit uint64    // the commit index at the last look
+	moved  time.Time // when the leader last had nothing to commit, or came nearer to it
+	backed time.Time // when another clock last bore the leader's out
+}
+
+// In election time-outs: how long a leader may commit nothing, how long its clock may stand
+// alone, and how long the others have to elect another.
+const (
+	commitWithin   = 10
+	secondedWithin = 4
+	standBackFor   = 6
+)
+
+// reviewProgress decides whether this node stands back now. The only voter never does.
+func (l *Log) reviewProgress() {
+	s, now, election := &l.housekeeping.standing, time.Now(), l.conf.Timing.Election
+	conf := l.configuration()
+	if commit := l.raft.CommitIndex(); commit != s.commit {
+		s.commit, s.moved = commit, now
+		l.stalled.Store(false)
+	}
+	if fsm.HasOneVoter(conf) {
+		l.tracker.SetStalled(false)
+		return
+	}
+	leads := l.leads()
+	if !leads || l.raft.LastIndex() <= s.commit {
+		s.moved = now
+	}
+	if !leads || l.clock.seconded() {
+		s.backed = now
+	}
+	future, why := l.holdsFutureEntry(), ""
+	switch {
+	case future && !s.future:
+		why = "the log holds an entry of the future"
+	case now.Sub(s.backed) > secondedWithin*election:
+		why = "no other voter's clock is as far on as this one"
+	case min(now.Sub(s.moved), now.Sub(l.lastCatchUp(conf))) > commitWithin*election+l.conf.Timing.RPC:
+		why = "nothing is committed"
+	}
+	s.future = future
+	if why != "" {
+		l.log.Warn("another node has to lead", "why", why)
+		s.until = now.Add(standBackFor * election)
+		if leads {
+			l.stalled.Store(true)
+		}
+	}
+	l.tracker.SetStalled(now.Before(s.until))
+}
+
+// holdsFutureEntry reports whether an entry that is not known to be committed is stamped
+// with the future: a clock ran ahead when this node led, and was set right. The others
+// refuse it until that time, and all that is sent with it; only another leader can replace
+// it. Raft forgets in a restart what was committed, so the applied index counts as well.
+func (l *Log) holdsFutureEntry() bool {
+	for i := max(l.fsm.Applied(), l.raft.CommitIndex()) + 1; i <= l.raft.LastIndex(); i++ {
+		var e raft.Log
+		if l.store.Logs.GetLog(i, &e) != nil {
+			return false // it was replaced a moment ago
+		}
+		if l.clock.premature(&e) {
+			return true
+		}
+	}
+	return false
+}
+
+// lastCatchUp is when a voter last took some of the committed entries that it lacks. Over a
+// poor line that may take hours, and another leader would be no quicker.
+func (l *Log) lastCatchUp(conf raft.Configuration) (last time.Time) {
+	applied := l.fsm.Applied()
+	for _, s := range conf.Servers {
+		if k := l.transport.Peers.Get(string(s.Address)); s.Suffrage == raft.Voter && k.Match <= applied && k.LastAppended.After(last) {
+			last = k.LastAppended
+		}
+	}
+	return last
+}
