@@ -290,6 +290,7 @@ func (k *desk) answer(question, screen string) string {
 		"no balai has joined since":   d.members == 1,
 		"only if no balai can invite": nobodyIsLeft,
 		"those servers are lost":      d.majorityIsLost(screen),
+		"to recover the ledger":       false, // no loss here leaves voters that answer without a leader for good
 		"all servers are lost":        d.kind == "all lost",
 		"this balai to found it":      nobodyIsLeft,
 	} {

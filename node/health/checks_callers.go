@@ -1,6 +1,10 @@
 package health
 
-import "fmt"
+import (
+	"fmt"
+
+	"serasi/replication/participation"
+)
 
 // Budget is how much of what it may store at this node another member has used.
 type Budget struct {
@@ -33,12 +37,13 @@ var callerChecks = []check{
 		step:     "If this machine was reverted to a snapshot, run serasi restore. If it was not, tell the federation officers.",
 		command:  "restore",
 		find: func(f Facts, _ *History) []finding {
+			const title = "This server seems to have been reverted"
 			for _, p := range f.Peers {
-				if p.Forgot {
-					return findingIf(true, "This server seems to have been reverted", fmt.Sprintf("%s remembers a later state of this node", p.Code))
+				if p.Forgot { // also a verdict that came too late to stop the node
+					return findingIf(true, title, fmt.Sprintf("%s remembers a later state of this node", p.Code))
 				}
 			}
-			return nil
+			return findingIf(f.Group.reason() == participation.Reverted, title, "a former member remembers a later state of this node")
 		},
 	},
 	{

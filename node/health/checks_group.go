@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/internal/releases"
+	"serasi/replication/participation"
 )
 
 func grouped(f Facts) bool { return f.Group != nil }
@@ -222,7 +223,7 @@ var groupChecks = []check{
 		causes:   slices.Concat([]string{"quorum.lost", "ledger.halted"}, abstentionFaults, connectionFaults),
 		known:    grouped,
 		impact:   onlyLocal,
-		step:     "Wait for an election; if there is none, look at the voters.",
+		step:     "Wait for an election. If there is none, look at the voters, and run serasi restore.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
 			return findingIf(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
@@ -265,7 +266,7 @@ var groupChecks = []check{
 		step:     "Let this node return as a new instance; its cases stay.",
 		command:  "restore",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Superseded, "The federation was recovered without this node",
+			return findingIf(f.Group.reason() == participation.Superseded, "The federation was recovered without this node",
 				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/replication/participation"
 )
 
 // Facts are what the rooms of a node tell about themselves at one moment. The
@@ -165,6 +166,8 @@ type Peer struct {
 
 // Group is the node's part in the replicated ledger.
 type Group struct {
+	Reason participation.Reason // why the node may not answer, vote, lead or propose
+
 	Halted     string // why the ledger is not followed any more
 	Superseded bool   // the federation was recovered without this node
 	Newer      bool   // a version above ours is in force
@@ -185,8 +188,8 @@ type Group struct {
 
 	ReplacesVoter bool // this instance is new, and the one before it still counts as a voter
 
-	Abstains Abstention
-	Repaired time.Time // when the node last rebuilt a damaged file of the ledger
+	Abstains Abstention // like Superseded, it is read only if Reason is empty
+	Repaired time.Time  // when the node last rebuilt a damaged file of the ledger
 }
 
 // Work is what waits between this node and others.

@@ -12,6 +12,7 @@ import (
 	"serasi/node/health"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // AddFacts adds the node's part in the ledger, and what it knows of the others.
@@ -22,8 +23,9 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	f.Clock.Ahead, f.Clock.Known, f.Clock.Refuses = ahead, known, st.Skewed
 	f.Time = c.timeFacts(st)
 	g := &health.Group{
+		Reason:     st.Reason,
 		Halted:     st.Halted,
-		Superseded: st.Halted == replication.ErrSuperseded.Error(),
+		Superseded: st.Reason == participation.Superseded,
 		Newer:      st.Newer,
 		Diverged:   st.Diverge,
 		Leader:     casework.BalaiCode(st.Leader),

@@ -84,8 +84,12 @@ func countHeld(v ledger.View, code ledger.NodeID) (cases, handoffs int) {
 
 // Estate lists what a balai answers for, which officers reassign if it is lost.
 func (m *Member) Estate(_ context.Context, code casework.BalaiCode) (out membership.Estate, err error) {
+	c, err := m.connected()
+	if err != nil {
+		return out, err
+	}
 	gone := ledger.NodeID(code)
-	err = m.view(func(_ *Connection, v ledger.View) error {
+	err = c.checkMembers(func(v ledger.View) error {
 		if _, known := v.Member(gone); !known {
 			return casework.NotFound.Because("there is no balai %s in the federation", code)
 		}

@@ -172,7 +172,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 	}
 	out.matter = matter
 	heard := c.reachable()
-	err = c.ledger.View(func(v ledger.View) error {
+	err = c.checkMembers(func(v ledger.View) error {
 		realm, _ := v.Realm()
 		out.need = int(realm.K)
 		var subject ledger.Subject

@@ -77,6 +77,11 @@ func (l *pendingLedger) Fresh(ctx context.Context) (uint64, error) {
 	return 0, replication.ErrUnknown
 }
 
+func (l *pendingLedger) IsCatchingUp() bool {
+	log := l.log.Load()
+	return log == nil || log.IsCatchingUp()
+}
+
 // emptyLedger is a ledger without rows.
 type emptyLedger struct{}
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -161,12 +162,22 @@ func checkRecovery(r Recovery, votes, abstains bool) error {
 		}
 	}
 	count(votes, !abstains)
+	var others []string
 	for _, m := range r.Members {
 		count(m.Voter, m.Answers && !m.Abstains)
+		if m.Voter && m.Answers {
+			others = append(others, m.Code)
+		}
 		if m.Answers && m.aheadOf(r) {
 			return casework.Conflict.Because("%s has event %d, entry %d of term %d, and this node %d, %d of %d: recover there, with serasi restore",
 				m.Code, m.Event, m.Entry, m.Term, r.Event, r.Last, r.Term)
 		}
+	}
+	// Raft refuses a candidate that a voter's own configuration lacks, so one that has missed a change of voters may
+	// complete a majority on paper only. Stopping the others loses nothing, because none of them is ahead.
+	if 2*there > voters && len(others) > 0 {
+		return casework.Conflict.Because("%d of %d voters are there, which is a majority: start this node, nothing needs to be recovered. If it has run and they still elect no leader, have the nodes of %s stopped, run serasi restore here, and treat them as lost",
+			there, voters, strings.Join(others, ", "))
 	}
 	if 2*there > voters {
 		return casework.Conflict.Because("%d of %d voters are there, which is a majority: start this node, nothing needs to be recovered", there, voters)

@@ -58,7 +58,8 @@ func PlanReturn(f *folder.Folder, invitation string) (r Return, err error) {
 func touchedSince(v ledger.View, n uint64) []Affected {
 	seen, all := map[ledger.ID]bool{}, []Affected{}
 	head, _, _ := v.Head()
-	for _, e := range v.Since(n, int(head-n)) {
+	for ; n < head; n++ {
+		e, _ := v.Event(n + 1) // a missing event must not hide the later ones
 		if id := e.Subject.ID(); e.Subject.Kind == ledger.OfHandoff && !seen[id] {
 			seen[id] = true
 			if h, ok := v.Handoff(id); ok {

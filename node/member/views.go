@@ -3,6 +3,7 @@ package member
 import (
 	"context"
 	"encoding/hex"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -161,10 +162,16 @@ func kindOf(k ledger.SubjectKind) string {
 	}[k]
 }
 
+var errLedgerGap = casework.Unavailable.Because("the ledger's file lacks an event, and the node repairs it; try again later, and have the disk checked")
+
 // Events returns at most limit events, beginning with number from.
 func (m *Member) Events(_ context.Context, from uint64, limit int) (out []membership.Event, err error) {
 	err = m.view(func(_ *Connection, v ledger.View) error {
-		for _, e := range v.Since(max(from, 1)-1, limit) {
+		events, err := v.EventsSince(max(from, 1)-1, limit)
+		if err != nil {
+			return errors.Join(errLedgerGap, err)
+		}
+		for _, e := range events {
 			out = append(out, describeEvent(v, e))
 		}
 		return nil
@@ -220,4 +227,22 @@ func (m *Member) Head(context.Context) (membership.Head, error) {
 		return nil
 	})
 	return head, err
+}
+
+// IsCatchingUp reports whether this node may not know all members yet.
+func (m *Member) IsCatchingUp() bool {
+	c := m.Connection()
+	return c == nil || c.ledger.IsCatchingUp()
+}
+
+// checkMembers runs a check on the ledger. While that is known to be old, a refusal proves nothing.
+func (c *Connection) checkMembers(check func(ledger.View) error) error {
+	isCatchingUp := c.ledger.IsCatchingUp()
+	return c.ledger.View(func(v ledger.View) error {
+		err := check(v)
+		if err != nil && isCatchingUp {
+			return membership.ErrCatchingUp
+		}
+		return err
+	})
 }

@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/folder"
 	"serasi/node/health"
+	"serasi/node/membership"
 )
 
 // DaysFile, in the data folder, holds how each balai was on the last 90 days. It is no row: the others state their
@@ -101,9 +102,13 @@ func (m *Monitor) SetWatching(ctx context.Context, by casework.Actor, w access.W
 	if w.Balai = slices.Compact(slices.Sorted(slices.Values(w.Balai))); w.All {
 		w.Balai = nil
 	}
+	isCatchingUp := m.Member.IsCatchingUp()
 	m.examine()
 	members := m.members()
 	if slices.ContainsFunc(w.Balai, func(code casework.BalaiCode) bool { return !slices.Contains(members, code) }) {
+		if isCatchingUp {
+			return access.Watching{}, membership.ErrCatchingUp
+		}
 		return access.Watching{}, casework.Faulty(casework.Fault{Field: "balai", Words: "names a balai that is no member of this federation"})
 	}
 	return w, m.Accounts.SetWatching(ctx, by, w)

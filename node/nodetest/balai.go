@@ -185,7 +185,11 @@ func (b *Balai) Offer(id casework.CaseID, to string, more any) referral.Handoff 
 	var err error
 	b.c.WaitFor("a file that stays as it was packed", func() bool { // letters and late words follow a case that has just come
 		h, err = b.TryOffer(id, to, more)
-		return err == nil || !strings.Contains(err.Error(), "offer it again")
+		if err == nil {
+			return true
+		}
+		isToldToRepeat := strings.Contains(err.Error(), "offer it again") || strings.Contains(err.Error(), "does not know all members yet")
+		return !isToldToRepeat
 	})
 	if err != nil {
 		b.c.T.Fatalf("%s offers to %s: %v", b.Code, to, err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -166,7 +167,6 @@ func TestADiskThatFailsTwiceWaitsForItsAdmin(t *testing.T) {
 		srk.Stop()
 		srk.Rejoin()
 		srk.Start()
-		srk.WaitLevel()
 		given(c, srk, c.Of("MGL"), srk.Open("Sesudahnya", nil).ID)
 		c.Check()
 	})
@@ -187,6 +187,27 @@ func TestACopiedFolderGivesNoVoteInAnOutage(t *testing.T) {
 		mgl.Start()
 		srk.WaitLevel()
 		c.WaitFor("its vote", func() bool { return !srk.Checkup().Has("ledger.copied") })
+		c.Check()
+	})
+}
+
+func TestANodeThatCatchesUpCallsNoMemberAStranger(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+		srk := c.Of("SRK")
+		id := srk.Open("Sesudahnya", nil).ID
+		srk.Stop()
+		srk.Rejoin()
+		c.Cut("SRK")
+		srk.Start()
+		if _, err := srk.TryOffer(id, "MGL", nil); !strings.Contains(fmt.Sprint(err), "still catching up") {
+			t.Errorf("without a ledger it says: %v", err)
+		}
+		c.Heal("SRK")
+		given(c, srk, c.Of("MGL"), id)
+		if _, err := srk.TryOffer(srk.Open("Lainnya", nil).ID, "XYZ", nil); !strings.Contains(fmt.Sprint(err), "is not a balai") {
+			t.Errorf("of a stranger it says: %v", err)
+		}
 		c.Check()
 	})
 }

@@ -23,7 +23,7 @@ func Outlook(a *cli.App, checkup *node.Checkup) restoreplan.Plan {
 	} else if f.Node = restoreplan.NodeOf(*checkup); !checkup.Has("store.damaged") {
 		f.Folder = restoreplan.Intact // the node may be on another machine
 	}
-	if f.Node == nil || !f.Node.SeemsReverted {
+	if f.Node == nil || !f.Node.Reverted {
 		f.Said[restoreplan.WasReverted] = false
 	}
 	return restoreplan.Choose(f)

@@ -144,7 +144,7 @@ func (g *guide) follow(ctx context.Context, p restoreplan.Plan) error {
 func (g *guide) stop(ctx context.Context, what restoreplan.Awaited) error {
 	end := &exit.Error{Code: exit.Unhealthy, Message: g.awaitedWords(what), Hint: g.resumeHint()}
 	switch what {
-	case restoreplan.Majority:
+	case restoreplan.Majority, restoreplan.Election:
 		end.Code = exit.NoQuorum
 	case restoreplan.AnotherFault:
 		_ = g.RunStep(ctx, append([]string{"doctor"}, g.settings...)...) // it fails, because it finds the fault

@@ -125,6 +125,9 @@ func (g *guide) decisionWords(q restoreplan.Question) (why, question string) {
 	case restoreplan.VotersAreLost:
 		return g.awaitedWords(restoreplan.Majority), g.T("Sudahkah admin pusat memutuskan bahwa server itu hilang untuk selamanya?",
 			"Have the federation officers decided that those servers are lost for good?")
+	case restoreplan.RecoverAnyway:
+		return g.awaitedWords(restoreplan.Election), g.T("Sudahkah admin pusat memutuskan untuk memulihkan catatan antarbalai?",
+			"Have the federation officers decided to recover the ledger?")
 	case restoreplan.AllAreLost:
 		return g.awaitedWords(restoreplan.Majority), g.T("Sudahkah admin pusat memutuskan bahwa semua server hilang, dan federasi mulai baru?",
 			"Have the federation officers decided that all servers are lost, and that the federation begins anew?")
@@ -200,6 +203,11 @@ func (g *guide) awaitedWords(what restoreplan.Awaited) string {
 		restoreplan.Majority: cmp.Or(format.Plain(g.checkup.NoMajority), g.T(
 			"Tidak ada server inti yang dapat memimpin, atau menerima server ini. Telepon admin pusat.",
 			"No voter can lead, or take this node in. Phone the federation officers.")),
+		restoreplan.Election: g.T(
+			"Sebagian besar server inti menjawab, tetapi tidak ada yang terpilih memimpin. Minta semua server inti dinyalakan, dan jamnya diperiksa. "+
+				"Bila tetap begitu, telepon admin pusat untuk pemulihan. Biarkan semua server berjalan sampai serasi restore menyebut mana yang harus berhenti.",
+			"Most voters answer, but they elect no leader. Have all voters switched on, and their clocks checked. "+
+				"If that does not help, phone the federation officers for a recovery. Keep all nodes running until serasi restore names those to stop."),
 		restoreplan.RecoveryElsewhere: g.T(
 			"Hanya server ini yang server inti, dan balai lain mungkin punya catatan yang lebih panjang. Biarkan jaringan di sini terputus. "+
 				"Telepon admin pusat: di balai lain, serasi restore harus menganggap server ini hilang. Lalu sambungkan jaringan.",

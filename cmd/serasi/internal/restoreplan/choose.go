@@ -82,24 +82,24 @@ func (f Facts) mayBeReverted() bool {
 }
 
 func (f Facts) running(n Node) Plan {
-	showsRevert := n.SeemsReverted && !f.wasAsked(WasReverted)
+	showsRevert := n.Reverted && !f.wasAsked(WasReverted)
 	hidesRevert := n.HasLedger && !n.AwaitsReview && f.mayBeReverted()
 	switch {
-	case n.IsReplaced:
+	case n.Replaced:
 		return f.ifSo(Replaced, NewServerIsGone, do(Replaced, Rejoin), stop(Replaced, NewServer))
 	case showsRevert || hidesRevert:
 		return ask(Reverted, WasReverted)
-	case n.IsSuperseded:
+	case n.Superseded:
 		return do(Superseded, Rejoin)
 	}
 	if p, isOpen := f.afterRevert(n); isOpen {
 		return p
 	}
 	switch {
-	case n.HasDiverged:
+	case n.Diverged:
 		own := f.ifSo(Diverged, OwnIsRight, f.recover(), stop(Diverged, Decision))
 		return f.ifSo(Diverged, OthersAreRight, do(Diverged, Rejoin), own)
-	case n.SeemsReverted && !f.Said[WasReverted]:
+	case n.Reverted && !f.Said[WasReverted]:
 		return stop(Diverged, Decision)
 	case n.KeysRefused && n.Members == 0:
 		return f.ifSo(LoneBalai, NobodyJoined, f.found(LoneBalai), f.withInvitation(RefusedKeys, RejoinInvited))
@@ -133,7 +133,8 @@ func (f Facts) byLedger(n Node) Plan {
 	isSettled := f.Watched >= settleTime
 	// A voter that answers may still be of no use, for example one that has found itself reverted.
 	n.NoMajority = n.NoMajority || n.HasLedger && !n.HasLeader && isSettled
-	cannotReturn := n.LedgerDamaged && (n.IsSoleVoter || isSettled)
+	isDeadlocked := n.ElectsNobody && isSettled && f.mayRecover()
+	cannotReturn := n.Damaged && (n.IsSoleVoter || isSettled)
 	switch {
 	case !n.HasLedger && n.Members == 0:
 		return f.ifSo(LoneBalai, NobodyJoined, f.found(LoneBalai), f.withInvitation(NewDisk, RejoinInvited))
@@ -144,9 +145,11 @@ func (f Facts) byLedger(n Node) Plan {
 		return f.ifSo(AllLost, AllAreLost, anew, stop(LostMajority, Majority))
 	case !n.HasLedger && n.NoMajority: // only a node with a ledger can recover it
 		return stop(LostMajority, Majority)
-	case n.LedgerFailing && !n.IsSoleVoter:
+	case n.DamagedAgain && !n.IsSoleVoter:
 		return do(FailingLedger, Rejoin)
-	case n.NoMajority && f.mayRecover() || cannotReturn || n.LedgerFailing:
+	case isDeadlocked:
+		return f.ifSo(LostMajority, RecoverAnyway, f.recover(), stop(LostMajority, Election))
+	case n.NoMajority && f.mayRecover() || cannotReturn || n.DamagedAgain:
 		return f.ifSo(LostMajority, VotersAreLost, f.recover(), stop(LostMajority, Majority))
 	case n.NoMajority && isSettled:
 		return stop(LostMajority, Majority)

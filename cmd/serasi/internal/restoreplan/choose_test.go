@@ -6,6 +6,9 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"serasi/node"
+	"serasi/node/health"
 )
 
 type said = map[Question]bool
@@ -16,6 +19,7 @@ func TestEachLossHasItsStep(t *testing.T) {
 		return more
 	}
 	without := &Node{Members: 2, HasLedger: true, NoMajority: true}
+	deadlocked := NodeOf(node.Checkup{Balais: make([]node.Contact, 4), Group: &health.Following{Voters: 5, Reachable: 3, Event: 9}})
 	restored := &Node{Members: 2, NoMajority: true}
 	for name, tt := range map[string]struct {
 		facts Facts
@@ -46,6 +50,18 @@ func TestEachLossHasItsStep(t *testing.T) {
 			Facts{Folder: Intact, Node: without, Said: notReverted(said{VotersAreLost: true})},
 			Plan{Case: LostMajority, Action: Request},
 		},
+		"an election may still end": {
+			Facts{Folder: Intact, Node: deadlocked, Said: notReverted(said{})},
+			Plan{Action: Watch, Awaits: TheNode},
+		},
+		"voters that answer and elect nobody": {
+			Facts{Folder: Intact, Node: deadlocked, Watched: settleTime, Said: notReverted(said{RecoverAnyway: false})},
+			Plan{Case: LostMajority, Action: Stop, Awaits: Election},
+		},
+		"the officers end that by a recovery": {
+			Facts{Folder: Intact, Node: deadlocked, Watched: settleTime, Said: notReverted(said{RecoverAnyway: true})},
+			Plan{Case: LostMajority, Action: Request},
+		},
 		"nobody has a ledger": {Facts{Folder: Intact, Node: restored}, Plan{Case: AllLost, Action: Ask, Question: AllAreLost}},
 		"another balai has founded anew": {
 			Facts{Folder: Intact, Node: &Node{Members: 1, KeysRefused: true}, Invitation: &Invitation{IsToNewFederation: true}},
@@ -68,7 +84,7 @@ var (
 	}
 	questions = []Question{
 		WhichBackup, WhichInvitation, WhichOfficerKeys, WasReverted, NobodyJoined, UseFileNow, VotersAreLost, AllAreLost, IsFounder,
-		NewServerIsGone, OthersAreRight, OwnIsRight, ReplaceFolder, ForgotPassphrase, LinksAtHand,
+		NewServerIsGone, OthersAreRight, OwnIsRight, ReplaceFolder, ForgotPassphrase, LinksAtHand, RecoverAnyway,
 	}
 )
 
@@ -119,7 +135,7 @@ func TestNoFactsLeadToAStepThatNeedsAPersonsWord(t *testing.T) {
 		seen[p.Action] = true
 		_, wasAsked := f.Said[p.Question]
 		mayFound := f.Said[NobodyJoined] || f.Said[AllAreLost] && f.Said[IsFounder]
-		mayRecover := f.Said[VotersAreLost] || f.Said[OwnIsRight]
+		mayRecover := f.Said[VotersAreLost] || f.Said[OwnIsRight] || f.Said[RecoverAnyway]
 		for fault, is := range map[string]bool{
 			"repeats a step":             f.Done[p.Action] || f.Failed[p.Action],
 			"asks twice":                 p.Action == Ask && wasAsked,

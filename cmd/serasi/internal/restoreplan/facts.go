@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node"
+	"serasi/replication/participation"
 )
 
 // Facts are all that is known so far. The zero value is an empty folder about which nothing was asked.
@@ -54,19 +55,21 @@ type Invitation struct {
 
 // Node is what a running node says of itself.
 type Node struct {
-	Members     int // the others
-	HasLedger   bool
-	FindsLedger bool // at another member
-	IsSoleVoter bool
-	HasLeader   bool
-	IsLevel     bool // it follows a leader, and has compared its cases with the ledger
-	NoMajority  bool
+	Members      int // the others
+	HasLedger    bool
+	FindsLedger  bool // at another member
+	IsSoleVoter  bool
+	HasLeader    bool
+	IsLevel      bool // it follows a leader, and has compared its cases with the ledger
+	NoMajority   bool
+	ElectsNobody bool // although most voters answer, and none of them abstains
 
 	AwaitsOfficers, AwaitsReview bool
 
-	IsReplaced, IsSuperseded, HasDiverged, SeemsReverted bool
-	KeysRefused, LacksWork                               bool // LacksWork: a backup peer has more
-	LedgerDamaged, LedgerFailing                         bool
+	KeysRefused, LacksWork bool // LacksWork: a backup peer has more
+
+	// Each of these is the participation.Reason of the same name.
+	Replaced, Superseded, Diverged, Reverted, Damaged, DamagedAgain bool
 }
 
 // NodeOf reads the checkup of a running node.
@@ -77,19 +80,22 @@ func NodeOf(c node.Checkup) *Node {
 		NoMajority:     c.NoMajority != "",
 		AwaitsOfficers: c.Has("node.waiting"),
 		AwaitsReview:   c.Has("access.suspended"),
-		IsReplaced:     c.Has("ledger.replaced"),
-		IsSuperseded:   c.Has("ledger.superseded"),
-		HasDiverged:    c.Has("ledger.diverged"),
-		SeemsReverted:  c.Has("ledger.reverted"),
+		Replaced:       c.Shows(participation.Replaced),
+		Superseded:     c.Shows(participation.Superseded),
+		Diverged:       c.Shows(participation.Diverged),
+		Reverted:       c.Shows(participation.Reverted),
 		KeysRefused:    c.Has("member.out"),
 		LacksWork:      c.Has("keeper.newer"),
-		LedgerDamaged:  c.Has("ledger.damaged"),
-		LedgerFailing:  c.Has("ledger.failing"),
+		Damaged:        c.Shows(participation.Damaged),
+		DamagedAgain:   c.Shows(participation.DamagedAgain),
 	}
 	if g := c.Group; g != nil {
 		n.HasLedger = g.Event > 0
 		n.HasLeader = g.Leader != ""
 		n.IsSoleVoter = g.Votes && g.Voters == 1
+		mostAnswer := g.Voters > 1 && 2*g.Reachable > g.Voters
+		takesPart := !c.Has("ledger.halted") && !c.Has("node.returning") && !c.Has("ledger.copied")
+		n.ElectsNobody = !n.HasLeader && mostAnswer && takesPart
 		isHeld := c.Has("node.restoring") || c.Has("ledger.halted") || g.StaleKey
 		n.IsLevel = n.HasLedger && n.HasLeader && !isHeld
 	}

@@ -74,6 +74,7 @@ const (
 	UseFileNow       Question = "use the file now"   // although there may be later work
 	VotersAreLost    Question = "voters are lost"    // by the officers' decision
 	AllAreLost       Question = "all are lost"       // likewise
+	RecoverAnyway    Question = "recover anyway"     // likewise, although most voters answer
 	IsFounder        Question = "is the founder"     // of the new federation
 	NewServerIsGone  Question = "new server is gone" // which had replaced this one
 	OthersAreRight   Question = "others are right"   // by the officers' decision
@@ -95,6 +96,7 @@ const (
 	Answers           Awaited = "answers"  // to the request for a recovery
 	Decision          Awaited = "decision" // of the officers about two histories
 	Majority          Awaited = "majority"
+	Election          Awaited = "election" // among voters that answer
 	RecoveryElsewhere Awaited = "recovery elsewhere"
 	Review            Awaited = "review"
 	HeadsDecision     Awaited = "the head's decision" // to give up what the backup peers have

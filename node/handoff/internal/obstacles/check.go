@@ -16,6 +16,7 @@ import (
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/permission"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/membership"
 	"serasi/node/partner"
 	"serasi/replication/ledger"
 )
@@ -121,10 +122,10 @@ func (svc *Checker) PreparedObstacles(tx casework.Tx, p referral.Prepared) (list
 // offerObstacles returns what would refuse an offer, here or in the ledger. tx has opened its cases.
 func (svc *Checker) offerObstacles(tx casework.Tx, o referral.NewOffer) (list obstacles) {
 	o, err := svc.CheckTerms(o)
-	if err != nil {
+	if err != nil && !errors.Is(err, casework.Unavailable) { // that ends by itself, and must not hide the obstacles of the cases
 		return obstacles{{err: err}}
 	}
-	list.add("", svc.cfg.Replica.Writable())
+	list.add("", cmp.Or(svc.cfg.Replica.Writable(), err))
 	for _, id := range o.Cases {
 		list.add(id, svc.checkOffered(tx, o, id))
 	}
@@ -299,11 +300,17 @@ func (list obstacles) RefusalToPrepare(in referral.NewPrepared) error {
 // checkDestination refuses a balai that is not a member. For one that is offline or suspended
 // the offer just waits.
 func (svc *Checker) checkDestination(to casework.BalaiCode) error {
+	isCatchingUp := svc.cfg.Replica.IsCatchingUp()
 	m, ok, err := svc.cfg.Replica.Member(to)
 	if err != nil {
 		return err
 	}
-	if !ok || m.Standing == ledger.Invited || m.Standing == ledger.Requested {
+	isStranger := !ok || m.Standing == ledger.Invited || m.Standing == ledger.Requested
+	seemsNoMember := isStranger || m.Standing.Out()
+	if seemsNoMember && isCatchingUp {
+		return membership.ErrCatchingUp
+	}
+	if isStranger {
 		return casework.Faulty(casework.Fault{
 			Field: "to",
 			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",

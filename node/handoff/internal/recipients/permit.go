@@ -81,6 +81,7 @@ func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string)
 	var h ledger.Handoff
 	var known, isMember bool
 	var has ledger.NodeID
+	isCatchingUp := svc.cfg.Replica.IsCatchingUp()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		h, known = v.Handoff(id)
 		k, _ := v.Custody(h.Case)
@@ -92,6 +93,9 @@ func (svc *Rules) MayFetch(caller casework.BalaiCode, id ledger.ID, part string)
 	})
 	if err != nil {
 		return r, fmt.Errorf("read the ledger: %w", err)
+	}
+	if !isMember && isCatchingUp {
+		return r, replica.ErrNotSeenYet
 	}
 	self, other := ledger.NodeID(svc.cfg.Balai), ledger.NodeID(caller)
 	ok := false

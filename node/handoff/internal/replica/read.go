@@ -70,7 +70,10 @@ func (svc *Ledger) CustodyOf(tx casework.Tx, handle string) (k ledger.Custody, l
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		k, _ = v.Custody(id)
 		head, _, _ := v.Head()
-		news := v.Since(at.N, PullBatch)
+		news, err := v.EventsSince(at.N, PullBatch)
+		if err != nil {
+			return err
+		}
 		level = head >= at.N && len(news) < PullBatch && !slices.ContainsFunc(news, func(e ledger.Event) bool {
 			h, _ := v.Handoff(e.Subject.ID())
 			return e.Subject.Kind == ledger.OfCase && e.Subject.ID() == id || e.Subject.Kind == ledger.OfHandoff && h.Case == id
@@ -166,6 +169,12 @@ type Cursor struct {
 	Hash ledger.Hash `json:"hash"`
 
 	Pulled ledger.Time `json:"pulled,omitempty"` // when, by this node's clock; earlier programs did not note it
+}
+
+// IsCatchingUp reports whether Member may give an old answer. Ask it first. Log is a released interface, so the method is optional.
+func (svc *Ledger) IsCatchingUp() bool {
+	log, canTell := svc.cfg.Ledger.(interface{ IsCatchingUp() bool })
+	return canTell && log.IsCatchingUp()
 }
 
 // Member returns what the ledger knows of a balai.

@@ -14,6 +14,7 @@ import (
 	"serasi/node/handoff/internal/envelope"
 	"serasi/node/handoff/internal/outbox"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/membership"
 	"serasi/replication/ledger"
 )
 
@@ -118,8 +119,12 @@ func (svc *Rotator) isThisIncarnation(self ledger.Member) bool {
 // RotateKey queues a new sealing key for the ledger, however old the one in
 // force is. What was sealed to that one can still be opened while it is needed.
 func (svc *Rotator) RotateKey(ctx context.Context) error {
+	isCatchingUp := svc.cfg.Replica.IsCatchingUp()
 	self, ok, err := svc.cfg.Replica.Member(svc.cfg.Balai)
 	if err == nil && (!ok || self.Standing != ledger.Active) {
+		if isCatchingUp {
+			return membership.ErrCatchingUp
+		}
 		err = casework.Conflict.Because("this balai is no active member")
 	}
 	if err != nil {
