@@ -122,10 +122,15 @@ func (g *Gossip) NoCases(id string) bool {
 }
 
 // FollowsTakingBack reports what a member states in Way.FollowsTakingBack, and whether its statement is known here.
-func FollowsTakingBack(g *Gossip, id string) (follows, known bool) {
+func (g *Gossip) FollowsTakingBack(id string) (follows, known bool) {
 	w, known := g.wayOf(id)
 	return w.FollowsTakingBack, known
 }
+
+// FollowsTakingBack calls the method of that name.
+//
+// Deprecated: use [Gossip.FollowsTakingBack].
+func FollowsTakingBack(g *Gossip, id string) (follows, known bool) { return g.FollowsTakingBack(id) }
 
 // ReadsRecords reports what a member states in Way.ReadsRecords, and whether its statement is known here.
 func (g *Gossip) ReadsRecords(id string) (reads, known bool) {
@@ -185,7 +190,7 @@ func SpreadRelays(g *Gossip) {
 	}
 	declined := g.conf.Port.Declined()
 	if slices.ContainsFunc(g.Peers(), func(p Peer) bool { return isFarRelay(g, p, held[0]) && !slices.Contains(declined, p.ID) }) {
-		link.DropCarrier(g.conf.Port, held[1])
+		g.conf.Port.DropCarrier(held[1])
 	}
 }
 

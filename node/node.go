@@ -88,7 +88,7 @@ func open(cfg Config, ground *practiceGround) (n *Node, err error) {
 	n.public = port.NewPublic(n.folder, n.people, n.linkPort)
 	for _, step := range []func() error{
 		n.folder.NoticeCopy, // before any room writes
-		func() error { return member.RepairLedger(n.member) },
+		n.member.RepairLedger,
 		n.openRooms,
 		n.openAlerts,
 		n.openReleases,

@@ -32,7 +32,6 @@ import (
 	"serasi/node/internal/merger"
 	"serasi/node/internal/shift"
 	"serasi/node/letter"
-	"serasi/node/member"
 	"serasi/node/national"
 	"serasi/node/once"
 	"serasi/node/outreach"
@@ -272,7 +271,7 @@ func (n *Node) openHandoffs() (err error) {
 
 		Incarnation:       f.ID.Raft,
 		ReadsRecords:      n.member.ReadsRecords,
-		FollowsTakingBack: member.FollowsTakingBack(n.member),
+		FollowsTakingBack: n.member.FollowsTakingBack,
 		Relayed:           n.member.IsRelayed,
 	})
 	return inRoom("handoffs", err)

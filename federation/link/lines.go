@@ -74,12 +74,19 @@ func (p *Port) Carriers() []string {
 }
 
 // DropCarrier ends the line to one carrier. The port then asks for another.
-func DropCarrier(p *Port, code string) {
+func (p *Port) DropCarrier(code string) {
 	p.lines.mu.Lock()
 	defer p.lines.mu.Unlock()
 	if c := p.lines.held[code]; c != nil {
 		c.cut()
 	}
+}
+
+// DropCarrier calls the method of that name.
+//
+// Deprecated: use [Port.DropCarrier].
+func DropCarrier(p *Port, code string) {
+	p.DropCarrier(code)
 }
 
 // Declined are the members that answered and gave this node no line.

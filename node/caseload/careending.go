@@ -18,11 +18,11 @@ var (
 )
 
 // closeCase is Cases.change for a use case that closes the case.
-func closeCase(
-	ctx context.Context, cs *Cases, by casework.Actor, id casework.CaseID, version uint64, rows []rowKey, end func(*caseTx) error,
+func (cs *Cases) closeCase(
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, rows []rowKey, end func(*caseTx) error,
 ) (c casework.Case, err error) {
 	err = cs.write(ctx, by, casework.WriteCase, ofClosing, id, func(f *caseTx) error {
-		return keepClosure(f, rows, func() (err error) {
+		return f.keepClosure(rows, func() (err error) {
 			c, err = f.changeAtVersion(version, cs.editable, end)
 			return err
 		})
@@ -31,7 +31,7 @@ func closeCase(
 }
 
 // keepClosure runs end, which closes and saves the case, and keeps what that replaces.
-func keepClosure(f *caseTx, rows []rowKey, end func() error) error {
+func (f *caseTx) keepClosure(rows []rowKey, end func() error) error {
 	if f.c.State == casework.Closed {
 		return end()
 	}
@@ -46,7 +46,7 @@ func keepClosure(f *caseTx, rows []rowKey, end func() error) error {
 //
 // The error is Invalid with all that is missing, else those of Cases.Close.
 func (k *Care) Discharge(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, d care.Discharge) (casework.Case, error) {
-	return closeCase(ctx, k.cs, by, id, version, closureRows, func(f *caseTx) error {
+	return k.cs.closeCase(ctx, by, id, version, closureRows, func(f *caseTx) error {
 		return f.discharge(d)
 	})
 }
@@ -83,7 +83,7 @@ func (k *Care) Settle(ctx context.Context, by casework.Actor, id casework.CaseID
 	if err := casework.Faulty(in.Check()...); err != nil {
 		return casework.Case{}, err
 	}
-	return closeCase(ctx, k.cs, by, id, version, settlementRows, func(f *caseTx) error {
+	return k.cs.closeCase(ctx, by, id, version, settlementRows, func(f *caseTx) error {
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(in.Day)); err != nil {
 			return err
 		}

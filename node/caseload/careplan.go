@@ -197,14 +197,14 @@ func (k *Care) EndGoal(
 			if err := endRecord(f, ChangeGoalResult, table.Plans, &r, version, p, goal); err != nil {
 				return err
 			}
-			return endGoalInDraft(f, v.Draft, goal, said)
+			return f.endGoalInDraft(v.Draft, goal, said)
 		})
 	})
 	return stored.UnlessFailed(r, err)
 }
 
 // endGoalInDraft is for a draft that was copied before the result was known. It may be nil.
-func endGoalInDraft(f *caseTx, draft *care.Record[care.Plan], goal care.ID, said care.GoalResult) error {
+func (f *caseTx) endGoalInDraft(draft *care.Record[care.Plan], goal care.ID, said care.GoalResult) error {
 	if draft == nil {
 		return nil
 	}

@@ -79,7 +79,7 @@ func (k *Care) ApproveClosure(ctx context.Context, by casework.Actor, id casewor
 			return casework.Conflict.Because("someone else changed this meanwhile")
 		}
 		task := newRecord(f, care.Task{What: askToFollowUp + row.Closure.Contact, Kind: care.DueTask, Due: row.Closure.ContactDay})
-		err = keepClosure(f, closureRows, func() error {
+		err = f.keepClosure(closureRows, func() error {
 			if err := cmp.Or(put(f.tx, table.Tasks, id, string(task.ID), task), f.discharge(row.Closure.Discharge)); err != nil {
 				return err
 			}

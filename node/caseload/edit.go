@@ -234,7 +234,7 @@ func (cs *Cases) Close(ctx context.Context, by casework.Actor, id casework.CaseI
 	if !slices.Contains(casework.Endings, reason) {
 		return casework.Case{}, casework.Faulty(casework.Fault{Field: "reason", Words: "is not in the list of endings"})
 	}
-	return closeCase(ctx, cs, by, id, version, closureRows, func(f *caseTx) error {
+	return cs.closeCase(ctx, by, id, version, closureRows, func(f *caseTx) error {
 		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(day)); err != nil {
 			return err
 		}

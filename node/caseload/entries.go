@@ -112,7 +112,7 @@ func entryKindOf(t table.Name) entryKind {
 	case table.CareIncidents:
 		return entryKind{takeOut: (*removal).registeredIncident}
 	case table.Changes:
-		return entryKind{"Perubahan", changeEntries, (*removal).change, putChangeBack}
+		return entryKind{"Perubahan", (*caseTx).changeEntries, (*removal).change, (*caseTx).putChangeBack}
 	case table.Services:
 		return entryKind{putBack: putServiceBack}
 	case table.Provisions:

@@ -30,7 +30,7 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 	case err != nil:
 		return err
 	case !j.Cases[1].Among(all):
-		return answerParted(f, all, j)
+		return f.answerParted(all, j)
 	case j.Apart || f.c.Died != "": // a third record may still join them
 		return nil
 	}
@@ -43,7 +43,7 @@ func (cs *Cases) answerJoined(tx casework.Tx, j room.Joined) error {
 }
 
 // answerParted is for two records that are no longer one person. these are the cases on the side of f.
-func answerParted(f *caseTx, these []casework.Case, j room.Joined) error {
+func (f *caseTx) answerParted(these []casework.Case, j room.Joined) error {
 	a, b := j.Cases[0], j.Cases[1]
 	those, err := casework.CasesWithSecret(f.tx, b)
 	if err != nil {
@@ -58,7 +58,7 @@ func answerParted(f *caseTx, these []casework.Case, j room.Joined) error {
 	if err := f.dropInheritedIdentity(f.tx, b.ID, a); err != nil {
 		return err
 	}
-	return giveBedsBack(f.Cases, f.tx, slices.Concat(these, those))
+	return f.Cases.giveBedsBack(f.tx, slices.Concat(these, those))
 }
 
 // leaveOneBed keeps the bed that was taken last.
@@ -98,7 +98,7 @@ func (cs *Cases) leaveOneBed(tx casework.Tx, all []casework.Case) error {
 
 // giveBedsBack restores the stays that leaveOneBed ended, for records that were parted. One that is still joined to
 // a third with a bed waits until that is parted too.
-func giveBedsBack(cs *Cases, tx casework.Tx, cases []casework.Case) error {
+func (cs *Cases) giveBedsBack(tx casework.Tx, cases []casework.Case) error {
 	for _, c := range cases {
 		f, err := cs.loadCase(tx, c.ID, "")
 		if err != nil {

@@ -67,7 +67,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := casework.Faulty(faults...); err != nil {
 		return casework.Case{}, Mark{}, err
 	}
-	f, err := beginCase(cs, tx, by, cs.newCase(by, in), now)
+	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)
 	if err != nil {
 		return casework.Case{}, Mark{}, err
 	}

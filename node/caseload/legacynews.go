@@ -196,7 +196,7 @@ func (cs *Cases) PassOnNews(tx casework.Tx, by casework.Actor, id casework.CaseI
 		what += "Tanyakan isi baris " + row + " kepada " + by.Name + "."
 	} else {
 		what += "Baca catatannya, lalu perbarui berkas."
-		if err := noteNews(f, news); err != nil {
+		if err := f.noteNews(news); err != nil {
 			return err
 		}
 	}
@@ -206,7 +206,7 @@ func (cs *Cases) PassOnNews(tx casework.Tx, by casework.Actor, id casework.CaseI
 	return cs.record(tx, by, casework.Import, ofImportNews, c)
 }
 
-func noteNews(f *caseTx, news []LegacyFact) error {
+func (f *caseTx) noteNews(news []LegacyFact) error {
 	text := []rune(newsLead + "\n" + linesOf(news))
 	n := casework.Note{
 		ID: casework.NoteID(f.cfg.NewID()), Case: f.c.ID, At: f.now, Written: f.now, By: f.by, Balai: f.cfg.Balai,

@@ -58,7 +58,7 @@ func (f *caseTx) takeBackClosure(why string) error {
 	if len(closures) > 0 {
 		reopening.Reverses = &closures[0]
 	}
-	reopen := func() error { return restoreOpenCase(f, reopening.Reverses, why) }
+	reopen := func() error { return f.restoreOpenCase(reopening.Reverses, why) }
 	if f.c.Died != "" || f.by == "" {
 		return reopen()
 	}
@@ -66,7 +66,7 @@ func (f *caseTx) takeBackClosure(why string) error {
 }
 
 // restoreOpenCase takes a closure back. That is nil if an earlier release stored it.
-func restoreOpenCase(f *caseTx, closure *KeptChange, why string) error {
+func (f *caseTx) restoreOpenCase(closure *KeptChange, why string) error {
 	if err := f.changeClosingStep(func(s *casework.Step) { s.Cancelled = true }); err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (cs *Cases) TakeBackRegistration(
 	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, why string,
 ) (c casework.Case, err error) {
 	err = cs.write(ctx, by, casework.Assign, ofMistakenRegistration, id, func(f *caseTx) error {
-		return keepClosure(f, closureRows, func() (err error) {
+		return f.keepClosure(closureRows, func() (err error) {
 			c, err = f.changeAtVersion(version, cs.editableOrClosed, func(f *caseTx) error { return f.takeBackRegistration(why) })
 			return err
 		})

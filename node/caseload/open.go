@@ -68,7 +68,7 @@ type Opening struct {
 func (cs *Cases) openCase(
 	tx casework.Tx, by casework.Actor, in casework.Intake, now time.Time, unseen []casework.Case,
 ) (f *caseTx, p casework.Person, err error) {
-	if f, err = beginCase(cs, tx, by, cs.newCase(by, in), now); err == nil {
+	if f, err = cs.beginCase(tx, by, cs.newCase(by, in), now); err == nil {
 		p, err = f.enrol(by, in)
 	}
 	if err != nil {
@@ -112,7 +112,7 @@ func (cs *Cases) newCase(by casework.Actor, in casework.Intake) casework.Case {
 }
 
 // beginCase asks the gate for a new case, which is not stored yet.
-func beginCase(cs *Cases, tx casework.Tx, by casework.Actor, c casework.Case, now time.Time) (*caseTx, error) {
+func (cs *Cases) beginCase(tx casework.Tx, by casework.Actor, c casework.Case, now time.Time) (*caseTx, error) {
 	return &caseTx{Cases: cs, tx: tx, by: by.User, c: c, now: now}, cs.unlock(tx, by, casework.Register, c.ID, nil)
 }
 

@@ -41,7 +41,7 @@ func asRefusal(c casework.Consent) casework.Consent {
 func addRefusal(ctx context.Context, cs *Cases, by casework.Actor, refusal casework.Consent) (casework.Consent, error) {
 	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, refusal.Case, func(f *caseTx) error {
-		if err := keepConsents(f, ChangeRefusal, func() error { return fileRefusal(f, &refusal) }); err != nil {
+		if err := keepConsents(f, ChangeRefusal, func() error { return f.fileRefusal(&refusal) }); err != nil {
 			return err
 		}
 		return f.save(true)
@@ -49,7 +49,7 @@ func addRefusal(ctx context.Context, cs *Cases, by casework.Actor, refusal casew
 	return stored.UnlessFailed(refusal, err)
 }
 
-func fileRefusal(f *caseTx, refusal *casework.Consent) error {
+func (f *caseTx) fileRefusal(refusal *casework.Consent) error {
 	if err := f.withdrawals().EndConsent(refusal, refusal.At); err != nil {
 		return err
 	}

@@ -197,7 +197,7 @@ func (cs *Cases) settleWithInformation(tx casework.Tx, by casework.Actor, opened
 			return err
 		}
 		r := newRecord(f, given.Record())
-		err = keepClosure(f, closureRows, func() error {
+		err = f.keepClosure(closureRows, func() error {
 			if err := put(tx, table.Discharges, f.c.ID, string(r.ID), r); err != nil {
 				return err
 			}

@@ -108,7 +108,7 @@ func (cs *Cases) OpenFrom(tx casework.Tx, by casework.Actor, in casework.Intake,
 	}}
 	all, err := library(tx)
 	faults := in.Check(casework.Listed(in.At.In(cs.cfg.Zone)))
-	f, refused := beginCase(cs, tx, by, cs.newCase(by, in), in.At)
+	f, refused := cs.beginCase(tx, by, cs.newCase(by, in), in.At)
 	if err := cmp.Or(err, refused, casework.Faulty(faults...)); err != nil {
 		return casework.Case{}, err
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // changeEntries lists the changes that staff can take back. A refusal is listed among the consents.
-func changeEntries(f *caseTx, _ table.Name) (list []FileEntry, _ error) {
+func (f *caseTx) changeEntries(_ table.Name) (list []FileEntry, _ error) {
 	if f.c.State == casework.HandedOver {
 		return nil, nil
 	}

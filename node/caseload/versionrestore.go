@@ -221,7 +221,7 @@ func (v versions) reversalOf(change KeptChange) (KeptChange, error) {
 }
 
 // putChangeBack undoes the retraction of a change, or of a record that changes had kept versions of.
-func putChangeBack(f *caseTx, h heldRow) error {
+func (f *caseTx) putChangeBack(h heldRow) error {
 	var held KeptChange
 	if err := json.Unmarshal(h.Row, &held); err != nil {
 		return err

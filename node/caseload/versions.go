@@ -268,22 +268,20 @@ func (c KeptChange) isOverdue(now time.Time) bool {
 	return !c.Kind.isState() && c.Asked == nil && now.After(c.Written.AddDate(0, 0, days))
 }
 
-// changeSweeper destroys the kept versions whose term is over, except under a legal hold.
-type changeSweeper struct{ *Cases }
-
-func (s changeSweeper) sweep(ctx context.Context) error {
-	if s.clockIsWrong() {
+// sweepChanges destroys the kept versions whose term is over, except under a legal hold.
+func (cs *Cases) sweepChanges(ctx context.Context) error {
+	if cs.clockIsWrong() {
 		return nil
 	}
-	now := s.now()
-	due, err := stored.In(s.cfg.Store.View, func(tx casework.Tx) ([]KeptChange, error) {
+	now := cs.now()
+	due, err := stored.In(cs.cfg.Store.View, func(tx casework.Tx) ([]KeptChange, error) {
 		return stored.Where(tx, table.Changes, func(c KeptChange) bool { return c.isOverdue(now) })
 	})
 	if err != nil {
 		return err
 	}
 	for some := range slices.Chunk(due, 200) {
-		if err := s.cfg.Store.Update(ctx, func(tx casework.Tx) error { return destroyChanges(tx, some) }); err != nil {
+		if err := cs.cfg.Store.Update(ctx, func(tx casework.Tx) error { return destroyChanges(tx, some) }); err != nil {
 			return err
 		}
 	}

@@ -95,7 +95,7 @@ func (c *contradictions) add(r *rowReader) {
 	if at := r.legacy.Intake.At; !at.IsZero() {
 		then = at.Year()
 	}
-	isChild := r.legacy.Intake.Cluster == "anak" || ofChildren.any(foldWords(headingOf(r, "name")))
+	isChild := r.legacy.Intake.Cluster == "anak" || ofChildren.any(foldWords(r.headingOf("name")))
 	born, hasBirth := p.Born()
 	if hasBirth && isChild {
 		c.adultBirth.add(then-born.Last.Year() > oldestChild)

@@ -9,8 +9,8 @@ import (
 )
 
 // factsOf returns all that a row says about its person, for the comparison with a case.
-func factsOf(r *rowReader) (facts []caseload.LegacyFact) {
-	kindUnder, in := kindsByHeading(r), r.legacy.Intake
+func (r *rowReader) factsOf() (facts []caseload.LegacyFact) {
+	kindUnder, in := r.kindsByHeading(), r.legacy.Intake
 	add := func(f caseload.LegacyFact) {
 		if f.Kind == "" {
 			f.Kind = caseload.FactOther
@@ -26,27 +26,27 @@ func factsOf(r *rowReader) (facts []caseload.LegacyFact) {
 		}
 	}
 	if in.Need != "" {
-		add(caseload.LegacyFact{Label: headingOf(r, "need"), Text: in.Need})
+		add(caseload.LegacyFact{Label: r.headingOf("need"), Text: in.Need})
 	}
 	for _, c := range in.Claims {
 		if c.Standing == casework.Stated {
-			add(caseload.LegacyFact{Label: headingOf(r, Target(c.Kind)), Text: c.Value, Claim: c})
+			add(caseload.LegacyFact{Label: r.headingOf(Target(c.Kind)), Text: c.Value, Claim: c})
 		}
 	}
 	for _, code := range in.PPKS {
-		add(caseload.LegacyFact{Label: headingOf(r, "ppks"), Text: codeName("ppks", code, casework.Indonesian), Category: code})
+		add(caseload.LegacyFact{Label: r.headingOf("ppks"), Text: codeName("ppks", code, casework.Indonesian), Category: code})
 	}
 	if r.legacy.Allergies != "" {
-		add(caseload.LegacyFact{Kind: caseload.FactAllergy, Label: headingOf(r, "allergy"), Text: r.legacy.Allergies, Allergy: true})
+		add(caseload.LegacyFact{Kind: caseload.FactAllergy, Label: r.headingOf("allergy"), Text: r.legacy.Allergies, Allergy: true})
 	}
 	for _, group := range in.Case().Groups() {
 		add(caseload.LegacyFact{Kind: caseload.FactSecret, Label: "Kelompok rahasia", Text: string(group), Group: group})
 	}
-	return slices.Concat(facts, factsOfStay(r), factsFromAbove(r))
+	return slices.Concat(facts, r.factsOfStay(), r.factsFromAbove())
 }
 
 // headingOf is the heading of a target's column, or else the target's own name.
-func headingOf(r *rowReader, t Target) string {
+func (r *rowReader) headingOf(t Target) string {
 	if heading := cellAt(r.Headings, slices.Index(r.Targets, t)); heading != "" {
 		return heading
 	}
@@ -57,7 +57,7 @@ func headingOf(r *rowReader, t Target) string {
 }
 
 // kindsByHeading names the cells that tell of a danger, an allergy or a death.
-func kindsByHeading(r *rowReader) map[string]caseload.FactKind {
+func (r *rowReader) kindsByHeading() map[string]caseload.FactKind {
 	kinds := map[string]caseload.FactKind{}
 	set := func(column int, kind caseload.FactKind) {
 		if r.column = column; column >= 0 && kinds[r.heading()] != caseload.FactDanger {
@@ -80,15 +80,15 @@ func kindsByHeading(r *rowReader) map[string]caseload.FactKind {
 	return kinds
 }
 
-func factsOfStay(r *rowReader) (facts []caseload.LegacyFact) {
-	s := stayOf(r)
+func (r *rowReader) factsOfStay() (facts []caseload.LegacyFact) {
+	s := r.stayOf()
 	if s.from != "" && s.from != s.until {
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactOther, Label: headingOf(r, "opened"), Text: string(s.from), Began: s.from})
+		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("opened"), Text: string(s.from), Began: s.from})
 	}
 	if s.until == "" {
 		return facts
 	}
-	left := caseload.LegacyFact{Kind: caseload.FactOther, Label: headingOf(r, "ended"), Leaving: s.until}
+	left := caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("ended"), Leaving: s.until}
 	left.Text = strings.Join([]string{string(s.until), r.legacy.Reason}, ", ")
 	if s.died {
 		left.Kind = caseload.FactDeath
@@ -97,7 +97,7 @@ func factsOfStay(r *rowReader) (facts []caseload.LegacyFact) {
 }
 
 // factsFromAbove come from a title or a group. A danger is worded as in the first note of an imported case.
-func factsFromAbove(r *rowReader) (facts []caseload.LegacyFact) {
+func (r *rowReader) factsFromAbove() (facts []caseload.LegacyFact) {
 	if slices.Contains(r.row.Signs, signDanger) && r.legacy.Ended.IsZero() {
 		text := casework.Indonesian.Words(markDanger)
 		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactDanger, Label: "Perlu dilihat, baris", Text: text})
@@ -114,7 +114,7 @@ type stay struct {
 	died        bool
 }
 
-func stayOf(r *rowReader) (s stay) {
+func (r *rowReader) stayOf() (s stay) {
 	if at := r.legacy.Intake.At; !at.IsZero() {
 		s.from = casework.DayOf(at)
 	}

@@ -68,14 +68,14 @@ func (k knownPeople) compare(tx casework.Tx, read *rowReader, r *ImportRow, matc
 	if first != nil && first.name != name { // siblings may share a NIK
 		first = nil
 	}
-	isApart := first == nil || !slices.ContainsFunc(first.stays, func(s stay) bool { return !s.isApartFrom(stayOf(read)) })
+	isApart := first == nil || !slices.ContainsFunc(first.stays, func(s stay) bool { return !s.isApartFrom(read.stayOf()) })
 	switch {
 	case len(episodes) > 0:
 		err = k.compareWithCases(tx, read, r, episodes, isApart)
 	case first != nil && isApart && len(matches) == 0:
 		r.Known, r.FirstRow = knownAgain, r.Same
 	case first != nil:
-		r.setNews(slices.DeleteFunc(factsOf(read), func(f caseload.LegacyFact) bool { return slices.Contains(first.lines, k.hash(f)) }))
+		r.setNews(slices.DeleteFunc(read.factsOf(), func(f caseload.LegacyFact) bool { return slices.Contains(first.lines, k.hash(f)) }))
 	}
 	if r.Known == knownAgain {
 		r.State, r.Same, read.column = RowGood, 0, -1
@@ -96,15 +96,15 @@ func (k knownPeople) remember(first *firstRow, read *rowReader, opensCase bool) 
 		return
 	}
 	if opensCase {
-		first.stays = append(first.stays, stayOf(read))
+		first.stays = append(first.stays, read.stayOf())
 	}
-	for _, f := range factsOf(read) {
+	for _, f := range read.factsOf() {
 		first.lines = append(first.lines, k.hash(f))
 	}
 }
 
 func (k knownPeople) compareWithCases(tx casework.Tx, read *rowReader, r *ImportRow, episodes []casework.Case, isApartInFile bool) error {
-	own, overlaps := episodeOfRow(episodes, stayOf(read), k.svc.cfg.Zone)
+	own, overlaps := episodeOfRow(episodes, read.stayOf(), k.svc.cfg.Zone)
 	switch {
 	case own.State == casework.HandedOver && (overlaps || !k.mayOpen(tx, episodes)):
 	case !k.mayOpen(tx, episodes):
@@ -112,7 +112,7 @@ func (k knownPeople) compareWithCases(tx casework.Tx, read *rowReader, r *Import
 	case !overlaps && isApartInFile:
 		r.Known, r.For = knownAgain, own.ID
 	default:
-		news, err := caseload.LegacyNews(tx, own.ID, factsOf(read))
+		news, err := caseload.LegacyNews(tx, own.ID, read.factsOf())
 		r.For = own.ID
 		r.setNews(news)
 		return err
@@ -206,7 +206,7 @@ func caseOfKnown(tx casework.Tx, id ImportID, r ImportRow) (casework.CaseID, err
 }
 
 // passOnNews does for a held row what the dry run has said. It compares again, because the case may have changed since.
-func passOnNews(svc *Service, tx casework.Tx, by casework.Actor, read *rowReader, r *ImportRow) error {
+func (svc *Service) passOnNews(tx casework.Tx, by casework.Actor, read *rowReader, r *ImportRow) error {
 	id, err := caseOfKnown(tx, read.ID, *r)
 	if err != nil {
 		return err
@@ -214,7 +214,7 @@ func passOnNews(svc *Service, tx casework.Tx, by casework.Actor, read *rowReader
 	if id == "" {
 		return casework.NotFound.Because("there is no such case")
 	}
-	news, err := caseload.LegacyNews(tx, id, factsOf(read))
+	news, err := caseload.LegacyNews(tx, id, read.factsOf())
 	if err != nil {
 		return err
 	}
@@ -246,10 +246,10 @@ func caseInCare(tx casework.Tx, id casework.CaseID) (casework.CaseID, error) {
 }
 
 // holdRow passes on the news of a row that is not imported, or else says that nobody was told.
-func holdRow(svc *Service, tx casework.Tx, by casework.Actor, u *Upload, read *rowReader, r ImportRow) error {
+func (svc *Service) holdRow(tx casework.Tx, by casework.Actor, u *Upload, read *rowReader, r ImportRow) error {
 	u.count(r, -1)
 	if r.mayHaveNews() {
-		err := passOnNews(svc, tx, by, read, &r)
+		err := svc.passOnNews(tx, by, read, &r)
 		if isRefusal(err) || errors.Is(err, casework.Frozen) {
 			r.Known, r.News, r.Doubts = "", nil, read.doubts
 		} else if err != nil {

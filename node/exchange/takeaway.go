@@ -21,12 +21,12 @@ func (svc *Service) TakeAway(ctx context.Context, by casework.Actor, t listing.T
 	for _, row := range t.Rows {
 		sheet.Rows = append(sheet.Rows, report.TextCells(row...))
 	}
-	return TakeAwaySheet(ctx, svc, by, t.Name, "csv", sheet)
+	return svc.TakeAwaySheet(ctx, by, t.Name, "csv", sheet)
 }
 
 // TakeAwaySheet is TakeAway for a table with numbers and a layout. Its format is csv or xlsx.
-func TakeAwaySheet(
-	ctx context.Context, svc *Service, by casework.Actor, name, format string, sheet report.Worksheet,
+func (svc *Service) TakeAwaySheet(
+	ctx context.Context, by casework.Actor, name, format string, sheet report.Worksheet,
 ) (report.File, error) {
 	var content bytes.Buffer
 	if err := WriteSheets(&content, format, []report.Worksheet{sheet}); err != nil {
@@ -41,4 +41,13 @@ func TakeAwaySheet(
 		Media:   map[string]string{"csv": "text/csv; charset=utf-8", "xlsx": xlsx.Media}[format],
 		Content: content.Bytes(),
 	}, nil
+}
+
+// TakeAwaySheet calls the method of that name.
+//
+// Deprecated: use [Service.TakeAwaySheet].
+func TakeAwaySheet(
+	ctx context.Context, svc *Service, by casework.Actor, name, format string, sheet report.Worksheet,
+) (report.File, error) {
+	return svc.TakeAwaySheet(ctx, by, name, format, sheet)
 }

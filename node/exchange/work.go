@@ -150,7 +150,7 @@ func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		for i, r := range rows {
 			if !u.imports(r) {
-				if err := holdRow(svc, tx, by, &u, read[i], r); err != nil {
+				if err := svc.holdRow(tx, by, &u, read[i], r); err != nil {
 					return fmt.Errorf("hold row %d: %w", r.No, err)
 				}
 				continue

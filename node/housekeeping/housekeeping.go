@@ -115,7 +115,7 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	check := func(ctx context.Context) error {
 		database := h.scrub(ctx) // one that fails must not hold up the others
 		keys := h.Folder.RepairKeys()
-		ledger := member.CheckLedger(ctx, h.Member)
+		ledger := h.Member.CheckLedger(ctx)
 		return errors.Join(database, keys, ledger)
 	}
 	h.Folder.Jobs.Run(ctx, schedule.Job{Name: "database-check", Run: check, Days: scrubDays, AtStart: crashed, Retry: 24 * time.Hour})

@@ -79,7 +79,7 @@ func (m *Member) connect(id folder.Identity) error {
 	c.workers.Go(c.watchPreviousTLSKey)
 	c.workers.Go(func() { m.watchReplacement(c) })
 	m.conn.Store(c)
-	c.workers.Go(func() { rememberNewMembers(m, c) })
+	c.workers.Go(func() { m.rememberNewMembers(c) })
 	m.ledger.arrive(c.ledger)
 	return nil
 }
@@ -213,7 +213,7 @@ func (c *Connection) serve() (err error) {
 		Port:      c.port,
 		Gate:      gate,
 		Invited:   gate.invited,
-		Hindrance: func(r rpc.JoinRequest) string { return hindranceFor(c, gate, r) },
+		Hindrance: func(r rpc.JoinRequest) string { return c.hindranceFor(gate, r) },
 		Now:       c.clock,
 		Log:       c.log,
 	})

@@ -59,12 +59,12 @@ func (c *Connection) startGossip() error {
 	c.workers.Go(func() { c.followGossip(gossip) })
 	c.workers.Go(c.askVersionsDaily)
 	c.workers.Go(func() { c.rollCall.run(c) })
-	c.workers.Go(func() { spreadRelays(c, gossip) })
+	c.workers.Go(func() { c.spreadRelays(gossip) })
 	return nil
 }
 
 // spreadRelays looks soon after a start, when a node has taken the first relays that answered, and then hourly.
-func spreadRelays(c *Connection, gossip *federation.Gossip) {
+func (c *Connection) spreadRelays(gossip *federation.Gossip) {
 	for wait := 5 * time.Minute; loop.Pause(c.done, wait, nil); wait = time.Hour {
 		federation.SpreadRelays(gossip)
 	}
@@ -80,7 +80,7 @@ func quickGossip(every time.Duration) *federation.Timing {
 
 // paceWhileUnsettled is quick while the ways to other members may change, and ten times that while all are connected directly.
 // The gossip dials whom it misses each time that the registry is set.
-func paceWhileUnsettled(c *Connection, quick time.Duration) time.Duration {
+func (c *Connection) paceWhileUnsettled(quick time.Duration) time.Duration {
 	const settledAfter = time.Minute
 	missesAny := slices.ContainsFunc(c.peers(), func(p federation.Peer) bool { return p.State != federation.Connected })
 	if missesAny || c.closed() || time.Since(c.since) < settledAfter {

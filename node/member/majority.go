@@ -24,7 +24,7 @@ const noMajorityPrefix = "no majority without "
 var phoneNumber = regexp.MustCompile(` \([^)]*\)`)
 
 // hindranceFor tells a stranger nothing.
-func hindranceFor(c *Connection, gate joinService, r rpc.JoinRequest) string {
+func (c *Connection) hindranceFor(gate joinService, r rpc.JoinRequest) string {
 	_, isInvited := gate.invited(r)
 	_, isDeferred, _ := findDeferred(c.folder, r) // one that cannot be read is none
 	if !isInvited && !isDeferred {

@@ -70,7 +70,7 @@ func (m *Member) Sign(
 		return membership.Decision{}, err
 	}
 	if x.needless {
-		return signNeedless(m, x, a)
+		return m.signNeedless(x, a)
 	}
 	res, err := m.Connection().propose(ctx, ledger.Command{
 		Act:     ledger.Approve,
@@ -203,7 +203,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 	if err != nil || act != ledger.Switch || out.needless {
 		return out, err
 	}
-	out.unchecked, err = checkPrograms(ctx, c, *out.matter.Terms) // outside the view, because it waits for the network
+	out.unchecked, err = c.checkPrograms(ctx, *out.matter.Terms) // outside the view, because it waits for the network
 	out.effect.Unchecked = out.unchecked
 	return out, err
 }

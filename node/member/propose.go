@@ -18,7 +18,7 @@ func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledg
 	var res ledger.Result
 	var err error
 	if about == c.id.Code {
-		res, err = proposeAboutSelf(ctx, c, cmd)
+		res, err = c.proposeAboutSelf(ctx, cmd)
 	} else {
 		res, err = c.propose(ctx, cmd)
 	}
@@ -33,7 +33,7 @@ func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledg
 
 // proposeAboutSelf repeats a command that another of this node has overtaken, such as a sealing key
 // from the outbox. Nobody decided anything by the earlier head, so the command may follow the new one.
-func proposeAboutSelf(ctx context.Context, c *Connection, cmd ledger.Command) (ledger.Result, error) {
+func (c *Connection) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*proposeTimeout)
 	defer cancel()
 	for {

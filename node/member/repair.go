@@ -13,7 +13,7 @@ import (
 
 // RepairLedger rebuilds a ledger that was found damaged. Call it before package handoff opens. If the machine was
 // reverted, or damage has made it number events differently, its cases wait for the ledger as after a restore.
-func RepairLedger(m *Member) error {
+func (m *Member) RepairLedger() error {
 	if !m.id.Admitted {
 		return nil
 	}
@@ -39,8 +39,15 @@ func RepairLedger(m *Member) error {
 	return nil
 }
 
+// RepairLedger calls the method of that name.
+//
+// Deprecated: use [Member.RepairLedger].
+func RepairLedger(m *Member) error {
+	return m.RepairLedger()
+}
+
 // CheckLedger replays the ledger and compares it with what is stored. Damage makes the node open again and repair it.
-func CheckLedger(ctx context.Context, m *Member) error {
+func (m *Member) CheckLedger(ctx context.Context) error {
 	c := m.Connection()
 	if c == nil {
 		return nil
@@ -51,8 +58,15 @@ func CheckLedger(ctx context.Context, m *Member) error {
 	return nil
 }
 
+// CheckLedger calls the method of that name.
+//
+// Deprecated: use [Member.CheckLedger].
+func CheckLedger(ctx context.Context, m *Member) error {
+	return m.CheckLedger(ctx)
+}
+
 // rememberNewMembers stores the members whenever there are more. A node that loses its ledger knows no others.
-func rememberNewMembers(m *Member, c *Connection) {
+func (m *Member) rememberNewMembers(c *Connection) {
 	news, cancel := c.ledger.Subscribe()
 	defer cancel()
 	remembered, serial := len(c.id.Introduced), uint64(0)

@@ -110,14 +110,14 @@ func (c *Connection) rotate(ctx context.Context, use string) error {
 		body.Key, body.Proof = key.Public().(ed25519.PublicKey), ledger.ProveKey(key, c.id.Federation, c.id.Code)
 	}
 	err = c.announce(ctx, c.id.Code, ledger.Rotate, body)
-	if err != nil && ledgerLists(c, body.Key) { // the yearly rotation and an admin drew the same key
+	if err != nil && c.ledgerLists(body.Key) { // the yearly rotation and an admin drew the same key
 		return nil
 	}
 	return err
 }
 
 // ledgerLists reports whether key is the node's newest signing key or TLS certificate in the ledger.
-func ledgerLists(c *Connection, key []byte) bool {
+func (c *Connection) ledgerLists(key []byte) bool {
 	var self ledger.Member
 	c.ledger.Present(func(v ledger.View) { self, _ = v.Member(c.id.Code) })
 	return len(self.TLS) > 0 && (bytes.Equal(self.TLS[0], key) || bytes.Equal(self.SignKey(), key))

@@ -41,7 +41,7 @@ func keptStatements(f *folder.Folder) map[string][]federation.Entry {
 func (c *Connection) keepStatements(gossip *federation.Gossip, kept map[string][]federation.Entry) {
 	same := func(a, b federation.Entry) bool { return a.Owner == b.Owner && bytes.Equal(a.Body, b.Body) }
 	c.workers.Go(func() {
-		for loop.Pause(c.done, paceWhileUnsettled(c, c.retryInterval()/5), nil) {
+		for loop.Pause(c.done, c.paceWhileUnsettled(c.retryInterval()/5), nil) {
 			c.stateWay(gossip)
 		}
 	})

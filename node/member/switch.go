@@ -34,8 +34,8 @@ func (p program) String() string { return fmt.Sprintf("%s (%s)", p.balai, p.vers
 
 // checkPrograms refuses a switch that a member is known to be unable to follow. It returns the members that did
 // not confirm just now that they can.
-func checkPrograms(ctx context.Context, c *Connection, terms membership.MotionTerms) (unchecked []casework.BalaiCode, err error) {
-	programs, err := askPrograms(ctx, c)
+func (c *Connection) checkPrograms(ctx context.Context, terms membership.MotionTerms) (unchecked []casework.BalaiCode, err error) {
+	programs, err := c.askPrograms(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func cannotFollow(version int, running, absent []string) error {
 }
 
 // askPrograms asks all other members at once which program they run.
-func askPrograms(ctx context.Context, c *Connection) (programs []program, err error) {
+func (c *Connection) askPrograms(ctx context.Context) (programs []program, err error) {
 	err = c.ledger.View(func(v ledger.View) error {
 		for _, m := range v.Members() {
 			isMember := m.Standing == ledger.Active || m.Standing == ledger.Suspended
@@ -102,7 +102,7 @@ func askPrograms(ctx context.Context, c *Connection) (programs []program, err er
 			if peers[code].State != federation.Away {
 				p.answered = c.askVersion(ctx, string(code), askProgramTimeout)
 			}
-			p.version = lastProgram(c, code)
+			p.version = c.lastProgram(code)
 		})
 	}
 	asking.Wait()
@@ -111,7 +111,7 @@ func askPrograms(ctx context.Context, c *Connection) (programs []program, err er
 
 // lastProgram is the version that a member last reported, or empty. A restart forgets the members' answers, but
 // gossip brings back what an absent member has stated about its health.
-func lastProgram(c *Connection, code ledger.NodeID) string {
+func (c *Connection) lastProgram(code ledger.NodeID) string {
 	if version := c.versionOf(code); version != "" {
 		return releases.Numbered(version)
 	}
@@ -129,7 +129,7 @@ func isNeedless(v ledger.View, version int) bool {
 }
 
 // signNeedless checks a signature as the ledger would, and changes nothing.
-func signNeedless(m *Member, x motion, a ledger.Approval) (membership.Decision, error) {
+func (m *Member) signNeedless(x motion, a ledger.Approval) (membership.Decision, error) {
 	err := m.view(func(_ *Connection, v ledger.View) error {
 		realm, _ := v.Realm()
 		for _, key := range realm.Officers {

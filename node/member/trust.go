@@ -26,7 +26,7 @@ func (c *Connection) followMembers() error {
 				return
 			case <-wake:
 				c.folder.RingChange()
-			case <-time.After(paceWhileUnsettled(c, time.Second)): // a lost ring costs seconds, not a revocation
+			case <-time.After(c.paceWhileUnsettled(time.Second)): // a lost ring costs seconds, not a revocation
 			case <-c.port.Strangers(): // perhaps a member that was admitted while this node was away
 				c.ledger.Learn()
 			}

@@ -28,7 +28,7 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 		realm, _ := v.Realm()
 		for _, x := range v.Members() {
 			one := describeMember(v, realm, x, heard[x.Code], leader, m.id.Code)
-			one.Version, one.Carried, one.NoCases = lastProgram(c, x.Code), c.isClosed(x.Code), m.HoldsNoCases(one.Code)
+			one.Version, one.Carried, one.NoCases = c.lastProgram(x.Code), c.isClosed(x.Code), m.HoldsNoCases(one.Code)
 			carriers := heard[x.Code].Carriers
 			if x.Code == m.id.Code {
 				carriers = c.port.Carriers()

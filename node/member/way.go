@@ -119,16 +119,21 @@ func (m *Member) ReadsRecords(code casework.BalaiCode) (reads, known bool) {
 	return c.gossip.Load().ReadsRecords(string(code))
 }
 
-// FollowsTakingBack returns the function that tells whether a member follows a departure or an arrival that is taken back,
+// FollowsTakingBack reports whether a member follows a departure or an arrival that is taken back,
 // and whether it was heard to say so or not.
-func FollowsTakingBack(m *Member) func(casework.BalaiCode) (follows, known bool) {
-	return func(code casework.BalaiCode) (bool, bool) {
-		c := m.Connection()
-		if c == nil || c.gossip.Load() == nil {
-			return false, false
-		}
-		return federation.FollowsTakingBack(c.gossip.Load(), string(code))
+func (m *Member) FollowsTakingBack(code casework.BalaiCode) (follows, known bool) {
+	c := m.Connection()
+	if c == nil || c.gossip.Load() == nil {
+		return false, false
 	}
+	return c.gossip.Load().FollowsTakingBack(string(code))
+}
+
+// FollowsTakingBack returns the method of that name.
+//
+// Deprecated: use [Member.FollowsTakingBack].
+func FollowsTakingBack(m *Member) func(casework.BalaiCode) (follows, known bool) {
+	return m.FollowsTakingBack
 }
 
 // IsRelayed reports whether calls to a member go through a relay.

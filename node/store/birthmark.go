@@ -17,7 +17,7 @@ func (db *DB) Birthmark() (string, error) {
 	return fmt.Sprintf("%d %d.%09d", s.Ino, s.Btime.Sec, s.Btime.Nsec), nil
 }
 
-func birthmarkOf(db *DB) string {
+func (db *DB) birthmarkOf() string {
 	ask := db.cfg.Birthmark
 	if ask == nil {
 		ask = db.Birthmark

@@ -207,7 +207,7 @@ func (db *DB) CutBatch(ctx context.Context, since Point, named map[string]bool) 
 		err = db.runExclusive(ctx, func() error {
 			d := *db.Damage()
 			d.NotInBatches = true
-			return replaceDamage(db, &d, nil)
+			return db.replaceDamage(&d, nil)
 		})
 	}
 	return c.text, c.cut, true, err

@@ -124,7 +124,7 @@ func putFormat(meta *bbolt.Bucket) error {
 }
 
 // replaceDamage writes items and d in one transaction. It runs on the writer.
-func replaceDamage(db *DB, d *Damage, items []*item) error {
+func (db *DB) replaceDamage(d *Damage, items []*item) error {
 	if err := db.checkpointAll(); err != nil {
 		return err
 	}

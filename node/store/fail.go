@@ -24,7 +24,7 @@ func errClosed() error {
 // holds, the store writes nothing more: a second fsync would say yes to pages
 // that the first one lost. The pages of items are checked first, so that no damage is copied.
 func (db *DB) change(items []*item, f func(*bbolt.Tx) error) (err error) {
-	if err := checkPagesOf(db, items); err != nil {
+	if err := db.checkPagesOf(items); err != nil {
 		return err
 	}
 	tx, err := db.file.Begin(true)
@@ -49,7 +49,7 @@ func (db *DB) change(items []*item, f func(*bbolt.Tx) error) (err error) {
 	err = tx.Commit()
 	switch {
 	case err == nil:
-		return updateSums(db)
+		return db.updateSums()
 	case surelyNotWritten(err):
 		db.cfg.Log.Error("the disk is full", "err", err)
 		db.dropBallast()
@@ -58,7 +58,7 @@ func (db *DB) change(items []*item, f func(*bbolt.Tx) error) (err error) {
 	return db.fail(fmt.Errorf("store: commit: %w", err))
 }
 
-func checkPagesOf(db *DB, items []*item) error {
+func (db *DB) checkPagesOf(items []*item) error {
 	r, err := db.begin()
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func checkPagesOf(db *DB, items []*item) error {
 	return r.outcome(nil)
 }
 
-func updateSums(db *DB) error {
+func (db *DB) updateSums() error {
 	return db.file.View(func(tx *bbolt.Tx) error {
 		sums, intact := db.sums.Load().After(pagesOf(tx))
 		if db.sums.Store(sums); !intact { // bbolt merged a page with a damaged neighbour
@@ -153,7 +153,7 @@ const (
 )
 
 // lowBeforeCommit is low for the writer, which would ask thousands of times a second.
-func lowBeforeCommit(db *DB) (bool, error) {
+func (db *DB) lowBeforeCommit() (bool, error) {
 	if time.Now().Before(db.ampleUntil) && db.figures.diskFree() >= db.minFree.Load()+ampleRoom {
 		return false, nil
 	}

@@ -36,7 +36,7 @@ func FillGaps(ctx context.Context, db, source *DB, mayBeOlder bool) (Filled, err
 	if err != nil || f.damage == nil {
 		return Filled{}, err
 	}
-	err = db.runExclusive(ctx, func() error { return replaceDamage(db, nil, f.items) })
+	err = db.runExclusive(ctx, func() error { return db.replaceDamage(nil, f.items) })
 	return f.Filled, err
 }
 

@@ -76,7 +76,7 @@ func (o opener) open() error {
 	if db.file, err = openFile(&db.cfg, db.path(fileName)); err != nil {
 		return err
 	}
-	return updateSums(db) // bbolt commits if the file had no list of free pages
+	return db.updateSums() // bbolt commits if the file had no list of free pages
 }
 
 // readAheadAtStart is the largest file that is fetched in order first. A larger one would not stay in a small server's memory.

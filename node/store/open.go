@@ -168,7 +168,7 @@ func (db *DB) load() error {
 	if db.pack, err = newPacker(); err != nil {
 		return err
 	}
-	unclean, err := db.lock.beginRun(birthmarkOf(db))
+	unclean, err := db.lock.beginRun(db.birthmarkOf())
 	if err != nil {
 		return err
 	}

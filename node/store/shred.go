@@ -63,7 +63,7 @@ func (db *DB) shred(owners []string) error {
 	if err := db.checkpointAll(); err != nil {
 		return err
 	}
-	if err := checkAllPages(db); err != nil {
+	if err := db.checkAllPages(); err != nil {
 		return err
 	}
 	if err := removeAside(db.cfg.Dir); err != nil { // it may have keys of its own
@@ -111,7 +111,7 @@ func (db *DB) shred(owners []string) error {
 	return nil
 }
 
-func checkAllPages(db *DB) error {
+func (db *DB) checkAllPages() error {
 	r, err := db.begin()
 	if err != nil {
 		return err

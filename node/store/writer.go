@@ -70,7 +70,7 @@ func (db *DB) runAlone(j *job) {
 // commit runs the functions of jobs one after the other, from an index on, and makes all that
 // succeeded durable together. It returns the index of the first that did not fit.
 func (db *DB) commit(jobs *[]*job, from int) (next int) {
-	low, err := lowBeforeCommit(db)
+	low, err := db.lowBeforeCommit()
 	if err := errors.Join(db.broken(), err); err != nil {
 		refuse(*jobs, err)
 		return len(*jobs)

@@ -11,7 +11,7 @@ const flashKey = "flash"
 // Flash keeps a notice for the next page that the visitor sees.
 func (v *Visit) Flash(told string) {
 	if told != "" {
-		keepFlash(v, told+savedMark(v))
+		v.keepFlash(told + v.savedMark())
 	}
 }
 
@@ -21,18 +21,18 @@ type storedSessions interface {
 }
 
 // flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
-func flashWithOutcome(v *Visit, told string) {
+func (v *Visit) flashWithOutcome(told string) {
 	sessions, areStored := v.site.cfg.Sessions.(storedSessions)
 	if !areStored || v.lastCommit == nil {
 		v.Flash(told)
 		return
 	}
 	if told != "" && v.cookie != "" && !inBackground(v.Request) {
-		v.WarnIf(sessions.PutInBatch(v.lastCommit, v.cookie, flashKey, told+savedMark(v)), "a notice could not be kept")
+		v.WarnIf(sessions.PutInBatch(v.lastCommit, v.cookie, flashKey, told+v.savedMark()), "a notice could not be kept")
 	}
 }
 
-func keepFlash(v *Visit, notice string) {
+func (v *Visit) keepFlash(notice string) {
 	if v.cookie != "" && !inBackground(v.Request) {
 		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, notice), "a notice could not be kept")
 	}
@@ -41,7 +41,7 @@ func keepFlash(v *Visit, notice string) {
 // AddToFlash appends a sentence to the notice that a form has left.
 func AddToFlash(v *Visit, told string) {
 	earlier, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
-	keepFlash(v, strings.TrimSpace(earlier+" "+told)+savedSeparator+mark)
+	v.keepFlash(strings.TrimSpace(earlier+" "+told) + savedSeparator + mark)
 }
 
 // takeFlash returns the notice for the top of this page. It may end with a savedMark.

@@ -141,6 +141,6 @@ func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 
 // Done leads on to a page, which tells once what was done.
 func (v *Visit) Done(path, told string) error {
-	flashWithOutcome(v, told)
+	v.flashWithOutcome(told)
 	return v.Redirect(path)
 }

@@ -4,7 +4,7 @@ import "serasi/node/casework"
 
 // majorityNotice is what every page tells staff while there is no majority. That this node is offline is an ordinary
 // state for caseworkers, so then only whoever runs the node is told.
-func majorityNotice(v *Visit) string {
+func (v *Visit) majorityNotice() string {
 	if v.site.cfg.NoMajority == nil || v.Practice {
 		return ""
 	}

@@ -196,10 +196,10 @@ func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome,
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
 func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*Visit) error) error {
 	number = "form " + number // no program can name such a key
-	old, found, err := reserveForm(v, user, number)
+	old, found, err := v.reserveForm(user, number)
 	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
 		number += " " + s.digest // it led on, and another way was chosen after going back
-		old, found, err = reserveForm(v, user, number)
+		old, found, err = v.reserveForm(user, number)
 	}
 	if err != nil {
 		return fmt.Errorf("note that a form is being done: %w", err)
@@ -229,7 +229,7 @@ func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 var caseworkPages = []string{"kasus", "dampingan", "wisma"}
 
 // reserveForm takes the number of a form. For casework, the use case's transaction stores it.
-func reserveForm(v *Visit, user casework.UserID, number string) (old once.Outcome, found bool, err error) {
+func (v *Visit) reserveForm(user casework.UserID, number string) (old once.Outcome, found bool, err error) {
 	first, _, _ := strings.Cut(strings.TrimPrefix(v.route, "POST /"), "/")
 	if v.Upload != nil || !slices.Contains(caseworkPages, first) {
 		return v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)

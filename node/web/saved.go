@@ -19,7 +19,7 @@ import (
 const savedSeparator = "\x1f"
 
 // savedMark is "" unless the visitor has sent a form about one case.
-func savedMark(v *Visit) string {
+func (v *Visit) savedMark() string {
 	method, route, _ := strings.Cut(v.route, " ")
 	isOfCase := strings.HasPrefix(route, "/kasus/{id}") || strings.HasPrefix(route, "/dampingan/{id}") || route == "/wisma/{row}/obat/{id}"
 	if method != http.MethodPost || !isOfCase || !casework.IsID(string(v.CaseID())) {
@@ -33,7 +33,7 @@ func savedMark(v *Visit) string {
 }
 
 // savedLinks reads what savedMark wrote.
-func savedLinks(v *Visit, mark string) (links []ui.NavItem) {
+func (v *Visit) savedLinks(mark string) (links []ui.NavItem) {
 	var id casework.CaseID
 	var since int64
 	if _, err := fmt.Sscan(mark, &id, &since); err != nil {
@@ -77,14 +77,21 @@ func subjectOf(v *Visit, id casework.CaseID) string {
 }
 
 // NamePerson has a page that stands outside the frame of its case say whose that is, also to a carer.
-func NamePerson(v *Visit, id casework.CaseID) {
+func (v *Visit) NamePerson(id casework.CaseID) {
 	if !v.May(casework.ReadCase) {
 		v.Subject = subjectOf(v, id)
 	}
 }
 
+// NamePerson calls the method of that name.
+//
+// Deprecated: use [Visit.NamePerson].
+func NamePerson(v *Visit, id casework.CaseID) {
+	v.NamePerson(id)
+}
+
 // slipLink leads from a page of a case to the entries of its tab. The tab of papers has the link to all entries.
-func slipLink(v *Visit, p ui.PageProps) ui.NavItem {
+func (v *Visit) slipLink(p ui.PageProps) ui.NavItem {
 	_, route, _ := strings.Cut(v.route, " ")
 	page, isOfCase := pageUnderCase(route)
 	showsResults := v.isTab() || page == "obat" || page == "kejadian"

@@ -258,9 +258,9 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 			p.Account = string(v.By.User)
 		}
 		told, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
-		p.Flash, p.Saved, p.Slip = told, savedLinks(v, mark), slipLink(v, p)
+		p.Flash, p.Saved, p.Slip = told, v.savedLinks(mark), v.slipLink(p)
 		if p.State == "" { // else the page is about the federation, and has more to say
-			p.NoMajority = majorityNotice(v)
+			p.NoMajority = v.majorityNotice()
 		}
 	}
 	if err := ui.Body(body).Render(ctx, &inner); err != nil {

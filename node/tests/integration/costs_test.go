@@ -67,10 +67,10 @@ func (s longStay) changeOrder() {
 func (s longStay) costOf(action func()) store.Stats {
 	action()
 	synctest.Wait()
-	before := nodetest.StoreStats(s.Balai)
+	before := s.Balai.StoreStats()
 	action()
 	synctest.Wait()
-	after := nodetest.StoreStats(s.Balai)
+	after := s.Balai.StoreStats()
 	return store.Stats{Decoded: after.Decoded - before.Decoded, Commits: after.Commits - before.Commits}
 }
 

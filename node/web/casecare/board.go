@@ -192,7 +192,7 @@ func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 }
 
 // suggestedBed is the one that the board offers to the person of the page, or "".
-func suggestedBed(v *visit) care.ID {
+func (v *visit) suggestedBed() care.ID {
 	board, err := v.care.BoardAndUnhoused(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	person, _ := casework.First(board.Unhoused, func(p care.Unhoused) bool { return p.Case == v.CaseID() && p.Family == 0 })

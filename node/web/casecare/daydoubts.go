@@ -10,6 +10,6 @@ func (v *visit) askIfSureOfDay(f *ui.Form) error {
 }
 
 // askIfSureOfEnd is for the last day of a stay or a case.
-func askIfSureOfEnd(v *visit, f *ui.Form) error {
+func (v *visit) askIfSureOfEnd(f *ui.Form) error {
 	return caseparts.AskIfSureOfDay(v.Visit, f, v.cases.Care().EndDoubts)
 }

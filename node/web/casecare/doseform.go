@@ -91,7 +91,7 @@ func (v *visit) showDose(f *ui.Form, conflict error) error {
 	if conflict != nil {
 		status = http.StatusConflict
 	}
-	prefillGivenAt(v, f, d.slot)
+	v.prefillGivenAt(f, d.slot)
 	if last, settled := d.slot.Settled(); settled {
 		f.Set("giver", last.Giver)
 	}
@@ -121,7 +121,7 @@ func (v *visit) readDose(f *ui.Form) (in medicines.NewDose, err error) {
 		return in, nil
 	}
 	in.Despite = doseparts.Despite(f, "despite")
-	return in, readGivenAt(v, f, &in)
+	return in, v.readGivenAt(f, &in)
 }
 
 func (v *visit) writeDose() error {

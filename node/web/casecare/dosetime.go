@@ -41,7 +41,7 @@ func proposeGivenAt(s care.Slot, now time.Time) (kind string, at time.Time) {
 	return "", s.At
 }
 
-func prefillGivenAt(v *visit, f *ui.Form, s care.Slot) {
+func (v *visit) prefillGivenAt(f *ui.Form, s care.Slot) {
 	if f.Values.Has("givenAt") {
 		return
 	}
@@ -63,8 +63,8 @@ func untouchedProposal(f *ui.Form, typed time.Time) string {
 	return kind
 }
 
-func readGivenAt(v *visit, f *ui.Form, in *medicines.NewDose) error {
-	if in.Outcome != care.DoseTaken && isPastDue(v, f) {
+func (v *visit) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
+	if in.Outcome != care.DoseTaken && v.isPastDue(f) {
 		return nil
 	}
 	typed, err := v.readInstant(f, f.Date("givenOn"), "givenAt")
@@ -86,7 +86,7 @@ func readGivenAt(v *visit, f *ui.Form, in *medicines.NewDose) error {
 }
 
 // isPastDue reports whether the form is about a dose whose time has come. Only such a dose needs no time of its own.
-func isPastDue(v *visit, f *ui.Form) bool {
+func (v *visit) isPastDue(f *ui.Form) bool {
 	due, err := v.readInstant(f, f.Value("day"), "time")
 	return err == nil && !due.IsZero() && !due.After(v.Now())
 }

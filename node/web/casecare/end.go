@@ -99,7 +99,7 @@ func (v *visit) endCase() error {
 	}
 	d, err := careparts.Read[care.Discharge](f, endInputs)
 	if err == nil {
-		err = askIfSureOfEnd(v, f)
+		err = v.askIfSureOfEnd(f)
 	}
 	if err == nil {
 		_, err = v.care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)

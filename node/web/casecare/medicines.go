@@ -33,8 +33,8 @@ func medicineRoutes(r router, under string) {
 	r.Page("GET "+at+"/lembar-jalan", (*visit).travelSheetPage, "getTravelSheet", access.Assist, casework.ReadCase)
 	r.Page("GET "+at+"/tertunda", web.Unfilled((*visit).showBacklog), "getMedicines", access.Assist, casework.ReadCase)
 	r.Page("POST "+at+"/tertunda", (*visit).answerBacklog, "answerBacklog", access.Assist)
-	r.Page("GET "+at+"/sekali", singleDosePage, "getMedicines", access.Assist)
-	r.Page("POST "+at+"/sekali", writeSingleDose, "writeDose", access.Assist)
+	r.Page("GET "+at+"/sekali", (*visit).singleDosePage, "getMedicines", access.Assist)
+	r.Page("POST "+at+"/sekali", (*visit).writeSingleDose, "writeDose", access.Assist)
 	r.Page("GET "+at+"/{row}", (*visit).medicinePage, "getMedicines", access.Assist)
 	r.Page("POST "+at+"/{row}", (*visit).changeMedicine,
 		"previewMedicine changeMedicine continueMedicine confirmMedicine stopMedicine", access.Assist)

@@ -81,7 +81,7 @@ var staySteps = []stayStep{
 		return v.care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
 	})},
 	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
-		if err := askIfSureOfEnd(v, v.Form()); err != nil {
+		if err := v.askIfSureOfEnd(v.Form()); err != nil {
 			return nil, err
 		}
 		return v.care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)
@@ -129,7 +129,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 			f.Values["familyBeds"] = sliceutil.Strings(now.Data.FamilyBeds)
 		}
 		if step.path == "masuk" {
-			f.Set("bed", string(suggestedBed(v)))
+			f.Set("bed", string(v.suggestedBed()))
 		}
 	}
 	return v.careForm(careFormProps{

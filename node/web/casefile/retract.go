@@ -60,7 +60,7 @@ var entriesOfTabs = map[string][]table.Name{
 	"asrama":  {table.Stays},
 }
 
-func entryQuery(v *visit) caseload.EntryQuery {
+func (v *visit) entryQuery() caseload.EntryQuery {
 	query := caseload.EntryQuery{ID: v.Query("entri"), Cursor: v.Query("dari"), Limit: web.PerPage, About: entriesOfTabs[v.Query("bagian")]}
 	if since, err := strconv.ParseInt(v.Query("sejak"), 10, 64); err == nil {
 		query.Since = time.Unix(0, since)
@@ -70,7 +70,7 @@ func entryQuery(v *visit) caseload.EntryQuery {
 
 // justWritten picks what a form has written from the entries since then. A change takes what it made along, and
 // signs of danger, tasks and remarks go with the entry that caused them.
-func justWritten(v *visit, since []caseload.FileEntry) (caseload.FileEntry, bool) {
+func (v *visit) justWritten(since []caseload.FileEntry) (caseload.FileEntry, bool) {
 	isChange := func(e caseload.FileEntry) bool { return e.Change != "" }
 	isCause := func(e caseload.FileEntry) bool {
 		return e.Kind != table.Dangers && e.Kind != table.Tasks && e.Kind != table.Steps
@@ -86,17 +86,17 @@ func justWritten(v *visit, since []caseload.FileEntry) (caseload.FileEntry, bool
 
 // showRetractions shows the form for one entry, one retraction to review, or else both lists.
 func (v *visit) showRetractions(form *ui.Form) error {
-	query := entryQuery(v)
+	query := v.entryQuery()
 	entries, err := v.cases.Entries(v.Ctx, v.By, v.CaseID(), query)
 	if err != nil {
 		return err
 	}
-	if e, isOne := justWritten(v, entries.Items); isOne && !query.Since.IsZero() {
+	if e, isOne := v.justWritten(entries.Items); isOne && !query.Since.IsZero() {
 		return v.Redirect(v.retractPath(e.ID))
 	}
 	var f web.CaseFile // a colleague of another profession cannot read the case
 	f.Names, _ = v.ColleaguesByID()
-	web.NamePerson(v.Visit, v.CaseID())
+	v.Visit.NamePerson(v.CaseID())
 	page := ui.PageProps{Title: v.T("retract.title"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
@@ -172,7 +172,7 @@ func (v *visit) entryTitle(kind table.Name, claim casework.ClaimKind, change cas
 }
 
 // retractLead says what marking an entry does.
-func retractLead(v *visit, e caseload.FileEntry) string {
+func (v *visit) retractLead(e caseload.FileEntry) string {
 	switch {
 	case e.NeedsSecond:
 		return v.T("retract.lead.second")
@@ -185,7 +185,7 @@ func retractLead(v *visit, e caseload.FileEntry) string {
 }
 
 // retractCaution warns of what goes or stays beyond the slip, or is "".
-func retractCaution(v *visit, e caseload.FileEntry) string {
+func (v *visit) retractCaution(e caseload.FileEntry) string {
 	switch {
 	case e.Changed && e.EarlierUnknown:
 		return v.T("retract.whole.unknown")
@@ -195,7 +195,7 @@ func retractCaution(v *visit, e caseload.FileEntry) string {
 	return v.WordsIf(e.EarlierUnknown, "retract.unknown")
 }
 
-func declineForm(v *visit, e caseload.FileEntry) *ui.Form {
+func (v *visit) declineForm(e caseload.FileEntry) *ui.Form {
 	return v.reviewForm(caseload.Retraction{ID: e.ID})
 }
 

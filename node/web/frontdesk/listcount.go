@@ -5,10 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/exchange"
 	"serasi/node/internal/caselist"
 	"serasi/node/report"
-	"serasi/node/web"
 	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -208,8 +206,8 @@ func (v *listVisit) number(n float64) string {
 }
 
 func (v *listVisit) sendWorkbook(sheet report.Worksheet) error {
-	if web.ShowsInventedData(v.Visit) {
+	if v.Visit.ShowsInventedData() {
 		sheet.Footer = report.InventedFooter
 	}
-	return v.SendMade(exchange.TakeAwaySheet(v.Ctx, v.tables, v.By, "rekap", "xlsx", sheet))
+	return v.SendMade(v.tables.TakeAwaySheet(v.Ctx, v.By, "rekap", "xlsx", sheet))
 }

@@ -29,7 +29,7 @@ func Pages(shifts *shift.Service, cases *caseload.Cases, accounts *access.Accoun
 	r.Page("GET /wisma/{row}/obat/{id}", (*visit).dosesPage, "getShift", access.Assist)
 	r.Page("POST /wisma/{row}/obat/{id}", (*visit).recordRound, "recordRound", access.Assist)
 	r.Page("POST /wisma/{row}/obat/{id}/batal", (*visit).takeBackRound, "takeBackRound", access.Assist)
-	r.Page("POST /wisma/{row}/masih/{id}", disputeArrival, "disputeArrival", access.Assist)
+	r.Page("POST /wisma/{row}/masih/{id}", (*visit).disputeArrival, "disputeArrival", access.Assist)
 	r.Page("GET /wisma/{row}/catatan", (*visit).notesPage, "getShift", access.Assist)
 	r.Page("POST /wisma/{row}/catatan", (*visit).addNotes, "addDailyNotes", access.Assist)
 	r.Page("GET /wisma/{row}/cetak", (*visit).paperListPage, "getShift", access.Assist)

@@ -357,7 +357,7 @@ func (v *visit) takeBackRound() error {
 }
 
 // arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
-func arrivalActs(v *visit, r shift.Resident) []ui.Act {
+func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 	yes := ui.PostTo(paths.House(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
 	acts := []ui.Act{yes.About(r.Person.Name).Filled()}
 	if r.ReadsFile && v.May(casework.PrepareOffer) {
@@ -366,7 +366,7 @@ func arrivalActs(v *visit, r shift.Resident) []ui.Act {
 	return acts
 }
 
-func disputeArrival(v *visit) error {
+func (v *visit) disputeArrival() error {
 	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
 	return v.Pressed(err, v.backToRow(), v.T("handoff.note.done"))
 }

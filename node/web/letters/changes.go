@@ -25,7 +25,7 @@ func (v *visit) changeFacts(whom string, changes []letter.LaterChange) (facts []
 }
 
 // chartChanges say what the medicine chart now has otherwise than the health text of a signed letter.
-func chartChanges(v *visit, got letter.View) ([]letter.LaterChange, error) {
+func (v *visit) chartChanges(got letter.View) ([]letter.LaterChange, error) {
 	l := got.Letter
 	isSigned := l.State.Final() && l.Case != "" && !got.Withheld
 	if !isSigned || l.HealthText() == "" || !v.May(casework.ReadCase) {

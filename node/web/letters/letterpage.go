@@ -21,7 +21,7 @@ func (v *visit) showLetter(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	ofChart, err := chartChanges(v, got)
+	ofChart, err := v.chartChanges(got)
 	if err != nil {
 		return err
 	}

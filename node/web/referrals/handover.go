@@ -68,7 +68,7 @@ func recordOf(f *ui.Form) map[string]string {
 }
 
 // hasWorker reports whether somebody was chosen at the acceptance to look after the person.
-func hasWorker(v *visit, h referral.Handoff) bool {
+func (v *visit) hasWorker(h referral.Handoff) bool {
 	if h.Case == "" {
 		return false
 	}

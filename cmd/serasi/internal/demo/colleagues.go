@@ -14,9 +14,9 @@ func (d *Cluster) beginOwnPart(ctx context.Context, role, user string) error {
 	case "psikolog":
 		return d.askPsychologist(ctx, user)
 	case nurse:
-		return dormitories{d}.hireNurse(ctx, user)
+		return d.hireNurse(ctx, user)
 	case "pengasuh":
-		return dormitories{d}.joinHouse(ctx, role, user)
+		return d.joinHouse(ctx, role, user)
 	case "terapis":
 		return d.planTherapy(ctx, user)
 	}

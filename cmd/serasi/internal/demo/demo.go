@@ -220,7 +220,7 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 			"The folder %s was made without --year. Delete it to get the year of history."), d.typed)
 	}
 	if !d.State.Ready {
-		if err := (founding{d}).run(ctx); err != nil {
+		if err := d.firstStart(ctx); err != nil {
 			return fmt.Errorf("%s: %w", d.T("menyiapkan demo", "set the demo up"), err)
 		}
 		d.State.Ready = true
@@ -248,7 +248,7 @@ func (d *Cluster) keepUp(ctx context.Context) error {
 	if err := d.fillQueue(ctx); err != nil {
 		return err
 	}
-	return dormitories{d}.keepUp(ctx)
+	return d.keepUpDormitories(ctx)
 }
 
 // listNodes prints the balai and their addresses, for scripts.

@@ -19,12 +19,9 @@ import (
 // founder and its neighbour come up first, because the first stories are played there.
 const founder, neighbour = "MGL", "GWA"
 
-// founding is the first start of the demo in a folder.
-type founding struct{ *Cluster }
-
-// run makes the federation: one balai founds it, the others are invited, ask, and are approved by two of
+// firstStart makes the federation: one balai founds it, the others are invited, ask, and are approved by two of
 // three officers, as it is done in the field. The big balai plays its past meanwhile, and is approved last.
-func (d founding) run(ctx context.Context) (err error) {
+func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	d.Tell(d.T("Menyiapkan lima balai di %s …", "Setting five balai up in %s …"), d.typed)
 	officers, kept, err := d.NewOfficers()
 	if err != nil {
@@ -71,7 +68,7 @@ func (d founding) run(ctx context.Context) (err error) {
 	return d.confirmTestMessages(ctx)
 }
 
-func (d founding) foundAt(ctx context.Context, n *Node, officers []node.OfficerKey) error {
+func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []node.OfficerKey) error {
 	cfg, err := d.Prepare(n)
 	if err != nil {
 		return err
@@ -89,7 +86,7 @@ func (d founding) foundAt(ctx context.Context, n *Node, officers []node.OfficerK
 }
 
 // liveThePast starts a balai that is not yet a member, with its clock set back. Among members that would look like a fault.
-func (d founding) liveThePast(ctx context.Context, n *Node, request node.Made) (*pastYear, error) {
+func (d *Cluster) liveThePast(ctx context.Context, n *Node, request node.Made) (*pastYear, error) {
 	if err := d.StartWithAdmin(ctx, n, request); err != nil {
 		return nil, err
 	}
@@ -109,7 +106,7 @@ func (d founding) liveThePast(ctx context.Context, n *Node, request node.Made) (
 }
 
 // finishBigBalai enters what is of today, or needs a member.
-func (d founding) finishBigBalai(ctx context.Context, n *Node, year *pastYear) error {
+func (d *Cluster) finishBigBalai(ctx context.Context, n *Node, year *pastYear) error {
 	if err := d.renewKeys(ctx, n); err != nil {
 		return err
 	}
@@ -127,7 +124,7 @@ func (d founding) finishBigBalai(ctx context.Context, n *Node, year *pastYear) e
 }
 
 // renewKeys replaces the keys that have grown old in the node's past. With an old TLS key it would restart in the middle of a story.
-func (d founding) renewKeys(ctx context.Context, n *Node) error {
+func (d *Cluster) renewKeys(ctx context.Context, n *Node) error {
 	if d.withYear {
 		if err := d.renewTLSKey(ctx, n); err != nil {
 			return fmt.Errorf("replace the TLS key: %w", err)
@@ -138,7 +135,7 @@ func (d founding) renewKeys(ctx context.Context, n *Node) error {
 }
 
 // renewTLSKey expects a restart at any moment, because the node may be replacing its old key by itself.
-func (d founding) renewTLSKey(ctx context.Context, n *Node) error {
+func (d *Cluster) renewTLSKey(ctx context.Context, n *Node) error {
 	admin := d.As(n.Code, Admin)
 	var before time.Time
 	err := poll.Until(ctx, "an answer of the node", func() (_ bool, err error) {
@@ -187,7 +184,7 @@ func unlessRestarting(err error) error {
 }
 
 // openSmallBalai admits all but the big balai, and gives each its staff and people.
-func (d founding) openSmallBalai(ctx context.Context, host *Node, officers []node.OfficerKey) error {
+func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []node.OfficerKey) error {
 	all, err := people()
 	if err != nil {
 		return err
@@ -221,7 +218,7 @@ func (d founding) openSmallBalai(ctx context.Context, host *Node, officers []nod
 }
 
 // awaitEachOther waits until balai can hand over, and each has the others in its directory.
-func (d founding) awaitEachOther(ctx context.Context, codes ...string) error {
+func (d *Cluster) awaitEachOther(ctx context.Context, codes ...string) error {
 	return poll.InParallel(codes, func(code string) error {
 		return poll.Until(ctx, code+": "+d.T("direktori", "the directory"), func() (bool, error) {
 			status, err := d.As(code, Admin).NodeStatus(ctx)

@@ -12,11 +12,8 @@ import (
 	"serasi/node/client"
 )
 
-// dormitories is the daily work in those of the first balai.
-type dormitories struct{ *Cluster }
-
 // joinHouse assigns a nurse or a carer to the house in which Paimin lives.
-func (d dormitories) joinHouse(ctx context.Context, role, user string) error {
+func (d *Cluster) joinHouse(ctx context.Context, role, user string) error {
 	head := d.As(d.State.Nodes[0].Code, Head)
 	houses, err := head.ListHouses(ctx)
 	for _, h := range houses.Items {
@@ -55,7 +52,7 @@ var medicineLists = []medicineList{
 }
 
 // hireNurse gives the nurse a dormitory, whose medicines began three days ago, and the demo her token.
-func (d dormitories) hireNurse(ctx context.Context, user string) error {
+func (d *Cluster) hireNurse(ctx context.Context, user string) error {
 	n := d.State.Nodes[0]
 	in := client.CreateTokenInput{Login: nurse, Password: d.State.Password, Label: "demo", Scopes: []string{"read", "write"}, Days: 365}
 	issued, err := d.As(n.Code, "").CreateToken(ctx, in)
@@ -73,7 +70,7 @@ func (d dormitories) hireNurse(ctx context.Context, user string) error {
 	return d.joinHouse(ctx, nurse, user)
 }
 
-func (d dormitories) listMedicines(ctx context.Context, list medicineList) error {
+func (d *Cluster) listMedicines(ctx context.Context, list medicineList) error {
 	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases[list.person]
 	if _, err := lead.SetAllergies(ctx, id, 0, client.AllergyInput{To: list.allergy}); err != nil {
 		return err
@@ -87,9 +84,9 @@ func (d dormitories) listMedicines(ctx context.Context, list medicineList) error
 	return nil
 }
 
-// keepUp takes the day's roll calls, and records the doses whose time has passed. It leaves those
+// keepUpDormitories takes the day's roll calls, and records the doses whose time has passed. It leaves those
 // that are due to the visitor. A folder of an earlier release has no nurse's token.
-func (d dormitories) keepUp(ctx context.Context) error {
+func (d *Cluster) keepUpDormitories(ctx context.Context) error {
 	code := d.State.Nodes[0].Code
 	if d.program != nil || d.As(code, nurse).Token == "" {
 		return nil
@@ -105,7 +102,7 @@ func (d dormitories) keepUp(ctx context.Context) error {
 	return nil
 }
 
-func (d dormitories) recordPastDoses(ctx context.Context, c *client.Client, id string) error {
+func (d *Cluster) recordPastDoses(ctx context.Context, c *client.Client, id string) error {
 	chart, err := c.GetMedicines(ctx, id, client.GetMedicinesQuery{})
 	if client.IsStatus(err, http.StatusForbidden) || client.IsStatus(err, http.StatusNotFound) {
 		return nil // the visitor has moved the resident out
@@ -126,7 +123,7 @@ func (d dormitories) recordPastDoses(ctx context.Context, c *client.Client, id s
 	return nil
 }
 
-func (d dormitories) takeRollCalls(ctx context.Context, c *client.Client) error {
+func (d *Cluster) takeRollCalls(ctx context.Context, c *client.Client) error {
 	houses, err := c.ListHouses(ctx)
 	if err != nil {
 		return err

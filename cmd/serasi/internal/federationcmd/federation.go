@@ -27,7 +27,7 @@ func (a Commands) FederationCommand() *cobra.Command {
 			if err := a.showFederation(c.Federation(ctx)); err != nil || a.Output == "json" {
 				return err
 			}
-			return showPrograms(ctx, a, c)
+			return a.showPrograms(ctx, c)
 		}),
 	}
 }
@@ -67,7 +67,7 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 	return a.Table(a.Columns("KEPUTUSAN|TENTANG|TANDA TANGAN|OLEH", "MOTION|ABOUT|SIGNATURES|BY"), rows)
 }
 
-func showPrograms(ctx context.Context, a Commands, c *client.Client) error {
+func (a Commands) showPrograms(ctx context.Context, c *client.Client) error {
 	members, err := c.ListMembers(ctx)
 	if err != nil {
 		return err
@@ -131,7 +131,7 @@ func (a Commands) SwitchCommand() *cobra.Command {
 }
 
 // tellOfSwitch says what the node could not check before a switch, or that there is nothing to switch.
-func tellOfSwitch(a Commands, needless bool, unchecked []string) {
+func (a Commands) tellOfSwitch(needless bool, unchecked []string) {
 	if needless {
 		a.Tell("%s", a.T("Versi ini sudah berlaku sejak federasi didirikan. Tidak ada yang berubah.",
 			"This version has been in force since the federation was founded. Nothing changes."))
@@ -146,8 +146,8 @@ func tellOfSwitch(a Commands, needless bool, unchecked []string) {
 }
 
 // tellAfterSwitch follows a signature on a switch.
-func tellAfterSwitch(a Commands, d client.Decision) {
-	tellOfSwitch(a, d.Needless, d.Unchecked)
+func (a Commands) tellAfterSwitch(d client.Decision) {
+	a.tellOfSwitch(d.Needless, d.Unchecked)
 	if d.Done && !d.Needless {
 		a.Tell("%s", a.T("Bila masih ada balai dengan rilis 0.6 atau sebelumnya, tanda tangani lagi rilis terbaru: serasi release sign VERSI",
 			"If a balai still runs release 0.6 or earlier, sign the newest release again: serasi release sign VERSION"))

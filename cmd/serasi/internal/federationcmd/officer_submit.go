@@ -216,7 +216,7 @@ func (s *submission) submitMotion(ctx context.Context, signed node.Motion, signa
 	in := client.SignMotionInput{Act: matter.Act, Code: matter.Code, Terms: matter.Terms, Signature: client.Signature(signature)}
 	decision, err := s.client.SignMotion(ctx, in)
 	if err == nil && matter.Act == "switch" {
-		tellAfterSwitch(s.app, decision)
+		s.app.tellAfterSwitch(decision)
 	}
 	about := decision.Act
 	if decision.Code != "" {
@@ -262,7 +262,7 @@ func (s *submission) submitRelease(ctx context.Context, text council.Text, appro
 	}
 	r := receipt{About: "release " + release.Version, Have: len(release.Approvals), Need: all.Council.K}
 	r.Done = release.State == upgrade.Signed
-	tellOfEarlierSignatures(s.app, all, release)
+	s.app.tellOfEarlierSignatures(all, release)
 	return r, s.submitPackages(ctx, all, release)
 }
 

@@ -60,7 +60,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
 	if i := slices.IndexFunc(all.Items, func(r client.ProgramRelease) bool { return r.State == upgrade.Signed }); i >= 0 {
-		tellOfEarlierSignatures(a, all, all.Items[i])
+		a.tellOfEarlierSignatures(all, all.Items[i])
 	}
 	a.WarnIfWithdrawn(all)
 	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s",
@@ -69,7 +69,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 }
 
 // tellOfEarlierSignatures says so if older programs would refuse a release that counts as signed here.
-func tellOfEarlierSignatures(a Commands, all client.ProgramReleases, r client.ProgramRelease) {
+func (a Commands) tellOfEarlierSignatures(all client.ProgramReleases, r client.ProgramRelease) {
 	missing := all.Council.K - (len(r.Approvals) - r.BeforeSwitch)
 	if r.State != upgrade.Signed || missing <= 0 {
 		return

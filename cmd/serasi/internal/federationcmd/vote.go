@@ -213,7 +213,7 @@ func (a Commands) submitSignature(ctx context.Context, c *client.Client, m node.
 	err = a.Facts(d, a.T("Keputusan", "Motion"), d.Act, "Balai", d.Code, a.T("Tanda tangan", "Signatures"), fmt.Sprintf("%d / %d", d.Have, d.Need),
 		a.T("Status", "Standing"), d.Standing)
 	if m.Act == "switch" {
-		tellAfterSwitch(a, d)
+		a.tellAfterSwitch(d)
 	}
 	if !d.Done {
 		a.Tell(a.T("Perlu %d tanda tangan lagi: admin pusat lain menjalankan perintah yang sama di server mana pun.", "%d more signatures are needed: other officers run the same command at any node."), d.Need-d.Have)
@@ -237,7 +237,7 @@ func (a Commands) previewEffect(m node.Motion) {
 	for _, code := range e.Unchecked {
 		unchecked = append(unchecked, string(code))
 	}
-	tellOfSwitch(a, e.Needless, unchecked)
+	a.tellOfSwitch(e.Needless, unchecked)
 	if m.Act == "seat" && e.After.Voters < e.Seats {
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Kelompok server inti bertambah otomatis sampai %d server; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
 	}
