@@ -123,7 +123,8 @@ func TestEndingAJoinedDuplicateCausesNoVisits(t *testing.T) {
 	kept, duplicate := b.open(""), b.open("")
 	judge := func(v casework.Verdict) {
 		b.now = b.now.Add(time.Minute)
-		must(b.Cases.Judge(t.Context(), actor(4, casework.Supervisor), kept, duplicate, casework.Judgement{Verdict: v, Why: "dibandingkan dengan KTP"}))
+		supervisor := actor(4, casework.Supervisor)
+		must(b.Cases.Judge(t.Context(), supervisor, kept, duplicate, casework.Judgement{Verdict: v, Why: "dibandingkan dengan KTP"}))
 	}
 	judge(casework.SameOne)
 	b.discharge(duplicate)

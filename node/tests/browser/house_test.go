@@ -90,6 +90,7 @@ func TestTheShiftOfAHouse(t *testing.T) {
 	h.dailyNotes(carer)
 	h.returnAtNight(carer)
 	h.attendance()
+	h.grantEndsDuringTheRound()
 	h.findOldNote(worker)
 }
 
@@ -188,6 +189,21 @@ func (h *fullHouse) wrongPerson(p, second *tab) {
 	p.visit(h.path("/obat"))
 	p.hit("document.querySelector('[data-open] button')", "the dose")
 	second.waitFor("the colleague's entry", openRows+"0")
+}
+
+// grantEndsDuringTheRound checks that an open page gets the notice with the next row that it renews.
+func (h *fullHouse) grantEndsDuringTheRound() {
+	nurse := access.Assignee{User: h.Hire("malam", access.Nurse), As: access.Nurse}
+	h.Must("head", http.MethodPost, "/workplaces/"+string(h.house.ID)+"/staff", access.NewAssignments{Staff: []access.Assignee{nurse}}, nil)
+	var grant access.Grant
+	in := access.NewGrant{User: nurse.User, Group: casework.SecretHIV, Until: time.Now().AddDate(0, 0, 1), Why: "bertugas malam"}
+	h.Must("head", http.MethodPost, "/grants", in, &grant)
+	p := h.phone("malam")
+	p.visit(h.path("/obat"))
+	p.lacks("Izin Anda sudah berakhir")
+	h.Must("head", http.MethodDelete, "/grants/"+grant.ID, nil, nil)
+	h.Must("worker", http.MethodPost, "/cases/"+h.people[1]+"/medicines", tablet("Asam folat", h.roundTime), nil)
+	p.awaitWords("Izin Anda sudah berakhir")
 }
 
 func (h *fullHouse) refusal(p *tab) {
