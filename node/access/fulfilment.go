@@ -108,7 +108,7 @@ func mayBeCarriedOut(tx casework.Tx, c casework.Case, kind string, since time.Ti
 		return true, nil
 	case AskObject:
 		consents, err := stored.Rows[casework.Consent](tx, table.Consents, c.ID)
-		withdrawn := slices.ContainsFunc(consents, func(x casework.Consent) bool { return !x.Withdrawn.Before(since) })
+		withdrawn := slices.ContainsFunc(consents, func(x casework.Consent) bool { return !x.InError && !x.Withdrawn.Before(since) })
 		return withdrawn || c.State == casework.Closed && !c.Ended.Before(since), err
 	}
 	return false, nil

@@ -18,7 +18,7 @@ import (
 func RevocationRules(apply func(context.Context, revocation.Effect) error) revocation.Rules {
 	return revocation.Rules{
 		{Table: table.Erasures, Apply: apply, Read: readErasure},
-		{Table: table.Consents, Apply: apply, Read: endedIf(func(c casework.Consent) bool { return !c.Withdrawn.IsZero() })},
+		{Table: table.Consents, Apply: apply, Read: readWithdrawal},
 		{Table: table.Tokens, Apply: apply, Read: endedIf(func(t Token) bool { return t.Revoked })},
 		{Table: table.Grants, Apply: apply, Read: endedIf(func(g Grant) bool { return !g.Ended.IsZero() })},
 		{Table: table.AppTokens, Apply: apply, Read: readAppToken},
@@ -40,6 +40,18 @@ func endedIf[T any](hasEnded func(T) bool) func(casework.Tx, revocation.Effect) 
 		}
 		return revocation.Ended, true, nil
 	}
+}
+
+// readWithdrawal says nothing of a consent in error, which its retraction ends again. Release 0.7 listed it as withdrawn.
+func readWithdrawal(tx casework.Tx, e revocation.Effect) (says string, known bool, err error) {
+	c, err := stored.Row[casework.Consent](tx, e.Table, e.Owner, e.ID)
+	if err != nil || c.Withdrawn.IsZero() {
+		return "", false, err
+	}
+	if c.InError {
+		return "", true, nil
+	}
+	return revocation.Ended, true, nil
 }
 
 // readAppToken counts a missing row as ended too, because the review after a restore deletes it.

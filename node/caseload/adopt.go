@@ -23,6 +23,10 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	if err != nil {
 		return err
 	}
+	return fromOtherBalai(f, func() error { return m.addenda(a) })
+}
+
+func (m *merger) addenda(a Addenda) error {
 	for _, part := range []func() error{
 		func() error { return m.recallSecrecy(a.ToldGroups) },
 		func() error { return m.secrecy(a.NewGroups) },
@@ -41,14 +45,14 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 		}
 	}
 	if m.added {
-		if err := f.save(true); err != nil {
+		if err := m.save(true); err != nil {
 			return err
 		}
 	}
 	if a.NewDeath == nil {
 		return nil
 	}
-	return cs.TakeDeath(tx, id, *a.NewDeath, from)
+	return takeDeath(m.caseTx, *a.NewDeath, m.from)
 }
 
 // Adopt puts a case that another balai sends into the store, as arriving, with
@@ -77,7 +81,7 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 	if err != nil {
 		return f.c, err
 	}
-	if err := m.bundle(b, fresh); err != nil {
+	if err := m.wholeFile(b, a, fresh); err != nil {
 		return f.c, err
 	}
 	if a.Old && !fresh {
@@ -114,6 +118,16 @@ func (cs *Cases) Adopt(tx casework.Tx, b Bundle, a Arrival) (casework.Case, erro
 		err = f.save(true)
 	}
 	return f.c, err
+}
+
+func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
+	switch {
+	case fresh:
+		return m.bundle(b, true)
+	case a.Old:
+		return fromOtherBalai(m.caseTx, func() error { return m.bundle(b, false) })
+	}
+	return fromOtherBalai(m.caseTx, func() error { return m.referredAgain(b, a.Handoff) })
 }
 
 // caseForBundle returns the case here that b is about: the one that left, or a new

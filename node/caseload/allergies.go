@@ -43,6 +43,9 @@ func replaces(list, earlier allergyRecord, all []allergyRecord) bool {
 	if slices.Contains(list.Data.Replaces, earlier.ID) {
 		return true
 	}
+	if len(list.Data.Replaces) > 0 && list.Balai != earlier.Balai { // that balai may have retracted the one that it names
+		return false
+	}
 	isOwnAndNamed := func(r allergyRecord) bool { return r.Case == list.Case && slices.Contains(list.Data.Replaces, r.ID) }
 	return list.Case == earlier.Case && list.Data.Step > earlier.Data.Step && !slices.ContainsFunc(all, isOwnAndNamed)
 }

@@ -13,36 +13,43 @@ import (
 func (m *merger) care(c care.Care) error {
 	for kind, list := range c.AtAnotherBalai().All() {
 		for _, r := range list {
-			r.Case, r.Balai = m.c.ID, m.originOfRecord(kind, r.Balai)
-			have, found, err := kind.Stored(m.tx, m.c.ID, r.ID)
-			if err != nil {
-				return err
-			}
-			if found {
-				var changed bool
-				if r, changed = m.joinKeepingBan(kind, have, r); !changed {
-					continue
-				}
-			}
-			r, counts, err := m.withoutOwnSigns(r)
-			if err != nil {
-				return err
-			}
-			if !counts {
-				continue
-			}
-			if s, ok := r.Data.(care.Someone); ok {
-				if err := indexNumbers(m.tx, m.c.ID, s); err != nil {
-					return err
-				}
-			}
-			m.added = true
-			if err := put(m.tx, kind.Table, m.c.ID, string(r.ID), r); err != nil {
+			if err := m.careRecord(kind, r); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+func (m *merger) careRecord(kind care.Kind, r care.Record[care.Checked]) error {
+	writer := r.Balai
+	r.Case, r.Balai = m.c.ID, m.originOfRecord(kind, writer)
+	have, found, err := kind.Stored(m.tx, m.c.ID, r.ID)
+	changed := true
+	switch {
+	case err != nil:
+		return err
+	case !found:
+		m.noteSentBack(kind.Table, string(r.ID), writer)
+	case kind.Table == table.Circle:
+		r, changed = m.joinContacts(have, r, writer)
+	case !m.completesSign(have, r):
+		r, changed = m.joinCopies(kind, have, r)
+	}
+	if !changed {
+		return nil
+	}
+	r, counts, err := m.withoutOwnSigns(r)
+	if err != nil || !counts {
+		return err
+	}
+	if s, ok := r.Data.(care.Someone); ok {
+		if err := indexNumbers(m.tx, m.c.ID, s); err != nil {
+			return err
+		}
+	}
+	m.added = true
+	return put(m.tx, kind.Table, m.c.ID, string(r.ID), r)
 }
 
 // originOfRecord never takes a stay for ours. It comes without its bed, which staff must give again.
@@ -53,17 +60,18 @@ func (m *merger) originOfRecord(kind care.Kind, said casework.BalaiCode) casewor
 	return m.origin(said)
 }
 
-// joinKeepingBan is joinCopies, after which somebody whom either balai has barred is barred. Only a later version lifts that.
-func (m *merger) joinKeepingBan(kind care.Kind, have, came care.Record[care.Checked]) (_ care.Record[care.Checked], changed bool) {
-	joined, changed := m.joinCopies(kind, have, came)
-	theirs, _ := came.Data.(care.Someone)
-	kept, _ := joined.Data.(care.Someone)
-	if !theirs.Barred || kept.Barred || came.Version < joined.Version {
-		return joined, changed
+// completesSign reports whether came only adds the author and the source to a sign of danger. The sign also travels
+// without them, as a message, and the case must end the same whichever comes first.
+func (m *merger) completesSign(have, came care.Record[care.Checked]) bool {
+	ours, _ := have.Data.(danger.Entry)
+	theirs, _ := came.Data.(danger.Entry)
+	areSigns := ours.Raised != nil && theirs.Raised != nil
+	if !areSigns || have.Balai == m.cfg.Balai {
+		return false
 	}
-	kept.Barred = true
-	joined.Data, joined.Version, joined.Handoff = kept, came.Version, came.Handoff
-	return joined, true
+	bare, full := *ours.Raised, *theirs.Raised
+	bare.Since, full.Since = bare.Since.UTC(), full.Since.UTC()
+	return bare != full && bare == full.Bare()
 }
 
 // withoutOwnSigns keeps the balai before from lowering a mark that was raised here since the case came. counts is

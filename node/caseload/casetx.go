@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/casenumbers"
@@ -55,6 +56,8 @@ type caseTx struct {
 	whyAidChanges string // see aidLog
 
 	isKeeping bool // see versions.keep
+
+	sentBack map[revocation.RowRef]bool // see merger.noteSentBack
 }
 
 func (cs *Cases) caseIn(tx casework.Tx, c casework.Case, by casework.UserID) *caseTx {

@@ -250,6 +250,11 @@ func (f *caseTx) putSomeone(r care.Record[care.Someone]) error {
 		r.Written = f.now
 	}
 	r.Case, r.By, r.Balai, r.Version, r.Handoff = f.c.ID, f.by, f.cfg.Balai, r.Version+1, cmp.Or(f.outgoingTransfer(), r.Handoff)
+	before, err := stored.Row[contactRecord](f.tx, table.Circle, f.c.ID, r.ID)
+	if err != nil {
+		return err
+	}
+	r.Data.Bans = bansOfEdit(before, r)
 	return cmp.Or(casework.Faulty(r.Data.Check()...), put(f.tx, table.Circle, f.c.ID, string(r.ID), r))
 }
 

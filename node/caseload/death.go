@@ -23,7 +23,8 @@ const ofDeath = "death" // in the audit trail
 // deathRow is a row of Deaths. It marks a case in which the death was written down, so that it stays
 // with the right person if joined records are parted.
 type deathRow struct {
-	Noted time.Time `json:"noted"`
+	Noted time.Time          `json:"noted"`
+	From  casework.BalaiCode `json:"from,omitempty"` // the balai that told of it
 }
 
 // A DeathReport says that the person of a case has died.
@@ -101,7 +102,7 @@ func takeBackDeath(f *caseTx, why string) error {
 
 // noteDeath is for a death that somebody has written down in this case.
 func (f *caseTx) noteDeath(day casework.Day, noted time.Time) error {
-	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{noted}); err != nil || f.c.Died == day {
+	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{Noted: noted}); err != nil || f.c.Died == day {
 		return err
 	}
 	if f.c.Died != "" { // only the day is corrected, which ends nothing more

@@ -145,11 +145,13 @@ func medicineEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	list, err3 := entriesOf(f, t, func(r care.Record[care.Medicine], e *FileEntry) bool {
 		e.Text = r.Data.InWords()
 		e.visibility.needs(groupsOfMedicine(steps, r.Data.Line)...)
-		e.hasOthers = slices.ContainsFunc(rounds, func(round care.Record[care.Round]) bool {
-			return round.By != r.By && slices.ContainsFunc(round.Data.Doses, func(d care.Dose) bool { return d.Medicine == r.ID })
+		e.hasOthers = beginsLine(r, steps) && slices.ContainsFunc(rounds, func(round roundRecord) bool {
+			isOfColleague := round.By != r.By && e.takesAlong(round.Balai, f.cfg.Balai)
+			return isOfColleague && slices.ContainsFunc(round.Data.Doses, func(d care.Dose) bool { return d.Medicine == r.Data.Line })
 		})
 		for _, next := range steps {
-			if next.Data.Line == r.Data.Line && next.Data.Step > r.Data.Step {
+			isLater := next.Data.Line == r.Data.Line && next.Data.Step > r.Data.Step
+			if isLater && e.takesAlong(next.Balai, f.cfg.Balai) {
 				e.rows = append(e.rows, revocation.RefOf(t, string(next.ID)))
 				e.hasOthers = e.hasOthers || next.By != r.By
 			}

@@ -69,6 +69,7 @@ func (m *merger) filled(in forms.FilledForms) error {
 		}
 	}
 	for _, a := range in.Answers {
+		m.noteSentBack(table.FormAnswers, a.RowID(), a.Balai)
 		a.Case, a.Balai = m.c.ID, m.origin(a.Balai)
 		if err := indexSenderNumbers(m.tx, a); err != nil {
 			return err

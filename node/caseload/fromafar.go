@@ -20,9 +20,19 @@ func (cs *Cases) TakeWithdrawal(
 	if err != nil {
 		return c, err
 	}
-	// A consent that has ended here takes the later time, which ends those that were given in between.
-	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || c.Refused || !at.After(c.Withdrawn) {
+	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || c.Refused {
 		return c, err
+	}
+	switch {
+	case c.Withdrawn.IsZero():
+	case c.InError && !endedByError(c, at):
+		c.InError = false
+	case at.Add(-time.Nanosecond).After(c.Withdrawn):
+		// It takes the later time, which ends the consents that were given in between. The time is not quite the
+		// same, so that taking back the later end leaves the earlier one.
+		at = at.Add(-time.Nanosecond)
+	default:
+		return c, nil
 	}
 	if err := f.withdrawals().EndConsent(&c, at); err != nil {
 		return c, err
@@ -49,9 +59,19 @@ func (cs *Cases) TakeDeath(tx casework.Tx, id casework.CaseID, day casework.Day,
 	if err != nil || f.c.Died == day {
 		return err
 	}
+	return fromOtherBalai(f, func() error { return takeDeath(f, day, from) })
+}
+
+func takeDeath(f *caseTx, day casework.Day, from casework.BalaiCode) error {
+	if f.c.Died == day {
+		return nil
+	}
 	if day == "" {
 		return cmp.Or(f.writeHistory(deathUndoneLabel+": "+string(from)), f.raiseDeath("", f.now), f.recordAsNode(ofDeath))
 	}
 	line := diedLabel + " pada " + day.In(time.UTC).Format("02-01-2006") + ". " + string(from)
-	return cmp.Or(f.writeHistory(line), f.noteDeath(day, f.now), f.recordAsNode(ofDeath))
+	if err := cmp.Or(f.writeHistory(line), f.noteDeath(day, f.now), f.recordAsNode(ofDeath)); err != nil {
+		return err
+	}
+	return put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{Noted: f.now, From: from})
 }

@@ -7,12 +7,13 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 )
 
-// merger adds what came from another balai into the rows of a case. It only adds and never
-// overwrites: whoever knows an id of ours cannot change a row with it.
+// merger adds what came from another balai into the rows of a case. Whoever only knows an id of ours
+// cannot overwrite a row with it.
 type merger struct {
 	*caseTx
 	from  casework.BalaiCode
@@ -20,6 +21,8 @@ type merger struct {
 	added bool
 
 	lostOwnRows bool // this node was restored lately
+
+	newFile casework.HandoffID // the referral whose file is merged into an earlier copy
 }
 
 // ownRowsReturnFor is how long after a restore other balai are believed that a row was written here.
@@ -27,6 +30,7 @@ const ownRowsReturnFor = 90 * 24 * time.Hour
 
 func newMerger(f *caseTx, from casework.BalaiCode, blobs map[casework.DocumentID]string) (*merger, error) {
 	restored, err := access.CameBackAt(f.tx)
+	f.sentBack = map[revocation.RowRef]bool{}
 	return &merger{caseTx: f, from: from, blobs: blobs, lostOwnRows: restored.Add(ownRowsReturnFor).After(f.now)}, err
 }
 
@@ -37,6 +41,14 @@ func (m *merger) origin(said casework.BalaiCode) casework.BalaiCode {
 		return m.from
 	}
 	return said
+}
+
+// noteSentBack remembers a row that claims to be ours. If a retraction has removed it here, origin stores it as the
+// sender's, and it must not stay as that balai's work.
+func (m *merger) noteSentBack(t table.Name, id string, said casework.BalaiCode) {
+	if said == m.cfg.Balai {
+		m.sentBack[revocation.RefOf(t, id)] = true
+	}
 }
 
 // addIfMissing adds a row unless its id is taken.
@@ -54,6 +66,7 @@ func (m *merger) notes(list []casework.Note) error {
 		if err := m.correctionFromWords(&n, list); err != nil {
 			return err
 		}
+		m.noteSentBack(table.Notes, string(n.ID), n.Balai)
 		n.Case, n.Balai, n.Went, n.Corrected = m.c.ID, m.origin(n.Balai), "", ""
 		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
 			return err
@@ -75,31 +88,6 @@ func (m *merger) steps(list []casework.Step) error {
 	for _, s := range list {
 		s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
 		if err := m.addIfMissing(table.Steps, s.ID, s); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// consents adds those that are new, and ends those that were withdrawn there:
-// a withdrawal holds wherever it was said, and cannot be taken back by a copy.
-func (m *merger) consents(list []casework.Consent) error {
-	for _, c := range list {
-		var have casework.Consent
-		found, err := m.tx.Get(table.Consents, string(m.c.ID), string(c.ID), &have)
-		switch {
-		case err != nil:
-			return err
-		case !found:
-			have = c
-			have.Case, have.Balai = m.c.ID, m.origin(c.Balai)
-		case have.Withdrawn.IsZero() && !c.Withdrawn.IsZero():
-			have.Withdrawn = c.Withdrawn
-		default:
-			continue
-		}
-		m.added = true
-		if err := put(m.tx, table.Consents, m.c.ID, string(c.ID), have); err != nil {
 			return err
 		}
 	}

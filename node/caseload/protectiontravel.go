@@ -120,6 +120,7 @@ func (b *Bundle) addBans(p personFile) error {
 		if len(a.inheritedBans) > 0 {
 			r := a.row
 			r.Case, r.Balai, r.Written, r.Version = b.Case.ID, b.Balai, cmp.Or(r.Written, b.Case.Changed), r.Version+1
+			r.Data.Bans = withBans(r.Data.Bans, care.Ban{Balai: r.Balai, Version: r.Version})
 			err = errors.Join(err, addRecord(b, table.Circle, r))
 		}
 	}

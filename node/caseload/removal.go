@@ -32,7 +32,10 @@ func (h heldRow) isCopyOf(other heldRow) bool { return h.Table == other.Table &&
 // A second run finds only what has come into the file since the first.
 type removal struct {
 	*caseTx
-	of revocation.Retraction
+	of     revocation.Retraction
+	author casework.BalaiCode // of the entry
+
+	builtOnBy []casework.BalaiCode // whose rows rest on the entry, and stay
 
 	held      []heldRow
 	claims    []casework.Claim
@@ -41,8 +44,12 @@ type removal struct {
 	signs     []revocation.RowRef  // under which signs that are gone may have travelled with another case of the person
 }
 
-func (f *caseTx) takeOut(of revocation.Retraction) (*removal, error) {
-	r := &removal{caseTx: f, of: of}
+func (f *caseTx) takeOut(of RetractionRow) (*removal, error) {
+	author, err := authorOf(f, of)
+	if err != nil {
+		return nil, err
+	}
+	r := &removal{caseTx: f, of: of.Retraction, author: author}
 	sheets, err1 := watchedSheets(f.tx, f.c.ID)
 	numbers, err2 := f.searchableNumbers()
 	if err := cmp.Or(err1, err2); err != nil {
@@ -55,6 +62,9 @@ func (f *caseTx) takeOut(of revocation.Retraction) (*removal, error) {
 	}
 	if len(r.held) == 0 {
 		return r, nil
+	}
+	if err := r.findPointers(); err != nil {
+		return r, err
 	}
 	if err := r.signsOfAnswers(sheets); err != nil {
 		return r, err
@@ -72,11 +82,13 @@ func (r *removal) row(row revocation.RowRef) error {
 	if EntryTitle(row.Table) == "" { // of a later release, or no part of the file
 		return nil
 	}
-	if slices.Contains(reusesIDs, row.Table) {
-		stamp, err := stored.Row[rowStamp](r.tx, row.Table, r.c.ID, row.Key)
-		if err != nil || stamp.time().After(r.of.At) {
-			return err
-		}
+	stamp, err := stampOf(r.caseTx, row)
+	isLaterRow := slices.Contains(reusesIDs, row.Table) && stamp.time().After(r.of.At)
+	if err != nil || isLaterRow {
+		return err
+	}
+	if stays, err := r.sparesNamed(row, stamp); err != nil || stays {
+		return err
 	}
 	if takeOut := entryKindOf(row.Table).takeOut; takeOut != nil {
 		return takeOut(r, row.Key)
@@ -156,7 +168,9 @@ func (r *removal) incident(id string) error {
 		case data.Raised != nil && data.Raised.ID == signID("incident", id):
 			err = cmp.Or(err, r.sign(data.Raised.ID))
 		case data.Handled != nil && data.Handled.Incident == id:
-			err = cmp.Or(err, r.remove(table.Dangers, string(e.ID)), r.remove(table.Tasks, data.Handled.Task))
+			if !r.spares(revocation.RefOf(table.Dangers, string(e.ID)), e.Balai) {
+				err = cmp.Or(err, r.remove(table.Dangers, string(e.ID)), r.remove(table.Tasks, data.Handled.Task))
+			}
 		}
 	}
 	if err != nil {
@@ -217,8 +231,13 @@ func (r *removal) consent(id string) error {
 	}
 	if c.Withdrawn.IsZero() {
 		c.InError = true
-		err = r.withdrawals().EndConsent(&c, r.now)
+		err = r.withdrawals().EndConsent(&c, r.of.At)
 		r.withdrawn = append(r.withdrawn, c)
+	}
+	endCameFirst := r.by == "" && !c.Refused && endedByError(c, r.of.At)
+	if endCameFirst && !c.InError {
+		c.InError = true
+		err = put(r.tx, table.Consents, r.c.ID, id, c)
 	}
 	after := c.Outline()
 	after.Purpose, after.InError = retractedLabel, c.InError || c.Refused
@@ -233,7 +252,8 @@ func (r *removal) someone(id string) error {
 	consents, err2 := stored.Rows[casework.Consent](r.tx, table.Consents, r.c.ID)
 	err := cmp.Or(err1, err2, r.remove(table.Circle, id))
 	for _, c := range consents {
-		if outsider, _ := outsiderOf(c); row.ID != "" && namedBy(row, outsider.Key) {
+		outsider, _ := outsiderOf(c)
+		if row.ID != "" && namedBy(row, outsider.Key) { // whichever balai recorded it: nobody may hear who is not listed
 			err = cmp.Or(err, r.consent(string(c.ID)))
 		}
 	}
@@ -284,7 +304,17 @@ func (r *removal) answer(key string) error {
 	if len(a.Values) == 0 {
 		return err
 	}
+	for _, next := range answers {
+		isOfSection := next.Sheet == a.Sheet && next.Section == a.Section
+		if isOfSection && next.Version > a.Version {
+			r.sparesAnswer(next)
+		}
+	}
 	return cmp.Or(r.emptyAnswer(a), r.copiesOf(a), r.drafts(a.Sheet, a.Section))
+}
+
+func (r *removal) sparesAnswer(a forms.Answer) bool {
+	return len(a.Values) > 0 && r.spares(revocation.RefOf(table.FormAnswers, a.RowID()), a.Balai)
 }
 
 func (r *removal) emptyAnswer(before forms.Answer) error {
@@ -339,11 +369,31 @@ func (r *removal) drafts(sheet forms.SheetID, section string) error {
 	return err
 }
 
+// sheet only empties the author's answers if another balai has written on it too.
 func (r *removal) sheet(id string) error {
+	answers, err := stored.WithPrefix[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id+".")
+	if err != nil {
+		return err
+	}
+	own := slices.DeleteFunc(slices.Clone(answers), r.sparesAnswer)
+	if len(own) == len(answers) {
+		return r.wholeSheet(id, answers)
+	}
+	for _, a := range own {
+		if len(a.Values) == 0 || a.At.After(r.of.At) {
+			continue
+		}
+		if err := cmp.Or(r.emptyAnswer(a), r.copiesOf(a)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *removal) wholeSheet(id string, answers []forms.Answer) error {
 	isOnIt := func(request forms.Request) bool { return string(request.Sheet) == id }
 	err := cmp.Or(r.remove(table.FormSheets, id), r.endRequests(isOnIt, forms.RequestWithdrawn, ""), r.drafts(forms.SheetID(id), ""))
-	answers, err1 := stored.WithPrefix[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id+".")
-	requests, err2 := requestsOf(r.tx, r.c.ID)
+	requests, failed := requestsOf(r.tx, r.c.ID)
 	for _, a := range answers {
 		err = cmp.Or(err, r.remove(table.FormAnswers, a.RowID()), r.copiesOf(a))
 	}
@@ -352,36 +402,7 @@ func (r *removal) sheet(id string) error {
 			err = cmp.Or(err, r.remove(table.SectionRequests, string(request.ID)))
 		}
 	}
-	return cmp.Or(err, err1, err2)
-}
-
-// medicine takes out one step. The first step takes its whole line along, and the doses.
-func (r *removal) medicine(id string) error {
-	steps, err1 := records[care.Medicine](r.tx, table.Medicines, r.c.ID)
-	rounds, err2 := records[care.Round](r.tx, table.Rounds, r.c.ID)
-	err := cmp.Or(err1, err2, r.remove(table.Medicines, id))
-	for _, step := range steps {
-		if string(step.Data.Line) == id {
-			err = cmp.Or(err, r.remove(table.Medicines, string(step.ID)))
-		}
-	}
-	for _, round := range rounds {
-		err = cmp.Or(err, r.doses(round, care.ID(id)))
-	}
-	return err
-}
-
-func (r *removal) doses(round care.Record[care.Round], line care.ID) error {
-	taken, kept := round, round
-	taken.Data.Doses = slices.DeleteFunc(slices.Clone(round.Data.Doses), func(d care.Dose) bool { return d.Medicine != line })
-	kept.Data.Doses = slices.DeleteFunc(slices.Clone(round.Data.Doses), func(d care.Dose) bool { return d.Medicine == line })
-	switch {
-	case len(taken.Data.Doses) == 0:
-		return nil
-	case len(kept.Data.Doses) == 0:
-		return r.remove(table.Rounds, string(round.ID))
-	}
-	return r.replace(table.Rounds, string(round.ID), taken, kept)
+	return cmp.Or(err, failed)
 }
 
 func (r *removal) stay(id string) error {

@@ -15,9 +15,14 @@ func (cs *Cases) RepeatWithdrawal(tx casework.Tx, id casework.CaseID, consent ca
 		return err
 	}
 	var c casework.Consent
-	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found || !c.Withdrawn.IsZero() {
+	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found {
 		return err
 	}
+	isWithdrawn := !c.Withdrawn.IsZero() && !c.InError
+	if isWithdrawn || c.Refused {
+		return nil
+	}
+	c.InError = false // it was marked after the withdrawal, and that was repeated first
 	if err := f.withdrawals().EndConsent(&c, f.now); err != nil {
 		return err
 	}

@@ -24,6 +24,7 @@ import (
 //
 //   - entries.go lists the entries of a file, and says who may retract each.
 //   - removal.go moves its rows into table.RetractedRows.
+//   - ownership.go says whose rows go, and whose stay.
 //   - versions.go makes a change of a record an entry, by keeping the version that it replaced.
 //   - retractmove.go puts a note or a document into the right case.
 //   - retractquotes.go finds the signed letters that quote the entry.
@@ -66,6 +67,8 @@ type RetractionRow struct {
 	ToReview  bool            `json:"toReview,omitempty"`
 	UndoAsked casework.UserID `json:"undoAsked,omitempty"`
 	Reviewer  casework.UserID `json:"reviewer,omitempty"`
+
+	BuiltOn bool `json:"builtOn,omitempty"` // rows of this balai rest on the entry, and its staff were told
 
 	MoveKnown bool      `json:"moveKnown,omitempty"` // false in a row of an earlier release, which did not set Moved
 	Exposure  *Exposure `json:"exposure,omitempty"`
@@ -229,8 +232,16 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	if err := (aidLog{f}).checkRetraction(e, in.Why); err != nil {
 		return RetractionRow{}, err
 	}
+	rows, err := rowsToRetract(f, e)
+	if err != nil {
+		return RetractionRow{}, err
+	}
+	ends, err := endsOfChange(f, e.kept)
+	if err != nil {
+		return RetractionRow{}, err
+	}
 	row := RetractionRow{Why: strings.TrimSpace(in.Why), Visibility: e.visibility, Retraction: revocation.Retraction{
-		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: e.rows, Claim: e.Claim, Reason: in.Reason,
+		Format: revocation.RetractionFormat, ID: f.cfg.NewID(), Rows: slices.Concat(rows, ends), Claim: e.Claim, Reason: in.Reason,
 		By: f.by, Balai: f.cfg.Balai, At: f.now, Moved: strings.TrimSpace(in.MoveTo) != "",
 	}}
 	row.MoveKnown, row.KeptVersions, row.Change = true, true, e.Change
@@ -241,7 +252,7 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 		return row, err
 	}
 	hasCopies := e.Kind != table.Changes || len(e.rows) > 1 // a restored version travels like any other
-	err := f.correcting(func() error { return f.applyRetraction(&row, room.Retracted{Notify: hasCopies, InOffer: e.InOffer}) })
+	err = f.correcting(func() error { return f.applyRetraction(&row, room.Retracted{Notify: hasCopies, InOffer: e.InOffer}) })
 	return row, err
 }
 
@@ -267,6 +278,9 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 	if err := cmp.Or(row.put(f.tx), f.rollStageBack(before), f.save(true), r.askAboutEnding(), r.askAboutMergedAllergies()); err != nil {
 		return err
 	}
+	if err := r.askToCompare(); err != nil {
+		return err
+	}
 	for _, consent := range r.withdrawn {
 		if fact.Notify {
 			err = cmp.Or(err, raise(f, room.Wish{Kind: room.Withdrawal, Cases: []casework.Case{f.c}, Consent: consent}))
@@ -280,9 +294,18 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact room.Retracted) error 
 // removeAndHold takes out what the file has of a retraction. The first copy of a row is held, unless an
 // undo has just restored a fuller one. The caller stores row and saves the case.
 func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal, error) {
-	r, err := f.takeOut(row.Retraction)
-	if err != nil || len(r.held) == 0 || row.Destroyed {
+	r, err := f.takeOut(*row)
+	if err != nil {
 		return r, err
+	}
+	if !row.BuiltOn && slices.Contains(r.builtOnBy, f.cfg.Balai) {
+		row.BuiltOn = true
+		if err := addRemovalNotice(f, RemovedEntry, nil); err != nil {
+			return r, err
+		}
+	}
+	if len(r.held) == 0 || row.Destroyed {
+		return r, nil
 	}
 	if err := (aidLog{f}).retracted(r, row); err != nil {
 		return r, err
@@ -291,6 +314,7 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 		row.Until = f.now.AddDate(0, 0, table.RetractedRows.Days())
 		row.ToReview = f.c.State != casework.HandedOver || f.by != ""
 		row.Origin, err = r.origin()
+		row.Origin.Balai = r.author
 		err = cmp.Or(err, f.writeRetractionLine(row.Retraction))
 	}
 	if row.Moved && !isOnLegalHold(f.tx, f.c.ID) { // it is another person's, and their erasure would not reach it here

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -25,7 +26,7 @@ func (cs *Cases) TakeRetraction(tx casework.Tx, id casework.CaseID, heard revoca
 	if err != nil || !isNews {
 		return row.Origin, err
 	}
-	err = f.applyAsNode(&row, room.Retracted{})
+	err = fromOtherBalai(f, func() error { return f.applyAsNode(&row, room.Retracted{}) })
 	return row.Origin, err
 }
 
@@ -50,8 +51,8 @@ func (f *caseTx) rowFor(heard revocation.Retraction) (_ RetractionRow, isNews bo
 	return row, isNews, err
 }
 
-// admitRetraction is rowFor for what another balai says. While this balai is responsible for the case, no other
-// can retract what was written here since the case came, or undo what was retracted here since then.
+// admitRetraction is rowFor for what another balai says. While this balai has the case, no other can undo what was
+// retracted here since it came. What was written here, another can retract only if it was responsible for the case since.
 func (f *caseTx) admitRetraction(heard revocation.Retraction) (RetractionRow, bool, error) {
 	row, isNews, err := f.rowFor(heard)
 	if err != nil || !isNews || f.was.State == casework.HandedOver || f.was.State == 0 {
@@ -66,17 +67,45 @@ func (f *caseTx) admitRetraction(heard revocation.Retraction) (RetractionRow, bo
 	case row.Balai == f.cfg.Balai: // it was lost in a restore
 		return row, true, nil
 	}
+	if row.Rows, err = retractableRows(f, row.Retraction, arrived); err != nil || !row.Moved {
+		return row, len(row.Rows) > 0, err
+	}
 	entries, err := f.entries(EntryTables()...)
-	row.Rows = slices.DeleteFunc(slices.Clone(row.Rows), func(ref revocation.RowRef) bool {
-		return slices.ContainsFunc(entries, func(e FileEntry) bool {
-			return e.Balai == f.cfg.Balai && !e.Written.Before(arrived) && slices.Contains(e.rows, ref)
-		})
-	})
 	// A move destroys at once, so another balai is believed only about its own notes and documents.
-	row.Moved = row.Moved && !slices.ContainsFunc(entries, func(e FileEntry) bool {
+	row.Moved = !slices.ContainsFunc(entries, func(e FileEntry) bool {
 		return row.Names(e.rows[0]) && (e.Balai != row.Balai || !isMovableKind(e.Kind))
 	})
 	return row, len(row.Rows) > 0, err
+}
+
+// retractableRows leaves out the rows of this balai on which the author of a retraction has no say. It returns none if the entry
+// itself is one.
+func retractableRows(f *caseTx, heard revocation.Retraction, ownSince time.Time) (rows []revocation.RowRef, err error) {
+	if heard.Balai == f.was.From { // it stays responsible until the handover
+		if f.was.State == casework.Arriving {
+			return heard.Rows, nil
+		}
+		received, err := lastStepHere(f.tx, f.c, f.cfg.Balai, casework.WasReceived)
+		if err != nil {
+			return nil, err
+		}
+		ownSince = later(ownSince, received)
+	}
+	for i, ref := range heard.Rows {
+		stamp, err := stampOf(f, ref)
+		if err != nil {
+			return nil, err
+		}
+		isOurs := stamp.Balai == f.cfg.Balai && !stamp.time().Before(ownSince)
+		isSparedAnyway := care.KindOf(ref.Table).FollowsCustody && !heard.Names(refOfEdit(ref, f.cfg.Balai))
+		switch {
+		case !isOurs || isSparedAnyway:
+			rows = append(rows, ref)
+		case i == 0:
+			return nil, nil
+		}
+	}
+	return rows, nil
 }
 
 // maxRetractions bounds those of a file from another balai, because each is compared with the whole file.
@@ -122,13 +151,20 @@ func (f *caseTx) enforceRetractions(restored []heldRow) error {
 	}
 	for _, row := range rows {
 		if !row.InForce() {
+			if err := dropLeftStop(f, row.Retraction); err != nil {
+				return err
+			}
 			continue
 		}
+		wasBuiltOn := row.BuiltOn
 		r, err := f.removeAndHold(&row, restored)
-		if err == nil && len(r.held) > 0 {
-			err = row.put(f.tx)
-		}
 		if err != nil {
+			return err
+		}
+		if len(r.held) == 0 && row.BuiltOn == wasBuiltOn {
+			continue
+		}
+		if err := row.put(f.tx); err != nil {
 			return err
 		}
 	}
@@ -231,13 +267,17 @@ func (f *caseTx) shareRetraction(fact room.Retracted) error {
 }
 
 // lastArrival is when the file of c last came to this balai; zero if it never did.
-func lastArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (last time.Time, err error) {
+func lastArrival(tx casework.Tx, c casework.Case, here casework.BalaiCode) (time.Time, error) {
+	return lastStepHere(tx, c, here, casework.Came)
+}
+
+func lastStepHere(tx casework.Tx, c casework.Case, here casework.BalaiCode, what string) (last time.Time, err error) {
 	if c.From == "" {
 		return last, nil
 	}
 	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
 	for _, s := range steps {
-		if at := cmp.Or(s.Written, s.At); s.What == casework.Came && s.Balai == here && at.After(last) {
+		if at := cmp.Or(s.Written, s.At); s.What == what && s.Balai == here && at.After(last) {
 			last = at
 		}
 	}

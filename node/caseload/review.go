@@ -71,6 +71,8 @@ type reviewRow struct {
 	CaseReview
 	FollowUps  []RiskFollowedUp `json:"followUps,omitempty"`
 	FollowedUp []string         `json:"followedUp,omitempty"` // the signs that were dealt with since the case was last closed
+
+	Removals []RemovalNotice `json:"removals,omitempty"`
 }
 
 func reviewRowOf(tx casework.Tx, id casework.CaseID) (reviewRow, error) {
@@ -86,7 +88,7 @@ func (f *caseTx) changeReview(change func(*reviewRow)) error {
 	}
 	change(&row)
 	switch {
-	case row.Closure != nil || len(row.SentBack)+len(row.FollowUps) > 0:
+	case row.Closure != nil || len(row.SentBack)+len(row.FollowUps)+len(row.Removals) > 0:
 		return put(f.tx, table.Reviews, f.c.ID, id, row)
 	case found:
 		return f.tx.Delete(table.Reviews, id, id)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework/care"
 	"serasi/node/district"
 	"serasi/node/internal/expiry"
@@ -79,6 +80,14 @@ var kinds = map[string]Kind{
 	ToLocate:         toWarn,
 	ToOfferAgain:     {Harm: HarmSafety},
 	ToConfirmReturn:  {Harm: HarmSafety},
+
+	// What another balai has removed.
+	removedKind(caseload.RemovedMedicine): toWarn,
+	removedKind(caseload.RemovedAllergy):  toWarn,
+	removedKind(caseload.RemovedDanger):   toWarn,
+	removedKind(caseload.RemovedBan):      toWarn,
+	removedKind(caseload.RemovedCare):     toWarn,
+	removedKind(caseload.RemovedEntry):    toWarn,
 
 	// Work in a case.
 	WorkSentBack:      {Harm: HarmCare},

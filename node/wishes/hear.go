@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -129,8 +130,11 @@ func (s *Service) hearInRow(tx casework.Tx, r *row, sender asker, w word, found 
 }
 
 func (s *Service) rowOf(from casework.BalaiCode, w word) row {
-	at := w.At.UTC()
-	if at.After(s.now()) {
+	at, latest := w.At.UTC(), s.now()
+	if w.Kind == room.Withdrawal { // all balai know it by its time, also if the sender's clock is a little ahead
+		latest = latest.Add(5 * time.Minute)
+	}
+	if at.After(latest) {
 		at = s.now()
 	}
 	return row{

@@ -44,7 +44,7 @@ func (s *Service) answerWish(tx casework.Tx, w room.Wish) (err error) {
 		case room.Correction:
 			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims, w.Before))
 		default:
-			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == casework.ForProcessing
+			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == casework.ForProcessing && !w.Consent.InError
 			if said := w.Consent.Withdrawn; said.Before(r.At) && said.Year() >= 2000 { // holders compare it with later consents
 				r.At = said.UTC()
 			}

@@ -95,6 +95,9 @@ func (s *Service) spreadFromCase(tx casework.Tx, r *row, o occasion) error {
 func (s *Service) concerns(r *row, o occasion, h room.Holding) bool {
 	switch r.Kind {
 	case room.Withdrawal:
+		if o.consent.InError { // a balai with the file hears of the retraction instead
+			return !isFile(h.Thing) && s.restsOn(o, h)
+		}
 		return r.AllUse || s.restsOn(o, h)
 	case room.Correction:
 		return !h.Idle && len(o.correctedFor(h)) > 0

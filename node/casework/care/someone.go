@@ -52,6 +52,14 @@ type Someone struct {
 	Asked    time.Time    `json:"asked,omitzero"`    // when they asked or referred, and so began to wait for news
 	Answered time.Time    `json:"answered,omitzero"` // when the person last said yes or no since then
 	Refusal  *NewsRefusal `json:"refusal,omitempty"` // that answer, if it was no. A yes is a consent
+
+	Bans []Ban `json:"bans,omitempty" hidden:"true"` // that the author of this version knew of, also lifted ones
+}
+
+// A Ban names the version of a contact that barred them.
+type Ban struct {
+	Balai   casework.BalaiCode `json:"balai"`
+	Version uint64             `json:"version"`
 }
 
 // A NewsRefusal is the person's "no" to news for somebody.
@@ -73,6 +81,12 @@ func (s Someone) Check() []casework.Fault {
 	}
 	for _, number := range s.Numbers {
 		f.Text("numbers", number, casework.MaxValue)
+	}
+	if len(s.Bans) > casework.MaxCodes {
+		f.Addf("bans", "has %d entries; at most %d are possible", len(s.Bans), casework.MaxCodes)
+	}
+	for _, ban := range s.Bans {
+		f.NeedBalai("bans", ban.Balai)
 	}
 	if s.Refusal != nil {
 		f.OneOf("givenBy", s.Refusal.GivenBy, casework.ConsentGivers...)

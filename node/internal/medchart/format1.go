@@ -18,7 +18,7 @@ func (s *step) isFormat1() bool { return s.Data.Format < care.MedicineFormat }
 // isConfirmation knows one of format 1 by its repeating the step before.
 func (l *Line) isConfirmation(s *step) bool {
 	if !s.isFormat1() {
-		return s.Data.Confirms
+		return s.Data.Confirms && !l.hasLostOrder(s)
 	}
 	return slices.ContainsFunc(l.steps, func(before *step) bool {
 		return before.Data.Step+1 == s.Data.Step && !before.isStop() && SamePrescription(before.Data.Prescription, s.Data.Prescription)

@@ -87,7 +87,7 @@ func (q question) orderHolds(dueAt instant) (holds []care.DoseHold) {
 	if len(q.unseenStops()) > 0 {
 		holds = append(holds, care.HoldStop)
 	}
-	if q.isBrought() || q.mayHaveChanged() {
+	if q.isBrought() || q.mayHaveChanged() || q.restsOnError() {
 		holds = append(holds, care.HoldUnreconciled)
 	}
 	if q.hasDuplicate(dueAt) {
@@ -155,6 +155,14 @@ func (q question) isBrought() bool {
 		return brought.Balai != arrival.Balai && !l.isConfirmation(brought) &&
 			!q.anyStep(func(s *step) bool { return isOwn(s) && s.hasSeen(brought) })
 	})
+}
+
+// restsOnError flags no dose: nobody knew of the error when it was given.
+func (q question) restsOnError() bool {
+	if q.judged != nil || !q.order.line.hasLostOrder(q.order.step) {
+		return false
+	}
+	return !q.anyStep(func(s *step) bool { return s.hasSeen(q.order.step) })
 }
 
 func (q question) mayHaveChanged() bool {

@@ -72,6 +72,13 @@ func (l *Line) addOrders() {
 	}
 }
 
+// hasLostOrder reports whether s confirms an order that its balai has marked as entered in error since, and no other
+// is left. It then stands for that order, and is held until somebody confirms it again.
+func (l *Line) hasLostOrder(s *step) bool {
+	first, _ := casework.First(l.steps, func(other *step) bool { return !other.isStop() })
+	return s.Data.Confirms && s == first
+}
+
 // Version grows with each step, also with one that arrives late.
 func (l *Line) Version() uint64 { return max(uint64(len(l.steps)), l.steps[len(l.steps)-1].Data.Step) }
 

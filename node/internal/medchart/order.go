@@ -75,7 +75,7 @@ func (l *Line) newOrder(s *step) *order {
 		o.times = append(o.times, sinceMidnight(clock))
 	}
 	start, end := instantOf(p.StartsAt), never
-	if s.isFormat1() {
+	if s.isFormat1() || s.Data.Confirms && p.StartsAt.IsZero() {
 		start, o.askedFrom = max(start, o.impliedStart()), o.firstAskedAfterUpgrade()
 	}
 	switch { // earlier releases accepted a far end

@@ -139,7 +139,8 @@ func (c *Chart) Blocks(line care.ID, name string, here casework.BalaiCode) (b Bl
 	isCleared := func(func(*step) bool) bool { return false }
 	if l := c.Line(line); l != nil {
 		for _, s := range l.steps {
-			if s.isStop() || s.Balai != here && !l.isConfirmation(s) {
+			isBrought := s.Balai != here && !l.isConfirmation(s)
+			if s.isStop() || isBrought || l.hasLostOrder(s) {
 				b.OwnLine = append(b.OwnLine, s.ID)
 			}
 		}
