@@ -31,6 +31,8 @@ type changeSet struct {
 
 	Heard      []casework.Secrecy `json:"heard,omitempty"`      // the groups that its author has from the recipient
 	LostGroups int                `json:"lostGroups,omitempty"` // Groups is a guess: see casework.Case.GroupsBeforeRestore
+
+	Unrestricted bool `json:"unrestricted,omitempty"` // see restriction.go
 }
 
 // journey is how far the transfer has come, as the author of a set knows it without the ledger.
@@ -149,6 +151,9 @@ func (svc *Service) collect(
 	}
 	out.set.Death, out.revision = p.Changes.Death.Of(b.Case), b.Case.Revision
 	out.set.Heard, out.set.LostGroups = p.Changes.Groups, release.Case().GroupsBeforeRestore()
+	if out.set.Unrestricted, err = isUnrestricted(tx, rec, b.Case); err != nil {
+		return out, err
+	}
 	out.all = entriesOf(out.set, to)
 	scope, err := svc.cfg.Disclosure.ScopeOfChanges(tx, rec)
 	if err != nil {
@@ -227,9 +232,16 @@ func BaselineOfOffer(tx casework.Tx, b caseload.Bundle, to casework.BalaiCode) (
 // baseline returns the state of a transfer whose file b has just been packed or taken in: both ends have all of it.
 func baseline(tx casework.Tx, rec record.Record, b caseload.Bundle) (record.ChangeState, error) {
 	set, err := setOf(tx, rec, b, rec.Other(), caseload.Owed{Handoff: rec.ID})
+	switch {
+	case rec.Box == referral.In: // a death that the file has not undone is news to the sender
+	case b.DeathTakenBack().IsZero():
+		set.Death.Day = b.Case.Died
+	default: // it outranks the death in an earlier copy, which release 0.7 keeps
+		set.Death.Version = 1
+	}
 	return record.ChangeState{
 		Arrived: entriesOf(set, rec.Other()).fingerprints(),
 		Groups:  b.Case.Groups(),
-		Death:   record.DeathClaim{Day: b.Case.Died},
+		Death:   set.Death,
 	}, err
 }

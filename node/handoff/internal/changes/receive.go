@@ -226,6 +226,9 @@ func (svc *Service) take(tx casework.Tx, a fetch.Request, id casework.CaseID, se
 	if err := takeProtection(tx, id, rec, &p.Changes, &set); err != nil {
 		return err
 	}
+	if err := svc.liftEarlierRestriction(tx, rec, set); err != nil {
+		return err
+	}
 	p.Changes.Have = set.Digest
 	if err := svc.takeJourney(tx, &rec, set.Journey); err != nil {
 		return err

@@ -155,7 +155,8 @@ func (svc *Service) stampOf(tx casework.Tx, rec record.Record) (string, error) {
 		return "", err
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
-	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), p.Changes.Older, rec.AfterLapse)
+	// Between two looks, the other end can fetch and confirm a departure that is then taken back.
+	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), p.Changes.Older, rec.AfterLapse, p.Changes.Confirmed)
 	for _, one := range cases {
 		stamp += fmt.Sprint(" ", one.Revision)
 	}

@@ -27,6 +27,8 @@ const (
 type noteAgain struct {
 	record.NoteMessage
 	Before []string `json:"before,omitempty"` // IDs of the notes that its author wrote later
+
+	Returned bool `json:"returned,omitempty"` // its recipient wrote it: see relearn.go
 }
 
 func (svc *Service) join() {
@@ -36,7 +38,8 @@ func (svc *Service) join() {
 		Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled,
 	})
 	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{
-		Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone, Stalled: stalled,
+		Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone,
+		Stalled: func(tx casework.Tx, m courier.Message) error { return svc.noteAgainDone(tx, m, noteStalled) },
 	})
 }
 
@@ -53,7 +56,7 @@ func (svc openNotes) Open(tx casework.Tx) (open []courier.Thing, err error) {
 			return true, nil
 		}
 		p, err := record.LoadCorrespondence(tx, r)
-		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Balai }) {
+		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Balai || isReturnable(r, n) }) {
 			open = append(open, courier.Thing{With: r.Other(), ID: string(r.ID)})
 		}
 		return true, err
@@ -61,7 +64,8 @@ func (svc openNotes) Open(tx casework.Tx) (open []courier.Thing, err error) {
 	return open, err
 }
 
-// notesToRepeat returns no notes if the person was erased here, or has a secret that the offer did not name.
+// notesToRepeat returns no notes if the person was erased here. If they have a secret that the offer did not name, it blanks
+// all notes but those that take a departure or an arrival back, or record it anew, and these lose their words.
 func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record.Record, p record.Correspondence, err error) {
 	if rec, err = record.Need(tx, id); err != nil {
 		return rec, p, err
@@ -74,14 +78,40 @@ func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record.Record, p 
 	}
 	var c casework.Case
 	found, err := tx.Get(table.Cases, string(rec.Case), string(rec.Case), &c)
-	if !found || p.HasUntoldSecret(c) {
-		p = record.Correspondence{}
+	if !found {
+		return rec, record.Correspondence{}, err
+	}
+	if p.HasUntoldSecret(c) {
+		p.Notes = onlyTakingBack(p.Notes)
 	}
 	return rec, p, err
 }
 
+// onlyTakingBack keeps each note at its index, by which messages name it.
+func onlyTakingBack(notes []referral.HandoffNote) []referral.HandoffNote {
+	kept := make([]referral.HandoffNote, len(notes))
+	isAfterSlip := false
+	for i, n := range notes {
+		isAfterSlip = isAfterSlip || n.Kind.TakesBack()
+		if !isAfterSlip || !n.Kind.TellsWhereabouts() {
+			continue
+		}
+		if n.Text != "" {
+			n.Text = "-" // an arrival needs one
+		}
+		kept[i] = n
+	}
+	return kept
+}
+
 func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 	rec, p, err := notesToRepeat(tx, casework.HandoffID(t.ID))
+	if err != nil || len(p.Notes) == 0 {
+		return err
+	}
+	if err := svc.returnNotes(tx, rec); err != nil { // first, or a dispute that is long settled would count again
+		return err
+	}
 	for i, n := range p.Notes {
 		release, refused := svc.releaseNote(tx, rec, n.Kind)
 		if standing.ObstacleIn(refused) == 0 {
@@ -108,6 +138,9 @@ func (openNotes) End(casework.Tx, courier.Thing) error { return nil }
 
 // noteAgainDone gives an earlier release the first message once more, which it knows by its receipt.
 func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome courier.Outcome) error {
+	if m.Ref == "" { // a returned note
+		return nil
+	}
 	if outcome != courier.Unsupported {
 		return svc.recordDelivery(tx, m, outcome)
 	}
@@ -133,6 +166,9 @@ func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome cou
 
 // receiveNoteAgain stores a note that was lost here, in front of those that its author wrote later.
 func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m noteAgain) error {
+	if m.Returned {
+		return svc.receiveReturned(tx, from, m.NoteMessage)
+	}
 	load := func() (rec record.Record, p record.Correspondence, err error) {
 		if casework.IsID(string(m.Handoff)) {
 			rec, _, err = record.Load(tx, m.Handoff)

@@ -3,6 +3,7 @@ package notes
 import (
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/handoff/internal/outbox"
@@ -68,6 +69,11 @@ func (svc *Service) yieldToDispute(tx casework.Tx, id casework.HandoffID) error 
 	if rec.Arrived.After(rec.Disputed.Add(clockMargin)) || checkNoHandover(tx, rec) != nil {
 		rec.Disputed = time.Time{}
 		return record.Put(tx, rec)
+	}
+	if rec.Case != "" {
+		if err := caseload.NoteCareEnded(tx, rec.Case, svc.cfg.Records.Now()); err != nil {
+			return err
+		}
 	}
 	answer := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
 	answer.Kind = referral.NoteNotArrived

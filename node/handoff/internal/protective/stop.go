@@ -16,6 +16,7 @@ import (
 // A person's stop, or their death, ends an offer that is under way: the node withdraws it, or asks to cancel it. Once
 // the person has set out or a service has begun, only people can end it. So from the acceptance on
 // the other balai is told, and both heads have an errand until the handoff has ended.
+// A death cancels no accepted transfer: it may be a slip, and a cancellation is final.
 
 const kindStop courier.Kind = "handoff stop"
 
@@ -62,7 +63,9 @@ func (svc *Service) followStop(tx casework.Tx, rec record.Record) error {
 		return err
 	}
 	act := ledger.Withdraw
-	if rec.Stage == ledger.Accepted.String() && rec.Kind == referral.Transfer && rec.Arrived.IsZero() && waiting.LedgerAct() != ledger.Depart {
+	isAcceptedTransfer := rec.Stage == ledger.Accepted.String() && rec.Kind == referral.Transfer
+	isBeforeJourney := isAcceptedTransfer && rec.Arrived.IsZero() && waiting.LedgerAct() != ledger.Depart
+	if isBeforeJourney && !rec.Died {
 		act = ledger.Cancel
 	} else if !rec.CanBeWithdrawn() {
 		return nil
@@ -70,17 +73,35 @@ func (svc *Service) followStop(tx casework.Tx, rec record.Record) error {
 	if waiting.LedgerAct() == act {
 		return nil
 	}
-	said := referral.Said{Reason: "persetujuan ditarik"}
-	switch *stop {
-	case standing.Restricted: // every member reads the code, and only the other end the text
-		said = referral.Said{Reason: "lainnya", Text: access.RestrictedThere}
-	case standing.Died:
-		said = referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}
+	said, err := reasonOfStop(tx, rec)
+	if err != nil {
+		return err
 	}
 	if err := svc.cfg.Steps.QueueAct(tx, record.TheNode, rec, act, said); err != nil {
 		return err
 	}
 	return svc.cfg.Records.Audit(tx, casework.Offer, act.String(), rec)
+}
+
+// reasonOfStop has a code, which every member reads, and a text for the other end.
+func reasonOfStop(tx casework.Tx, rec record.Record) (referral.Said, error) {
+	switch rec.Stop {
+	case standing.Restricted:
+		return referral.Said{Reason: "lainnya", Text: access.RestrictedThere}, nil
+	case standing.Died:
+		return referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}, nil
+	}
+	person, err := standing.Of(tx, rec.Case)
+	var last casework.Consent
+	for _, c := range person.Consents() {
+		if standing.Balai(rec.To, rec.Basis).IsNamedIn(c) && c.Withdrawn.After(last.Withdrawn) {
+			last = c
+		}
+	}
+	if last.InError {
+		return referral.Said{Reason: "lainnya", Text: "Persetujuan untuk rujukan ini ternyata salah input."}, err
+	}
+	return referral.Said{Reason: "persetujuan ditarik"}, err
 }
 
 // sendStop tells the destination, unless the withdrawal of the offer will.

@@ -1,0 +1,78 @@
+package notes
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/courier"
+	"serasi/node/handoff/internal/record"
+)
+
+// A restore can lose a node's own note that took a departure or an arrival back. Doses would then be offered at both
+// balai, or at neither. So the other end returns such notes to their author. Release 0.7 refuses them.
+
+// isReturnable reports whether n is the other end's word on its departure or arrival.
+func isReturnable(rec record.Record, n referral.HandoffNote) bool {
+	isOfJourney := n.Kind.TellsWhereabouts() && n.Kind != referral.NoteStillHere
+	return isOfJourney && n.By == rec.Other() && rec.SharesChanges()
+}
+
+// returnNotes needs no check for a new secret: the recipient wrote all that it gets.
+func (svc *Service) returnNotes(tx casework.Tx, rec record.Record) error {
+	p, err := record.LoadCorrespondence(tx, rec)
+	if err != nil {
+		return err
+	}
+	for i, n := range p.Notes {
+		if !isReturnable(rec, n) || p.NoteID(i) == "" {
+			continue
+		}
+		release, err := svc.releaseNote(tx, rec, n.Kind)
+		if err != nil {
+			return err
+		}
+		again := noteAgain{NoteMessage: p.NoteMessage(rec, i), Returned: true}
+		m := noteLetter(rec, i, again.NoteMessage)
+		m.Kind, m.ID, m.Ref, m.Body = kindNoteAgain, "", "", again
+		if err := svc.post.Send(tx, release, m); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// receiveReturned believes that this balai wrote a note only if a restore since can have lost it.
+func (svc *Service) receiveReturned(tx casework.Tx, from casework.BalaiCode, m record.NoteMessage) error {
+	hasIDs := casework.IsID(string(m.Handoff)) && casework.IsID(m.ID)
+	if !hasIDs || len(m.Check()) > 0 {
+		return ErrNoteNotNow
+	}
+	restored, err := svc.post.Restored(tx)
+	if err != nil || !m.At.Before(restored) {
+		return err
+	}
+	notYet := casework.Unavailable.Because("there is no such handoff")
+	rec, found, err := record.Load(tx, m.Handoff)
+	isOwnKind := m.Kind.TellsWhereabouts() && rec.MayAuthor(svc.cfg.Balai, m.Kind)
+	switch {
+	case err != nil || rec.Erased:
+		return err
+	case !found:
+		return notYet
+	case from != rec.Other() || !isOwnKind:
+		return ErrNoteNotNow
+	}
+	p, err := record.LoadCorrespondence(tx, rec)
+	switch {
+	case err != nil || p.IndexOf(svc.cfg.Balai, m) >= 0:
+		return err
+	case !rec.KeepsNotes(p) && rec.HasEnded():
+		return nil
+	case !rec.KeepsNotes(p):
+		return notYet
+	}
+	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: svc.cfg.Balai, At: m.At.UTC(), Delivery: string(courier.Delivered)}
+	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
+		return err
+	}
+	return svc.cfg.Records.Audit(tx, casework.PrepareAnswer, "handoff note", rec)
+}
