@@ -1,7 +1,7 @@
 // Package tasks checks that the button of every kind of task ends it. Its test plays the stories in
 // testdata on whole nodes, over HTTP.
 //
-// The stories in testdata/slips check that doing and undoing equals nothing: see slips_test.go.
+// The stories in testdata/slips check that doing and undoing equals nothing: see slips_test.go and builton_test.go.
 //
 // Each file has its own federation of SRK and MGL. The lines before the first "== title" prepare it. A story is
 // played twice. If it uses $case, it is also played after a handover and for a person who has come back.

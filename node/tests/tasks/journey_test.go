@@ -17,8 +17,10 @@ const finalWords = "final dan tidak dapat dibatalkan"
 // A journey is a resident of SRK with insulin that is due, whom MGL has accepted.
 type journey struct{ *world }
 
-func newJourney(t *testing.T) journey {
-	j := journey{newWorld(t)}
+func newJourney(t *testing.T) journey { return journeyIn(newWorld(t)) }
+
+func journeyIn(w *world) journey {
+	j := journey{w}
 	j.vars["firstDose"] = j.expand("$clock")
 	j.newRound(firstTime)
 	j.meetPerson(firstTime)

@@ -24,7 +24,6 @@ import (
 // steps of package tasks, and these:
 //
 //	in STATE...                 the states to begin from; without it: all
-//	first STEP                  for both people, before that state: it then reaches another balai only in the file
 //	before STEP                 for both people
 //	instead STEP                for the other person: what the slip has caused for good
 //	stays TEXT                  what may differ afterwards: a list item with this text is not compared
@@ -112,8 +111,7 @@ func (w *world) slipAndTakeBack(s story, state string, prepared map[string]strin
 		w.newRound(firstTime)
 		w.meetPerson(firstTime)
 		house := `head: POST /houses {"name":"Wisma $n","beds":[{"name":"1"},{"name":"2"}]} -> house=id bed=beds.0.id otherBed=beds.1.id`
-		steps := slices.Concat([]string{house}, linesAfter(s, "first "), startingStates[state], linesAfter(s, "before "))
-		if err := w.doAll(steps); err != nil {
+		if err := w.doAll(slices.Concat([]string{house}, startingStates[state], linesAfter(s, "before "))); err != nil {
 			return p, err
 		}
 		*vars = w.vars
@@ -128,7 +126,7 @@ func (w *world) slipAndTakeBack(s story, state string, prepared map[string]strin
 		return p, err
 	}
 	for _, step := range s.steps {
-		if word, _, _ := strings.Cut(step.text, " "); slices.Contains([]string{"in", "first", "before", "instead", "stays"}, word) {
+		if word, _, _ := strings.Cut(step.text, " "); slices.Contains([]string{"in", "before", "instead", "stays"}, word) {
 			continue
 		}
 		if err := w.doAll([]string{step.text}); err != nil {

@@ -30,8 +30,15 @@ type world struct {
 	stopped   []*nodetest.Balai
 }
 
-func newWorld(t *testing.T) *world {
-	w := &world{Cluster: nodetest.Start(t, nil, "SRK", "MGL"), vars: map[string]string{}, users: map[string]*user{}}
+func newWorld(t *testing.T) *world { return worldOf(nodetest.Start(t, nil, "SRK", "MGL")) }
+
+// newWorldForRestore has backup peers, and a third balai that keeps the ledger while one of the two is restored.
+func newWorldForRestore(t *testing.T) *world {
+	return worldOf(nodetest.Start(t, nodetest.WithBackupPeers, "JYP", "SRK", "MGL"))
+}
+
+func worldOf(federation *nodetest.Cluster) *world {
+	w := &world{Cluster: federation, vars: map[string]string{}, users: map[string]*user{}}
 	w.failed = map[int]bool{}
 	var accounts struct{ Items []struct{ ID, Login string } }
 	w.Of("SRK").Must("admin", http.MethodGet, "/users", nil, &accounts)
