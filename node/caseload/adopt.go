@@ -23,7 +23,7 @@ func (cs *Cases) Attach(tx casework.Tx, id casework.CaseID, from casework.BalaiC
 	if err != nil {
 		return err
 	}
-	return fromOtherBalai(f, func() error { return m.addenda(a) })
+	return f.fromOtherBalai(func() error { return m.addenda(a) })
 }
 
 func (m *merger) addenda(a Addenda) error {
@@ -52,7 +52,7 @@ func (m *merger) addenda(a Addenda) error {
 	if a.NewDeath == nil {
 		return nil
 	}
-	return takeDeath(m.caseTx, *a.NewDeath, m.from)
+	return m.takeDeath(*a.NewDeath, m.from)
 }
 
 // Adopt puts a case that another balai sends into the store, as arriving, with
@@ -125,9 +125,9 @@ func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
 	case fresh:
 		return m.bundle(b, true)
 	case a.Old:
-		return fromOtherBalai(m.caseTx, func() error { return m.bundle(b, false) })
+		return m.fromOtherBalai(func() error { return m.bundle(b, false) })
 	}
-	return fromOtherBalai(m.caseTx, func() error { return m.referredAgain(b, a.Handoff) })
+	return m.fromOtherBalai(func() error { return m.referredAgain(b, a.Handoff) })
 }
 
 // caseForBundle returns the case here that b is about: the one that left, or a new

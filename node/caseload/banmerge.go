@@ -43,7 +43,7 @@ func bansOfEdit(before, after contactRecord) []care.Ban {
 }
 
 // standingBans returns none unless ref is a barred contact.
-func standingBans(f *caseTx, ref revocation.RowRef) ([]care.Ban, error) {
+func (f *caseTx) standingBans(ref revocation.RowRef) ([]care.Ban, error) {
 	if ref.Table != table.Circle {
 		return nil, nil
 	}

@@ -70,7 +70,7 @@ func isEndTakenBack(c casework.Consent, retractions []revocation.Retraction, by 
 }
 
 // endsOfChange names the ends of consents that a change has caused.
-func endsOfChange(f *caseTx, change KeptChange) (ends []revocation.RowRef, _ error) {
+func (f *caseTx) endsOfChange(change KeptChange) (ends []revocation.RowRef, _ error) {
 	for _, row := range change.Rows {
 		if row.Table != table.Consents || row.isNew() {
 			continue

@@ -59,10 +59,10 @@ func (cs *Cases) TakeDeath(tx casework.Tx, id casework.CaseID, day casework.Day,
 	if err != nil || f.c.Died == day {
 		return err
 	}
-	return fromOtherBalai(f, func() error { return takeDeath(f, day, from) })
+	return f.fromOtherBalai(func() error { return f.takeDeath(day, from) })
 }
 
-func takeDeath(f *caseTx, day casework.Day, from casework.BalaiCode) error {
+func (f *caseTx) takeDeath(day casework.Day, from casework.BalaiCode) error {
 	if f.c.Died == day {
 		return nil
 	}

@@ -57,7 +57,7 @@ func (m *merger) undoDeathOfSender(b Bundle) error {
 	if death.From != m.from && !b.DeathTakenBack().After(death.Noted) {
 		return nil
 	}
-	return takeDeath(m.caseTx, "", m.from)
+	return m.takeDeath("", m.from)
 }
 
 // keepOwnAllergies lists those allergies again that were first recorded here, and that a list in the file has left out.

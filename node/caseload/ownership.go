@@ -23,7 +23,7 @@ const askAfterBuiltOn = "Sebuah entri ditandai salah input, padahal sudah dipaka
 	"Cocokkan obat dan larangan kontak lewat telepon hari ini"
 
 // stampOf says who wrote a row. It is zero if the case has no such row.
-func stampOf(f *caseTx, ref revocation.RowRef) (stamp rowStamp, err error) {
+func (f *caseTx) stampOf(ref revocation.RowRef) (stamp rowStamp, err error) {
 	switch {
 	case EntryTitle(ref.Table) == "" || ref.Key == "":
 	case ref.Table == table.Persons:
@@ -43,11 +43,11 @@ func stampOf(f *caseTx, ref revocation.RowRef) (stamp rowStamp, err error) {
 }
 
 // authorOf returns the balai that wrote the retracted entry, as far as this case knows.
-func authorOf(f *caseTx, row RetractionRow) (casework.BalaiCode, error) {
+func (f *caseTx) authorOf(row RetractionRow) (casework.BalaiCode, error) {
 	if row.Origin.Balai != "" {
 		return row.Origin.Balai, nil
 	}
-	stamp, err := stampOf(f, row.Rows[0])
+	stamp, err := f.stampOf(row.Rows[0])
 	return cmp.Or(stamp.Balai, row.Balai), err
 }
 
@@ -99,7 +99,7 @@ func refOfBan(row revocation.RowRef, ban care.Ban) revocation.RowRef {
 }
 
 func (r *removal) sparesShared(ref revocation.RowRef, stamp rowStamp) (bool, error) {
-	bans, err := standingBans(r.caseTx, ref)
+	bans, err := r.standingBans(ref)
 	if err != nil {
 		return false, err
 	}
@@ -125,10 +125,10 @@ func (r *removal) isByLaterHolder() bool {
 }
 
 // rowsToRetract returns what a retraction of e by this balai names.
-func rowsToRetract(f *caseTx, e FileEntry) ([]revocation.RowRef, error) {
+func (f *caseTx) rowsToRetract(e FileEntry) ([]revocation.RowRef, error) {
 	rows := []revocation.RowRef{e.rows[0]}
 	for _, ref := range e.rows[1:] {
-		stamp, err := stampOf(f, ref)
+		stamp, err := f.stampOf(ref)
 		if err != nil {
 			return nil, err
 		}
@@ -143,7 +143,7 @@ func rowsToRetract(f *caseTx, e FileEntry) ([]revocation.RowRef, error) {
 	if e.Balai != f.cfg.Balai {
 		rows = append(rows, refOfEdit(rows[0], e.Balai))
 	}
-	bans, err := standingBans(f, rows[0])
+	bans, err := f.standingBans(rows[0])
 	for _, ban := range bans {
 		// A ban that the destination has just put on a contact of this balai is not what staff mean to mark.
 		isOfDestination := f.isAtTwoBalai() && e.Balai == f.cfg.Balai

@@ -45,7 +45,7 @@ type removal struct {
 }
 
 func (f *caseTx) takeOut(of RetractionRow) (*removal, error) {
-	author, err := authorOf(f, of)
+	author, err := f.authorOf(of)
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +82,7 @@ func (r *removal) row(row revocation.RowRef) error {
 	if EntryTitle(row.Table) == "" { // of a later release, or no part of the file
 		return nil
 	}
-	stamp, err := stampOf(r.caseTx, row)
+	stamp, err := r.stampOf(row)
 	isLaterRow := slices.Contains(reusesIDs, row.Table) && stamp.time().After(r.of.At)
 	if err != nil || isLaterRow {
 		return err

@@ -140,6 +140,6 @@ func (r *removal) leaveStop(order medicineRecord, given roundRecord, steps []med
 }
 
 // dropLeftStop is for a retraction that was undone.
-func dropLeftStop(f *caseTx, of revocation.Retraction) error {
+func (f *caseTx) dropLeftStop(of revocation.Retraction) error {
 	return (&removal{caseTx: f, of: of}).remove(table.Medicines, idOfLeftStop(of))
 }

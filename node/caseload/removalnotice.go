@@ -42,7 +42,7 @@ func RemovalNotices(tx casework.Tx, id casework.CaseID) ([]RemovalNotice, error)
 	return row.Removals, err
 }
 
-func addRemovalNotice(f *caseTx, kind RemovalKind, nurses []casework.UserID) error {
+func (f *caseTx) addRemovalNotice(kind RemovalKind, nurses []casework.UserID) error {
 	return f.changeReview(func(row *reviewRow) {
 		row.Removals = slices.DeleteFunc(row.Removals, func(n RemovalNotice) bool { return n.Kind == kind })
 		row.Removals = append(row.Removals, RemovalNotice{Kind: kind, At: f.now, Nurses: nurses})
@@ -55,7 +55,8 @@ func NoteCareEnded(tx casework.Tx, id casework.CaseID, at time.Time) error {
 	if err != nil || !c.InCare() {
 		return err
 	}
-	return addRemovalNotice(&caseTx{tx: tx, c: c, now: at}, RemovedCare, nil)
+	f := &caseTx{tx: tx, c: c, now: at}
+	return f.addRemovalNotice(RemovedCare, nil)
 }
 
 // A careFact is one thing that staff rely on.
@@ -76,7 +77,7 @@ func (s *careSnapshot) add(kind RemovalKind, key ...any) {
 	s.facts[careFact{kind, fmt.Sprintln(key...)}] = true
 }
 
-func snapshotOf(f *caseTx) (careSnapshot, error) {
+func (f *caseTx) snapshot() (careSnapshot, error) {
 	s := careSnapshot{facts: map[careFact]bool{}}
 	for _, read := range []func(*caseTx) error{s.readCare, s.readOrders, s.readDoses, s.readProtection} {
 		if err := read(f); err != nil {
@@ -191,8 +192,8 @@ func (s *careSnapshot) lostIn(after careSnapshot) (kinds []RemovalKind) {
 
 // fromOtherBalai runs take, which changes the case of f on the word of another balai, and tells those whom that concerns.
 // A death, an allergy, a danger and a ban count in all cases of the person.
-func fromOtherBalai(f *caseTx, take func() error) error {
-	before, err := snapshotsOfPerson(f)
+func (f *caseTx) fromOtherBalai(take func() error) error {
+	before, err := f.snapshotsOfPerson()
 	if err != nil {
 		return err
 	}
@@ -204,15 +205,15 @@ func fromOtherBalai(f *caseTx, take func() error) error {
 		return err
 	}
 	for id, snapshot := range before {
-		if err := noteRemovals(f, id, snapshot); err != nil {
+		if err := f.noteRemovals(id, snapshot); err != nil {
 			return err
 		}
 	}
-	return tellOfVoidConsents(f, consents)
+	return f.tellOfVoidConsents(consents)
 }
 
 // snapshotsOfPerson leaves out the cases in which nobody here cares for the person, or keeps a bed for them.
-func snapshotsOfPerson(f *caseTx) (map[casework.CaseID]careSnapshot, error) {
+func (f *caseTx) snapshotsOfPerson() (map[casework.CaseID]careSnapshot, error) {
 	cases, err := casework.CasesWithSecret(f.tx, f.c)
 	if err != nil {
 		return nil, err
@@ -228,25 +229,25 @@ func snapshotsOfPerson(f *caseTx) (map[casework.CaseID]careSnapshot, error) {
 		if stay == nil && !c.InCare() {
 			continue
 		}
-		if all[c.ID], err = snapshotOf(one); err != nil {
+		if all[c.ID], err = one.snapshot(); err != nil {
 			return nil, err
 		}
 	}
 	return all, nil
 }
 
-func noteRemovals(f *caseTx, id casework.CaseID, before careSnapshot) error {
+func (f *caseTx) noteRemovals(id casework.CaseID, before careSnapshot) error {
 	one, err := f.loadCase(f.tx, id, "")
 	if err != nil {
 		return err
 	}
 	one.now = f.now // or an order could run out between the two snapshots
-	after, err := snapshotOf(one)
+	after, err := one.snapshot()
 	if err != nil {
 		return err
 	}
 	for _, kind := range before.lostIn(after) {
-		if err := addRemovalNotice(one, kind, before.nurses); err != nil {
+		if err := one.addRemovalNotice(kind, before.nurses); err != nil {
 			return err
 		}
 	}
@@ -254,7 +255,7 @@ func noteRemovals(f *caseTx, id casework.CaseID, before careSnapshot) error {
 }
 
 // tellOfVoidConsents has those told who got something from this balai under a consent that was entered in error.
-func tellOfVoidConsents(f *caseTx, before []casework.Consent) error {
+func (f *caseTx) tellOfVoidConsents(before []casework.Consent) error {
 	for _, c := range before {
 		now, err := stored.Row[casework.Consent](f.tx, table.Consents, f.c.ID, c.ID)
 		if err != nil {

@@ -232,11 +232,11 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	if err := (aidLog{f}).checkRetraction(e, in.Why); err != nil {
 		return RetractionRow{}, err
 	}
-	rows, err := rowsToRetract(f, e)
+	rows, err := f.rowsToRetract(e)
 	if err != nil {
 		return RetractionRow{}, err
 	}
-	ends, err := endsOfChange(f, e.kept)
+	ends, err := f.endsOfChange(e.kept)
 	if err != nil {
 		return RetractionRow{}, err
 	}
@@ -300,7 +300,7 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 	}
 	if !row.BuiltOn && slices.Contains(r.builtOnBy, f.cfg.Balai) {
 		row.BuiltOn = true
-		if err := addRemovalNotice(f, RemovedEntry, nil); err != nil {
+		if err := f.addRemovalNotice(RemovedEntry, nil); err != nil {
 			return r, err
 		}
 	}

@@ -26,7 +26,7 @@ func (cs *Cases) TakeRetraction(tx casework.Tx, id casework.CaseID, heard revoca
 	if err != nil || !isNews {
 		return row.Origin, err
 	}
-	err = fromOtherBalai(f, func() error { return f.applyAsNode(&row, room.Retracted{}) })
+	err = f.fromOtherBalai(func() error { return f.applyAsNode(&row, room.Retracted{}) })
 	return row.Origin, err
 }
 
@@ -67,7 +67,7 @@ func (f *caseTx) admitRetraction(heard revocation.Retraction) (RetractionRow, bo
 	case row.Balai == f.cfg.Balai: // it was lost in a restore
 		return row, true, nil
 	}
-	if row.Rows, err = retractableRows(f, row.Retraction, arrived); err != nil || !row.Moved {
+	if row.Rows, err = f.retractableRows(row.Retraction, arrived); err != nil || !row.Moved {
 		return row, len(row.Rows) > 0, err
 	}
 	entries, err := f.entries(EntryTables()...)
@@ -80,7 +80,7 @@ func (f *caseTx) admitRetraction(heard revocation.Retraction) (RetractionRow, bo
 
 // retractableRows leaves out the rows of this balai on which the author of a retraction has no say. It returns none if the entry
 // itself is one.
-func retractableRows(f *caseTx, heard revocation.Retraction, ownSince time.Time) (rows []revocation.RowRef, err error) {
+func (f *caseTx) retractableRows(heard revocation.Retraction, ownSince time.Time) (rows []revocation.RowRef, err error) {
 	if heard.Balai == f.was.From { // it stays responsible until the handover
 		if f.was.State == casework.Arriving {
 			return heard.Rows, nil
@@ -92,7 +92,7 @@ func retractableRows(f *caseTx, heard revocation.Retraction, ownSince time.Time)
 		ownSince = later(ownSince, received)
 	}
 	for i, ref := range heard.Rows {
-		stamp, err := stampOf(f, ref)
+		stamp, err := f.stampOf(ref)
 		if err != nil {
 			return nil, err
 		}
@@ -151,7 +151,7 @@ func (f *caseTx) enforceRetractions(restored []heldRow) error {
 	}
 	for _, row := range rows {
 		if !row.InForce() {
-			if err := dropLeftStop(f, row.Retraction); err != nil {
+			if err := f.dropLeftStop(row.Retraction); err != nil {
 				return err
 			}
 			continue
