@@ -1,6 +1,10 @@
 package member
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 // Of two survivors the one goes first whose log has the later term, and then the
 // later entry; how many events it has says less.
@@ -24,5 +28,27 @@ func TestWhichSurvivorGoesFirst(t *testing.T) {
 				t.Errorf("recover here: %v", err)
 			}
 		})
+	}
+}
+
+// The voters to stop are named only at the longest log, because a stopped voter's log cannot be compared.
+func TestARecoveryBesideAMajorityNamesTheVotersToStop(t *testing.T) {
+	r := Recovery{Term: 3, Last: 19, Members: []Survivor{
+		{Code: "GWA", Voter: true, Answers: true, Term: 3, Entry: 20},
+		{Code: "KPG", Voter: true},
+		{Code: "MGL", Voter: true, Answers: true, Term: 2, Entry: 9},
+		{Code: "PLU", Voter: true},
+		{Code: "TMG", Answers: true, Term: 2, Entry: 9},
+	}}
+	if err := checkRecovery(r, true, false); !strings.Contains(fmt.Sprint(err), "recover there") {
+		t.Errorf("beside a longer log: %v", err)
+	}
+	r.Last = 21
+	if err := checkRecovery(r, true, false); !strings.Contains(fmt.Sprint(err), "nodes of GWA, MGL stopped") {
+		t.Errorf("at the longest log: %v", err)
+	}
+	r.Members[0].Answers, r.Members[2].Answers = false, false
+	if err := checkRecovery(r, true, false); err != nil {
+		t.Errorf("after they were stopped: %v", err)
 	}
 }
