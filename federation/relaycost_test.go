@@ -10,6 +10,7 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
+	"serasi/internal/long"
 	"serasi/node/nodetest/memnet"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
@@ -67,6 +68,7 @@ func TestShortProbesAreAnswered(t *testing.T) {
 }
 
 func TestAPositionIsSpreadHourlyToAMemberThatGetsNoBeats(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		all, network := ports(t, "SRK", "MGL", "GWA"), virtual.Network(t)
 		network.Host("SRK").Set(network.Host("GWA"), memnet.Down)

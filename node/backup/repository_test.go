@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
@@ -156,6 +157,7 @@ func flipByte(t *testing.T, path string, at int) {
 }
 
 func TestTenWeeksOfDailyBackups(t *testing.T) {
+	long.Test(t)
 	for name, weekends := range map[string]bool{"always on": true, "off on weekends": false} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
@@ -24,6 +25,7 @@ type diligentWorker struct {
 }
 
 func TestFiftyFourClientsTakeAboutOneFormADay(t *testing.T) {
+	long.Test(t)
 	for name, row := range map[string]struct {
 		meets bool
 		most  float64

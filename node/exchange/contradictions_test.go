@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/exchange"
 )
 
@@ -68,6 +69,7 @@ func registerOf(families []family, headings []string, theirs string) string {
 
 // Each layout first comes with the children's own data, and the answer is remembered.
 func TestNoChildGetsAParentsColumnWithoutAQuestion(t *testing.T) {
+	long.Test(t)
 	w, needless := newWorld(t), 0
 	w.run()
 	for seed := range uint64(200) {

@@ -151,6 +151,7 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 }
 
 func TestTheRightPersonIsAskedForConsent(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil, "SRK", "MGL"), t}, t.Context()
 		srk := r.Of("SRK")

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -51,6 +52,7 @@ func country() (islands []island) {
 
 // The country joins region by region. Then each island loses its power in turn, while cases are in transfer.
 func TestEachIslandLosesItsPower(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		islands := country()
 		c, box := startCountry(t, islands)

@@ -88,6 +88,7 @@ func testDamageAndGoodCopies(t *testing.T) {
 }
 
 func TestADamagedDocumentComesBackFromAPeerThatWasOff(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testDocumentFromPeer)
 }
 

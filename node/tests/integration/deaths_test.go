@@ -194,7 +194,10 @@ func testFiveNodesDieAtOnce(t *testing.T) {
 // A revoked balai is cut off at once: no line to it stays open, nothing it
 // proposes is taken, and the others go on. What was offered to it can be taken
 // back.
-func TestARevokedBalaiIsCutOff(t *testing.T) { virtual.Test(t, testARevokedBalaiIsCutOff) }
+func TestARevokedBalaiIsCutOff(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testARevokedBalaiIsCutOff)
+}
 
 func testARevokedBalaiIsCutOff(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA", "BTR")
@@ -262,6 +265,7 @@ func testCrashWhileAKeyIsReplaced(t *testing.T) {
 }
 
 func TestARevokedBackupPeerDeletesItsCopies(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL")
 		srk, mgl := c.Of("SRK"), c.Of("MGL")

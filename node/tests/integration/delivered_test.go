@@ -194,6 +194,7 @@ func testARestoredSenderOverwritesNothing(t *testing.T) {
 }
 
 func TestAWrongClockEndsNothingThatWaits(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAWrongClockEndsNothingThatWaits)
 }
 
@@ -208,6 +209,7 @@ func testAWrongClockEndsNothingThatWaits(t *testing.T) {
 }
 
 func TestWhatWaitsEndsWithTheMembership(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testWhatWaitsEndsWithTheMembership)
 }
 
@@ -453,6 +455,7 @@ func testANoteThatDidNotStayIsNotDelivered(t *testing.T) {
 
 // The other balai is on, and its disk is full.
 func TestDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testDoctorTellsOfAMessageThatIsStuck)
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -45,7 +46,10 @@ func guideOfPartnerRights() string {
 
 // An LKS shows at other balai without its contact person, its number travels with the case, and
 // an erasure takes its referral along.
-func TestAnLKSAcrossTwoBalai(t *testing.T) { virtual.Test(t, testAnLKSAcrossTwoBalai) }
+func TestAnLKSAcrossTwoBalai(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAnLKSAcrossTwoBalai)
+}
 
 func testAnLKSAcrossTwoBalai(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")

@@ -3,6 +3,7 @@ package integration_test
 import (
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -10,6 +11,7 @@ import (
 )
 
 func TestMembersTravelWithTheirHouseholdAndBack(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testMembersTravelWithTheirHouseholdAndBack)
 }
 

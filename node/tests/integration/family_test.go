@@ -276,6 +276,7 @@ func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
 }
 
 func TestAnErasureRemovesTheReasonFromARelativesTransfer(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		mother, baby := m.person("Marni", 30), m.person("Arif", 1)
 		m.relate(mother, "child", baby)
@@ -307,6 +308,7 @@ func TestAnErasureRemovesTheReasonFromARelativesTransfer(t *testing.T) {
 }
 
 func TestAFamilyInOneCaseGetsABedForEach(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		beds, head, today := m.addBeds(6), m.to.As("head"), time.Now().UTC().Format(time.DateOnly)
 		mother := m.person("Marni", 30)

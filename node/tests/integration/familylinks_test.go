@@ -133,6 +133,7 @@ func TestRelativesAreRelatedAgainAfterADetour(t *testing.T) {
 }
 
 func TestAChildsFileFollowsTheCarerUntilSheNeedsProtection(t *testing.T) {
+	long.Test(t)
 	for name, change := range map[string]func(groupMove, *nodetest.Balai, casework.CaseID){
 		"restricted": func(m groupMove, b *nodetest.Balai, id casework.CaseID) {
 			m.ok(b.As("head").RestrictCase(m.Context(), string(id), client.NewRestriction{Why: "diminta oleh yang bersangkutan"}))

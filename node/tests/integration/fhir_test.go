@@ -42,6 +42,7 @@ func answerHospital(t *testing.T, b *nodetest.Balai, what, id string) {
 }
 
 func TestAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAHospitalRefersByFHIRAndNoLogHasTheNIK)
 }
 

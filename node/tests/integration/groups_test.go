@@ -155,6 +155,7 @@ func TestAGroupStepSurvivesADoubleClickAndACrash(t *testing.T) {
 }
 
 func TestARefusalOfAGroupSaysWhomItConcerns(t *testing.T) {
+	long.Test(t)
 	runGroupMove(t, func(m groupMove) {
 		ids := m.adults(5)
 		elsewhere := m.from.Offer(ids[0], "PLU", nil)

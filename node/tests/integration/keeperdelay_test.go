@@ -15,6 +15,7 @@ import (
 )
 
 func TestAFireTakesFiveSecondsOfWorkAndNoOffer(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 		mgl, srk := c.Of("MGL"), c.Of("SRK")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
@@ -111,7 +112,10 @@ func (n *noes) undone() (all []string) {
 	return all
 }
 
-func TestANoOutlivesEveryWayBack(t *testing.T) { virtual.Test(t, testANoOutlivesEveryWayBack) }
+func TestANoOutlivesEveryWayBack(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testANoOutlivesEveryWayBack)
+}
 
 func testANoOutlivesEveryWayBack(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")

@@ -38,6 +38,7 @@ func outageWithATransfer(t *testing.T) (c *nodetest.Cluster, before nodetest.Sav
 }
 
 func TestARestoreInAnOutageLosesNoTransfer(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c, before, h := outageWithATransfer(t)
 		srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
@@ -146,6 +147,7 @@ func TestOneWrongBitInTheLedgerIsRepaired(t *testing.T) {
 }
 
 func TestADiskThatFailsTwiceWaitsForItsAdmin(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 		srk := c.Of("SRK")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/cable"
@@ -15,7 +16,10 @@ import (
 
 // A handoff with a large attachment goes over a poor line that is cut while its
 // packet is on the way, and goes on where it was cut.
-func TestAPacketOverAPoorLine(t *testing.T) { virtual.Test(t, testAPacketOverAPoorLine) }
+func TestAPacketOverAPoorLine(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAPacketOverAPoorLine)
+}
 
 func testAPacketOverAPoorLine(t *testing.T) {
 	const size, cuts = 200 << 10, 2

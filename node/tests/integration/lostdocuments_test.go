@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -19,6 +20,7 @@ import (
 )
 
 func TestLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testLostDocumentsAreShownAskedForAndBlockNothing)
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/directory"
@@ -134,6 +135,7 @@ func pageOf(t *testing.T, b *nodetest.Balai, login, path string) string {
 // The others can return to a survivor that joined late. It sends them the history in
 // parts, although the first parts do not list it as a member yet.
 func TestAllReturnToASurvivorThatJoinedLate(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAllReturnToASurvivorThatJoinedLate)
 }
 

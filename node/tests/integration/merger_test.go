@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -28,7 +29,10 @@ func successorsCase(old, heir *nodetest.Balai, was casework.Case) casework.Case 
 	return now.Case
 }
 
-func TestAMergerMovesEveryCaseAndEndsWithLeaving(t *testing.T) { virtual.Test(t, testAMerger) }
+func TestAMergerMovesEveryCaseAndEndsWithLeaving(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAMerger)
+}
 
 func testAMerger(t *testing.T) {
 	c := nodetest.Start(t, nil, "TMG", "KPG")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -67,6 +68,7 @@ func testAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere(t *testing.T) {
 
 // GWA is carried, and SEWA holds no cases.
 func TestEveryNodeShowsTheSameCountry(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testEveryNodeShowsTheSameCountry)
 }
 

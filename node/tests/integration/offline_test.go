@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -14,7 +15,10 @@ import (
 // A balai that is cut off works on: fifty edits and twenty offers. Its power
 // fails, it starts again, still cut off, is stopped and started once more, and
 // when the line is back each offer is in the ledger once.
-func TestABalaiWorksAlone(t *testing.T) { virtual.Test(t, testABalaiWorksAlone) }
+func TestABalaiWorksAlone(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testABalaiWorksAlone)
+}
 
 func testABalaiWorksAlone(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -26,6 +26,7 @@ func waitForCause(r wishRound, b *nodetest.Balai, id casework.HandoffID, want re
 }
 
 func TestAWaitingTransferSaysWhy(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		const phone = "0380 000111"
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()

@@ -41,6 +41,7 @@ func (r wishRound) owesRequest() (tmg, kpg *nodetest.Balai, id casework.CaseID) 
 }
 
 func TestAnErasureWaitsForAQueuedRequest(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg, id := r.owesRequest()
@@ -60,6 +61,7 @@ func TestAnErasureWaitsForAQueuedRequest(t *testing.T) {
 }
 
 func TestAnErasureWaitsForAddenda(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")
@@ -86,6 +88,7 @@ func TestAnErasureWaitsForAddenda(t *testing.T) {
 }
 
 func TestAServerThatIsOffDelaysAnErasureOnRequestForThirtyDays(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg, id := r.owesRequest()

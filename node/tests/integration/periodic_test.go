@@ -88,7 +88,10 @@ func testOfficeHours(t *testing.T) {
 	}
 }
 
-func TestABalaiWorksOnFromADailyBackup(t *testing.T) { virtual.Test(t, testRestoreOfADailyBackup) }
+func TestABalaiWorksOnFromADailyBackup(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testRestoreOfADailyBackup)
+}
 
 func testRestoreOfADailyBackup(t *testing.T) {
 	c := nodetest.Start(t, nil, "TMG", "KPG", "PLU")
@@ -109,6 +112,7 @@ func testRestoreOfADailyBackup(t *testing.T) {
 }
 
 func TestTheLastGoodBackupOutlivesItsTimeAndIsReported(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testLastGoodBackup)
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -84,7 +85,10 @@ func requestCalled(t *testing.T, b *nodetest.Balai, number string) client.Public
 	return found
 }
 
-func TestAProgramRefersAndFollows(t *testing.T) { virtual.Test(t, testAProgramRefersAndFollows) }
+func TestAProgramRefersAndFollows(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAProgramRefersAndFollows)
+}
 
 func testAProgramRefersAndFollows(t *testing.T) {
 	diary, ctx := &nodetest.Diary{}, t.Context()
@@ -293,6 +297,7 @@ func testTheTokenOfAProgramEnds(t *testing.T) {
 }
 
 func TestATokenOfAProgramAfterARestore(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testATokenOfAProgramAfterARestore)
 }
 
@@ -340,6 +345,7 @@ func testATokenOfAProgramAfterARestore(t *testing.T) {
 }
 
 func TestACentralCounterSendsThroughABalai(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testACentralCounterSendsThroughABalai)
 }
 

@@ -113,6 +113,7 @@ func checkSameListEverywhere(t *testing.T, c *nodetest.Cluster, b *nodetest.Bala
 
 // MGL stands behind a router. Each step of its IT admin turns an item, and only the last makes everything work.
 func TestABalaiBecomesReadyByEvidence(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testABalaiBecomesReadyByEvidence)
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -259,6 +260,7 @@ func drawRegister(random *rand.Rand, before []registerRow) (rows []registerRow) 
 }
 
 func TestAllThatAPreviewPromisesHappensAndNothingElse(t *testing.T) {
+	long.Test(t)
 	seeds := uint64(6)
 	if wait.Proof() {
 		seeds = 100

@@ -6,11 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 )
 
 func TestADamagedOldMachineDoesNotTakeItsPlaceBack(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testDamagedOldMachine)
 }
 

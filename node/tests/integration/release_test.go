@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
@@ -14,6 +15,7 @@ import (
 )
 
 func TestEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testEveryBalaiSeesHowFarAReleaseHasCome)
 }
 

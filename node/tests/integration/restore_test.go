@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
@@ -106,6 +107,7 @@ func testRestoredFromAnOldBackup(t *testing.T) {
 // What waited in the outbox of a backup, and never reached the ledger, is shown
 // to people. They send it or drop it; a case that left meanwhile is archived.
 func TestRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testRestoredWithCommandsNobodyKnowsOf)
 }
 
@@ -153,7 +155,10 @@ func testRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 
 // The raft files are lost and the cases are not. The node says what to do, and
 // comes back under a new raft id with all it had.
-func TestTheRaftFolderIsLost(t *testing.T) { virtual.Test(t, testTheRaftFolderIsLost) }
+func TestTheRaftFolderIsLost(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testTheRaftFolderIsLost)
+}
 
 func testTheRaftFolderIsLost(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/client"
@@ -17,6 +18,7 @@ import (
 )
 
 func TestAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAnErasureThatCannotBeRepeatedIsObeyedAndReported)
 }
 

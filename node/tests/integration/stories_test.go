@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
@@ -221,7 +222,10 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 
 // Ten unknown men go from a full shelter to Baturraden under one letter. Each is
 // answered for himself, and one who was taken in is sent back.
-func TestTenMenGoUnderOneLetter(t *testing.T) { virtual.Test(t, testTenMenGoUnderOneLetter) }
+func TestTenMenGoUnderOneLetter(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testTenMenGoUnderOneLetter)
+}
 
 func testTenMenGoUnderOneLetter(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "BTR", "BKS")

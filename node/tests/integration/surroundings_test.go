@@ -79,6 +79,7 @@ func testOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
 
 // On the wall clock: the proxy is a real TLS server.
 func TestAProxyInFront(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	c := nodetest.Start(t, func(c *node.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
 	srk := c.Of("SRK")

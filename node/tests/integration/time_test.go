@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/membership"
@@ -84,7 +85,10 @@ func testTheOnlyVoterAfterALongWeekend(t *testing.T) {
 	c.Check()
 }
 
-func TestOfficersSetTheTimeBack(t *testing.T) { virtual.Test(t, testOfficersSetTheTimeBack) }
+func TestOfficersSetTheTimeBack(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testOfficersSetTheTimeBack)
+}
 
 func testOfficersSetTheTimeBack(t *testing.T) {
 	c := nodetest.Start(t, func(cfg *node.Config) {

@@ -72,7 +72,10 @@ func nameVoters(c *nodetest.Cluster, through *nodetest.Balai, voters ...casework
 	c.DecideMatter(through, membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
 }
 
-func TestTwoBalaiThatStayOnCanTransferAtNight(t *testing.T) { virtual.Test(t, testTwoThatStayOn) }
+func TestTwoBalaiThatStayOnCanTransferAtNight(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testTwoThatStayOn)
+}
 
 func testTwoThatStayOn(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 5, nil, "TMG", "KPG", "PLU", "MND", "SRK")
@@ -116,7 +119,10 @@ func activateFewerVoters(c *nodetest.Cluster, through *nodetest.Balai) {
 	}
 }
 
-func TestThreeVotersGrowOnceTheyGainNothing(t *testing.T) { virtual.Test(t, testThreeVotersGrow) }
+func TestThreeVotersGrowOnceTheyGainNothing(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testThreeVotersGrow)
+}
 
 func testThreeVotersGrow(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 3, nil, "TMG", "KPG", "PLU", "MND", "SRK")
@@ -173,7 +179,10 @@ func testChoiceSurvives(t *testing.T) {
 	c.Check()
 }
 
-func TestVotesSpreadOverIslands(t *testing.T) { virtual.Test(t, testVotesSpread) }
+func TestVotesSpreadOverIslands(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testVotesSpread)
+}
 
 func testVotesSpread(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 3, nil, "TMG", "SRK", "KPG", "PLU") // the first two are on Java
@@ -189,7 +198,10 @@ func testVotesSpread(t *testing.T) {
 }
 
 // A voter behind NAT has the longest hours, but one that can be dialled is free.
-func TestHoursAndRoutersDoNotUndoEachOther(t *testing.T) { virtual.Test(t, testHoursAndRouters) }
+func TestHoursAndRoutersDoNotUndoEachOther(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testHoursAndRouters)
+}
 
 func testHoursAndRouters(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 3, func(cfg *node.Config) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -34,7 +35,10 @@ func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 }
 
 // However a handoff ends, the right people at both balai get a notice.
-func TestBothEndsAreTold(t *testing.T) { virtual.Test(t, testBothEndsAreTold) }
+func TestBothEndsAreTold(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testBothEndsAreTold)
+}
 
 func testBothEndsAreTold(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

@@ -93,6 +93,7 @@ func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 // A node that nobody can dial is ill at all others while nobody carries for it, and well,
 // and said to be carried, as soon as somebody does.
 func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testWhoCannotBeReachedIsIllUntilItIsCarried)
 }
 

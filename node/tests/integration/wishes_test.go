@@ -175,6 +175,7 @@ func testAnErasureReachesEverybodyWhoHadTheCase(t *testing.T) {
 
 // What a balai was given without the file goes too: a service referral, an order, and a request that it passed on.
 func TestAnErasureReachesWhoeverGotAPart(t *testing.T) {
+	long.Test(t)
 	virtual.Test(t, testAnErasureReachesWhoeverGotAPart)
 }
 
