@@ -957,6 +957,7 @@ type Case struct {
 	Revision     uint64    `json:"revision"`
 	Changed      time.Time `json:"changed"`
 	FormerNumber string    `json:"formerNumber,omitempty"` // Its number in the register that it was imported from
+	Lapsed       string    `json:"lapsed,omitempty"`       // A transfer that lapsed after the arrival, and whose destination still cares for the person
 	LostGroups   int       `json:"lostGroups,omitempty"`
 }
 
@@ -2446,6 +2447,7 @@ type Errand struct {
 	Roles       []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
 	Count       int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
 	Secret      bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	Departed    time.Time `json:"departed,omitzero"`     // Since when the person is on the way here
 	NeedsBed    bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
 	Dangers     []string  `json:"dangers,omitempty"`     // What is feared for the person
 	AtRisk      bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
@@ -3251,6 +3253,9 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	AfterLapse   string            `json:"afterLapse,omitempty"`  // If it lapsed after the arrival: in-care, replaced or returned
+	Returned     time.Time         `json:"returned,omitzero"`     // When either balai noted that the person has left the destination again
+	Replaces     string            `json:"replaces,omitempty"`    // The lapsed transfer with which the person has already arrived
 	Copy         Copy              `json:"copy,omitzero"`         // At the destination: how current its copy of the case is
 	Delivery     Delivery          `json:"delivery,omitzero"`     // At the sender, from the acceptance on: what has not arrived; not in lists
 	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
@@ -3267,7 +3272,7 @@ type HandoffGroup struct {
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
 type HandoffNote struct {
-	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart
+	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse
 	When     time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 	Escort   string    `json:"escort,omitempty"` // planned: who travels with the person
 	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
@@ -3753,6 +3758,7 @@ type Item struct {
 	Roles        []string  `json:"roles,omitempty"`       // Or whoever has one of these roles
 	Count        int       `json:"count,omitempty"`       // How many cases it is about, if it is about several: ask for this kind to have each
 	Secret       bool      `json:"secret,omitempty"`      // It needs a grant that you do not have: only that it waits is told, and the initials to whoever can give the case a worker
+	Departed     time.Time `json:"departed,omitzero"`     // Since when the person is on the way here
 	NeedsBed     bool      `json:"needsBed,omitempty"`    // The offer of another balai asks for a bed here
 	Dangers      []string  `json:"dangers,omitempty"`     // What is feared for the person
 	AtRisk       bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
@@ -5054,7 +5060,7 @@ type NewGrant struct {
 // NewHandoffNote is the schema NewHandoffNote of the OpenAPI document.
 type NewHandoffNote struct {
 	Escort string    `json:"escort,omitempty"` // planned: who travels with the person
-	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart
+	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse
 	Text   string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
 	When   time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 }
@@ -6817,6 +6823,7 @@ type ReportedArrival struct {
 	Balai    string    `json:"balai"`
 	At       time.Time `json:"at"`
 	Disputed time.Time `json:"disputed,omitzero"` // Since when that balai is being told that the person is still here
+	Lapsed   bool      `json:"lapsed,omitempty"`  // The transfer has lapsed, so no departure can be recorded any more
 }
 
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.

@@ -76,7 +76,7 @@ func TestAfterALapseTheHeadOffersAgainAndCareNeverStops(t *testing.T) {
 		}
 
 		form := x.sender.browser("head").open("/").follow("Rujuk ulang").says("fisioterapi")
-		form.press("Tanda tangani", "sex", "P", "givenBy", "person", "how", "spoken")
+		form.press("Kirim rujukan", "sex", "P", "givenBy", "person", "how", "spoken")
 		x.WaitFor("the new offer", func() bool { return len(x.next.Handoffs(referral.In, "offered")) == 1 })
 		x.id = x.next.Handoffs(referral.In, "offered")[0].ID
 		x.wantCareAtDestination()
@@ -96,7 +96,7 @@ func TestEntriesTravelAfterALapseAsFarAsThePersonAllows(t *testing.T) {
 		x.lapse(17)
 		x.next.Note(x.next.id, "progress", "sudah betah")
 		x.sender.Note(x.sender.id, "progress", "keluarga menelepon")
-		letter := x.sender.Document(x.sender.id, "lainnya", "Surat", "%PDF-1.4 surat")
+		letter := x.sender.Document(x.sender.id, "letter", "Surat", "%PDF-1.4 surat")
 		x.WaitFor("both notes", func() bool { return x.sender.hasNote("sudah betah") && x.next.hasNote("keluarga menelepon") })
 		x.WaitFor("the document", func() bool {
 			return slices.ContainsFunc(x.next.Documents(x.next.id), func(d casework.Document) bool { return d.ID == letter.ID && !d.Awaited })
@@ -168,24 +168,27 @@ func TestCareGoesOnIfTheNewTransferLapsesBeforeItsFileHasCome(t *testing.T) {
 }
 
 func TestARestoreFromBeforeTheLapseKeepsTheCare(t *testing.T) {
-	withArrival(t, func(x *transfer) {
-		backups := []nodetest.Saved{x.sender.Backup(), x.next.Backup()}
-		x.lapse(17)
-		for i, end := range []resident{x.sender, x.next} {
-			end.Stop()
-			end.Restore(backups[i])
-			end.Start()
-			end.WaitStage(x.id, "lapsed")
-			x.wantCareAtDestination()
-		}
-	})
+	for _, code := range []string{"TMG", "GWA"} {
+		t.Run(code, func(t *testing.T) {
+			withArrival(t, func(x *transfer) {
+				end := x.Of(code)
+				saved := end.Backup()
+				x.lapse(17)
+				end.Stop()
+				end.Restore(saved)
+				end.Start()
+				end.WaitStage(x.id, "lapsed")
+				x.wantCareAtDestination()
+			})
+		})
+	}
 }
 
 func TestSomebodyOnTheRoadStaysNearTheTop(t *testing.T) {
 	withOffer(t, func(x *transfer) {
 		x.accept()
 		x.depart()
-		x.next.browser("worker").open("/").says("Tidak dapat ditunda", "Dalam perjalanan dari")
+		x.next.browser("worker").open("/").says("Dahulukan", "Dalam perjalanan dari")
 		x.next.same(x.next.tasks("worker", waits.Travels)[0].Due.In(jan(1, 0, 0).Location()).Day(), "4")
 		x.morning(5)
 		x.next.same([]int{len(x.sender.tasks("worker", waits.ArrivalLate)), len(x.next.tasks("worker", waits.ArrivalLate))}, "[1 1]")

@@ -19,6 +19,7 @@ type ReportedArrival struct {
 	Balai    casework.BalaiCode `json:"balai"`
 	At       time.Time          `json:"at"`
 	Disputed time.Time          `json:"disputed,omitzero" doc:"Since when that balai is being told that the person is still here"`
+	Lapsed   bool               `json:"lapsed,omitempty" doc:"The transfer has lapsed, so no departure can be recorded any more"`
 }
 
 // reportedArrival returns nil for almost everybody.
@@ -31,7 +32,7 @@ func (r request) reportedArrival(o occupant) (*ReportedArrival, error) {
 	if h.Box != referral.Out || !h.ArrivedWithoutDeparture() {
 		return nil, err
 	}
-	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed}, err
+	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed, Lapsed: h.CareContinues()}, err
 }
 
 // A StillHere names the resident whom staff have with them.

@@ -360,7 +360,8 @@ func (v *visit) takeBackRound() error {
 func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 	yes := ui.PostTo(paths.House(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
 	acts := []ui.Act{yes.About(r.Person.Name).Filled()}
-	if r.ReadsFile && v.May(casework.PrepareOffer) {
+	mayRecord := r.ReadsFile && v.May(casework.PrepareOffer)
+	if mayRecord && !r.Arrival.Lapsed {
 		acts = append(acts, ui.GoTo("/rujukan/"+string(r.Arrival.Handoff)+"/berangkat", v.T("arrival.ask.left")).About(r.Person.Name))
 	}
 	return acts

@@ -33,7 +33,8 @@ func (svc *Service) followReturn(tx casework.Tx, rec *record.Record, n referral.
 	if n.By == rec.From {
 		rec.BackAtSender = true
 	}
-	needsAgreement := rec.Box == referral.In && n.By != svc.cfg.Balai
+	isDecidedHere := n.By == svc.cfg.Balai && n.Kind == referral.NoteReturned // any other comes back after a restore, and may be old
+	needsAgreement := rec.Box == referral.In && !isDecidedHere
 	if needsAgreement || !rec.CareContinues() {
 		return nil
 	}
