@@ -3,7 +3,6 @@ package node
 import (
 	"serasi/node/api"
 	"serasi/node/casework"
-	"serasi/node/handoff"
 	"serasi/node/internal/batch"
 	"serasi/node/internal/carers"
 	"serasi/node/internal/fieldwork"
@@ -37,7 +36,7 @@ func (n *Node) openFeatures() error {
 	n.carers = carers.New(n.folder.Base(), n.cases, n.courier, n.member.CustodianOf, 2*n.folder.Config.Tuning.GossipInterval)
 	n.changes = web.NewChanges()
 	n.folder.DB.Watch(n.changes.Wrote)
-	n.shifts = shift.New(n.folder.Base(), n.cases, handoff.DisputeArrival(n.handoffs))
+	n.shifts = shift.New(n.folder.Base(), n.cases, n.handoffs.DisputeArrival)
 	n.doors.add(api.ShiftCalls(n.shifts, n.cases, n.accounts), houses.Pages(n.shifts, n.cases, n.accounts))
 
 	n.fieldwork = fieldwork.New(fieldwork.Config{Base: n.folder.Base(), Cases: n.cases, Forward: n.handoffs.ForwardEntry})

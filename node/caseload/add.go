@@ -371,7 +371,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by casework.Actor, id case
 		case !c.Withdrawn.IsZero():
 			return nil
 		}
-		if err := keepConsents(f, ChangeWithdrawal, func() error { return f.withdrawals().Withdraw(&c) }); err != nil {
+		if err := f.keepConsents(ChangeWithdrawal, func() error { return f.withdrawals().Withdraw(&c) }); err != nil {
 			return err
 		}
 		return f.save(true)

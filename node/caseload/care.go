@@ -236,16 +236,16 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 
 // updateRecord writes other words over r, which the caller saw at version. Whoever rewords a record answers for it.
 func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
-	return keepRecord(f, ChangeEdit, t, r.ID, func() error { return overwriteRecord(f, t, r, version, data) })
+	return f.keepRecord(ChangeEdit, t, r.ID, func() error { return overwriteRecord(f, t, r, version, data) })
 }
 
 // changeRecord is updateRecord for a new state of r, such as an absence or an approval. The author stays.
 func changeRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T], version uint64, data T) error {
-	return keepRecord(f, kind, t, r.ID, func() error { return saveVersion(f, t, r, version, data) })
+	return f.keepRecord(kind, t, r.ID, func() error { return saveVersion(f, t, r, version, data) })
 }
 
 // keepRecord keeps the version that staff replace. What the node changes by itself is part of a closure or a death.
-func keepRecord(f *caseTx, kind ChangeKind, t table.Name, id care.ID, change func() error) error {
+func (f *caseTx) keepRecord(kind ChangeKind, t table.Name, id care.ID, change func() error) error {
 	if f.by == "" {
 		return change()
 	}

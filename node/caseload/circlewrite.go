@@ -69,18 +69,18 @@ func (cs *Cases) ChangeSomeone(
 			}
 		}
 		if in.Barred || in.Removed {
-			return silence(f, ChangeBan, a)
+			return f.silence(ChangeBan, a)
 		}
 		return f.keepSomeone(a.row)
 	})
 }
 
 // silence stores a, and withdraws the consents to tell them. Without any, the line can simply be set again.
-func silence(f *caseTx, kind ChangeKind, a Around) error {
+func (f *caseTx) silence(kind ChangeKind, a Around) error {
 	if len(a.held) == 0 {
 		return f.keepSomeone(a.row)
 	}
-	return keepConsents(f, kind, func() error {
+	return f.keepConsents(kind, func() error {
 		if err := f.withdrawAll(a.held); err != nil {
 			return err
 		}
@@ -133,7 +133,7 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by casework.Actor, id casewor
 			return casework.Faulty(faults...)
 		case in.Answer == HearsNothing:
 			s.Refusal = &care.NewsRefusal{GivenBy: in.GivenBy, How: in.How}
-			return silence(f, ChangeWithdrawal, a)
+			return f.silence(ChangeWithdrawal, a)
 		case !a.MayAsk:
 			return errMayNotAsk
 		default:

@@ -85,7 +85,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casewo
 		faults.Need("why", why, casework.MaxValue)
 		err := cmp.Or(cs.checkInCareOrClosed(f.c), casework.Faulty(faults...))
 		if err == nil && f.c.Died != "" {
-			err = takeBackDeath(f, why)
+			err = f.takeBackDeath(why)
 		}
 		c = f.c
 		return err
@@ -93,7 +93,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by casework.Actor, id casewo
 	return stored.UnlessFailed(c, err)
 }
 
-func takeBackDeath(f *caseTx, why string) error {
+func (f *caseTx) takeBackDeath(why string) error {
 	if err := f.writeHistory(deathUndoneLabel + ": " + why); err != nil {
 		return err
 	}

@@ -151,7 +151,7 @@ func entriesOf[T any](f *caseTx, t table.Name, describe func(T, *FileEntry) bool
 	return list, err
 }
 
-func listEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
+func (f *caseTx) listEntries(t table.Name) ([]FileEntry, error) {
 	if list := entryKindOf(t).list; list != nil {
 		return list(f, t)
 	}
@@ -167,7 +167,7 @@ func (f *caseTx) entries(tables ...table.Name) (all []FileEntry, err error) {
 		}
 	}
 	for _, t := range tables {
-		some, err := listEntries(f, t)
+		some, err := f.listEntries(t)
 		if err != nil {
 			return nil, err
 		}

@@ -27,7 +27,7 @@ func endRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T
 	}
 	*r = ended
 	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
-	return keepRecord(f, kind, t, r.ID, func() error { return saveRecord(f, t, *r) })
+	return f.keepRecord(kind, t, r.ID, func() error { return saveRecord(f, t, *r) })
 }
 
 // changeInherited writes data for r, which another balai wrote.

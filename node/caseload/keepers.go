@@ -28,7 +28,7 @@ func (cs *Cases) Keepers() []room.Keeper {
 		{Table: table.Deaths, Mend: cs.oldFacts().Run},
 		{Table: table.Documents, Files: documentFiles},
 		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted, Mend: cs.clearEarlierMoves},
-		{Table: table.Changes, Sweep: cs.sweepChanges, Mend: lossFinder{cs}.run},
+		{Table: table.Changes, Sweep: cs.sweepChanges, Mend: cs.findLostRecords},
 		room.PointingTo(table.Decisions, func(d casework.PairDecision) []casework.CaseID { return d.Cases[:] }),
 		room.PointingTo(table.Relations, func(r Relation) []casework.CaseID { return []casework.CaseID{r.Other} }),
 		room.PointingTo(table.FamilyLinks, func(r LinkRow) []casework.CaseID { return []casework.CaseID{r.Other} }),

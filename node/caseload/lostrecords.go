@@ -12,23 +12,21 @@ import (
 	"serasi/node/casework/table"
 )
 
-// Up to release 0.6, taking back a change of a stay or a plan removed the whole record, and taking back a refusal left
-// the consents ended. lossFinder has the supervisor look at each such retraction, once after the upgrade.
-type lossFinder struct{ *Cases }
-
 const lossesFoundRow = "lost records" // in Settings
 
-func (l lossFinder) run(ctx context.Context) error {
-	done, err := stored.In(l.cfg.Plain, func(tx casework.Tx) (bool, error) {
+// Up to release 0.6, taking back a change of a stay or a plan removed the whole record, and taking back a refusal left
+// the consents ended. findLostRecords has the supervisor look at each such retraction, once after the upgrade.
+func (cs *Cases) findLostRecords(ctx context.Context) error {
+	done, err := stored.In(cs.cfg.Plain, func(tx casework.Tx) (bool, error) {
 		return stored.Row[bool](tx, table.Settings, casework.NodeOwner, lossesFoundRow)
 	})
 	if done || err != nil {
 		return err
 	}
-	return l.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+	return cs.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		rows, err := stored.Where(tx, table.Retractions, func(row RetractionRow) bool {
 			isOfEarlierRelease := row.Change == "" && !row.KeptVersions
-			removedRowsHere := row.Balai == l.cfg.Balai && !row.Until.IsZero()
+			removedRowsHere := row.Balai == cs.cfg.Balai && !row.Until.IsZero()
 			return row.InForce() && isOfEarlierRelease && removedRowsHere
 		})
 		if err != nil {

@@ -83,7 +83,7 @@ func (f *caseTx) restoreOpenCase(closure *KeptChange, why string) error {
 }
 
 // closeAgain takes a reopening back, so that the record of termination need not be typed again.
-func closeAgain(f *caseTx, reopening KeptChange, why string) error {
+func (f *caseTx) closeAgain(reopening KeptChange, why string) error {
 	v := versions{f}
 	if err := cmp.Or(f.editable(f.c), v.checkReversible(reopening)); err != nil {
 		return err

@@ -41,7 +41,7 @@ func asRefusal(c casework.Consent) casework.Consent {
 func addRefusal(ctx context.Context, cs *Cases, by casework.Actor, refusal casework.Consent) (casework.Consent, error) {
 	by.TakesBack = true
 	err := cs.write(ctx, by, casework.WriteCase, ofConsents, refusal.Case, func(f *caseTx) error {
-		if err := keepConsents(f, ChangeRefusal, func() error { return f.fileRefusal(&refusal) }); err != nil {
+		if err := f.keepConsents(ChangeRefusal, func() error { return f.fileRefusal(&refusal) }); err != nil {
 			return err
 		}
 		return f.save(true)

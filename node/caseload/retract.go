@@ -74,7 +74,7 @@ type RetractionRow struct {
 	Exposure  *Exposure `json:"exposure,omitempty"`
 
 	Change       ChangeKind `json:"change,omitempty"`       // of an entry that is one
-	KeptVersions bool       `json:"keptVersions,omitempty"` // false in a row of an earlier release: see lossFinder
+	KeptVersions bool       `json:"keptVersions,omitempty"` // false in a row of an earlier release: see findLostRecords
 	Lost         bool       `json:"lost,omitempty"`         // more than the slip may have gone with it
 }
 
@@ -183,12 +183,12 @@ func (u entryUser) takeBackState(e FileEntry, why, reason string) error {
 	}
 	switch e.Change {
 	case ChangeReopening:
-		return closeAgain(u.caseTx, e.kept, why)
+		return u.closeAgain(e.kept, why)
 	case ChangeDeath:
 		if err := u.checkInCareOrClosed(u.c); err != nil {
 			return err
 		}
-		return takeBackDeath(u.caseTx, cmp.Or(why, reasonWords[reason]))
+		return u.takeBackDeath(cmp.Or(why, reasonWords[reason]))
 	}
 	if err := u.reopenable(u.c); err != nil {
 		return err

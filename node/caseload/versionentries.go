@@ -57,7 +57,7 @@ func entryOfChange(c KeptChange) FileEntry {
 // describe gives a change the text and the confidentiality of its record. It shows nothing of the earlier version.
 func (v versions) describe(e *FileEntry, of keptRow, records map[table.Name][]FileEntry) (err error) {
 	if _, listed := records[of.Table]; !listed {
-		if records[of.Table], err = listEntries(v.f, of.Table); err != nil {
+		if records[of.Table], err = v.f.listEntries(of.Table); err != nil {
 			return err
 		}
 	}

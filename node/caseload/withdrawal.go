@@ -38,6 +38,6 @@ func (f *caseTx) holdsData(balai casework.BalaiCode) (told, holds bool, err erro
 }
 
 // keepConsents runs a change that ends consents, and keeps them as they were.
-func keepConsents(f *caseTx, kind ChangeKind, end func() error) error {
+func (f *caseTx) keepConsents(kind ChangeKind, end func() error) error {
 	return versions{f}.keep(kind, allRowsOf(table.Consents, table.Circle, table.Tasks), end)
 }

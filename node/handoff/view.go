@@ -63,24 +63,28 @@ func (svc *Service) AddNote(
 	})
 }
 
-// DisputeArrival returns the function that writes the note referral.NoteStillHere. Its caller has opened the case, and
-// writes the audit line.
-func DisputeArrival(svc *Service) func(casework.Tx, casework.HandoffID) error {
-	return func(tx casework.Tx, id casework.HandoffID) error {
-		rec, err := record.Need(tx, id)
-		if err != nil {
-			return err
-		}
-		note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.records.Now()}
-		note.Kind = referral.NoteStillHere
-		if rec.CareContinues() {
-			note.Kind = referral.NoteReturned
-		}
-		if err := svc.notes.CheckOwnNote(rec, note); err != nil {
-			return err
-		}
-		return svc.notes.SendNote(tx, rec, note)
+// DisputeArrival writes the note that the person is with the sender. Its caller has opened the case, and writes the audit line.
+func (svc *Service) DisputeArrival(tx casework.Tx, id casework.HandoffID) error {
+	rec, err := record.Need(tx, id)
+	if err != nil {
+		return err
 	}
+	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.records.Now()}
+	note.Kind = referral.NoteStillHere
+	if rec.CareContinues() {
+		note.Kind = referral.NoteReturned
+	}
+	if err := svc.notes.CheckOwnNote(rec, note); err != nil {
+		return err
+	}
+	return svc.notes.SendNote(tx, rec, note)
+}
+
+// DisputeArrival returns the method of that name.
+//
+// Deprecated: use Service.DisputeArrival.
+func DisputeArrival(svc *Service) func(casework.Tx, casework.HandoffID) error {
+	return svc.DisputeArrival
 }
 
 // Get returns one handoff with what was said in it and the acts that by may take now. It

@@ -53,7 +53,7 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	}
 	if err == nil && h.lacksDeparture() {
 		var more []Wait
-		more, err = ofMissingDeparture(r, t, h)
+		more, err = r.ofMissingDeparture(t, h)
 		list = append(list, more...)
 	}
 	if err != nil || h.Unheard.IsZero() {
@@ -96,7 +96,7 @@ func (h notedHandoff) lacksDeparture() bool {
 }
 
 // ofMissingDeparture asks the lead and the chiefs at once. After a handover it stays for a week.
-func ofMissingDeparture(r *reader, t *entry, h notedHandoff) ([]Wait, error) {
+func (r *reader) ofMissingDeparture(t *entry, h notedHandoff) ([]Wait, error) {
 	c, err := r.about(t, h.Case)
 	if c == nil {
 		return nil, err

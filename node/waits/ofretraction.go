@@ -60,7 +60,7 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 }
 
 // ofKeptChange asks for the second person who takes a change back.
-func ofKeptChange(r *reader, t *entry, change caseload.KeptChange) ([]Wait, error) {
+func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]Wait, error) {
 	asked := change.Asked
 	if asked == nil {
 		return nil, nil

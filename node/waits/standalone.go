@@ -44,7 +44,7 @@ var standaloneTables = map[table.Name]standalone{
 	table.Wishes: {read: rowsBy((*reader).ofWish)},
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
-	table.Changes:     {underCases: true, read: rowsBy(ofKeptChange)},
+	table.Changes:     {underCases: true, read: rowsBy((*reader).ofKeptChange)},
 	table.Reviews:     {underCases: true, read: (*reader).ofRemovals},
 
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},

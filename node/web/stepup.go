@@ -57,7 +57,7 @@ func (v *Visit) pendingActName() string {
 	case step != "" && strings.HasPrefix(v.route, "POST /rujukan/{id}"):
 		id = "handoff.step." + step
 		if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, casework.HandoffID(v.Part("id"))); err == nil {
-			about = NamedHandoffSubject(v, h)
+			about = v.NamedHandoffSubject(h)
 		}
 	case v.Request.Method == http.MethodGet:
 		id = "again.act.see"

@@ -109,12 +109,17 @@ func (v *Visit) HandoffSubject(h referral.Handoff) string {
 
 // NamedHandoffSubject is HandoffSubject for a page about one handoff. It has the name if the case is here, which at the
 // destination is from the acceptance on, and the visitor may open it.
-func NamedHandoffSubject(v *Visit, h referral.Handoff) string {
+func (v *Visit) NamedHandoffSubject(h referral.Handoff) string {
 	if h.Case == "" || h.Secret || !v.May(casework.ReadCase) {
 		return v.HandoffSubject(h)
 	}
 	return cmp.Or(subjectOf(v, h.Case), v.HandoffSubject(h))
 }
+
+// NamedHandoffSubject calls the method of that name.
+//
+// Deprecated: use Visit.NamedHandoffSubject.
+func NamedHandoffSubject(v *Visit, h referral.Handoff) string { return v.NamedHandoffSubject(h) }
 
 func (v *Visit) BandWords(band string) string {
 	return v.TOf("handoff.years", "band", band)

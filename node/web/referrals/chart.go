@@ -19,7 +19,7 @@ func letterHealth(h referral.Handoff) string {
 }
 
 // currentChart is nil if the case is not here, or if the reader may not see its medicines.
-func currentChart(v *visit, h referral.Handoff) (*medicines.MedicineChart, error) {
+func (v *visit) currentChart(h referral.Handoff) (*medicines.MedicineChart, error) {
 	hasLeft := h.Box == referral.Out && h.Stage == "received"
 	if h.Case == "" || hasLeft || !v.May(casework.ReadCase) {
 		return nil, nil

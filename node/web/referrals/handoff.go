@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/web"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -162,7 +161,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
-	v.Subject, v.MenuPath = web.NamedHandoffSubject(v.Visit, h), listOf(h)
+	v.Subject, v.MenuPath = v.NamedHandoffSubject(h), listOf(h)
 	lead := words.Dotted(v.T("handoff.with", "balai", v.BalaiName(otherBalai(h))), parts.BedWords(v.Visit, h.Kind, h.Residential))
 	return v.Show(ui.PageProps{Title: v.T("handoff.step." + slug), Lead: lead, Form: f}, body)
 }

@@ -88,7 +88,7 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 		f.At(v.T("handoff.note.when."+string(n.Kind)), n.When)
 	}
 	f.Add(v.T("handoff.note.escort"), n.Escort)
-	f.Add(noteTextLabel(v, n.Kind), n.Text)
+	f.Add(v.noteTextLabel(n.Kind), n.Text)
 	return f
 }
 
@@ -96,7 +96,7 @@ func hasOptionalText(kind referral.NoteKind) bool {
 	return kind.TakesBack() || kind == referral.NoteReturned
 }
 
-func noteTextLabel(v *visit, kind referral.NoteKind) string {
+func (v *visit) noteTextLabel(kind referral.NoteKind) string {
 	if hasOptionalText(kind) || kind == referral.NoteDeparted {
 		return v.T("handoff.note.remark")
 	}
@@ -118,7 +118,7 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 }
 
 // takeBackActs stand beside the departure and the arrival that the page shows.
-func takeBackActs(v *visit, h handoffView) (acts []ui.Act) {
+func (v *visit) takeBackActs(h handoffView) (acts []ui.Act) {
 	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived, referral.NoteReturned} {
 		if h.mayNote(kind) {
 			acts = append(acts, v.noteAct(h, kind))

@@ -80,7 +80,7 @@ func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.Not
 				return templ_7745c5c3_Err
 			}
 			props := ui.FieldProps{Rows: 3, Max: kind.MaxText(), Optional: hasOptionalText(kind)}
-			templ_7745c5c3_Err = ui.TextArea(f, "text", noteTextLabel(v, kind), props).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, "text", v.noteTextLabel(kind), props).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

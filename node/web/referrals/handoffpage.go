@@ -66,7 +66,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
 		heading = v.T("answer.heading", "balai", v.BalaiName(h.From))
 	}
-	if h.chart, err = currentChart(v, read); err != nil {
+	if h.chart, err = v.currentChart(read); err != nil {
 		return err
 	}
 	isUnderWay := h.Ended.IsZero() || h.CareContinues()
@@ -193,7 +193,7 @@ func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
 	for _, s := range steps {
 		others = append(others, v.stepAct(h, s))
 	}
-	return next, append(others, takeBackActs(v, h)...)
+	return next, append(others, v.takeBackActs(h)...)
 }
 
 // standing says in one sentence how a handoff stands.

@@ -9,7 +9,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/waits"
-	"serasi/node/web"
 	"serasi/node/web/internal/consentparts"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
@@ -32,7 +31,7 @@ func (v *visit) showPrepared(f *ui.Form) error {
 	f.Case = p.Case
 	lacks := p.LacksConsent && len(p.Obstacles) <= 1 && len(p.What.About()) == 1 && v.May(casework.Offer)
 	if h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff); p.What.Handoff != "" && err == nil {
-		v.Subject = web.NamedHandoffSubject(v.Visit, h)
+		v.Subject = v.NamedHandoffSubject(h)
 	} else if p.Case != "" {
 		v.AboutCase(p.Case)
 	}
