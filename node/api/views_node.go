@@ -43,6 +43,8 @@ type RaftStatus struct {
 	Quorum    bool               `json:"quorum" doc:"A majority of the voters is reachable from here"`
 	Voters    int                `json:"voters"`
 	Reachable int                `json:"reachable" doc:"Voters reachable from here, this one included"`
+
+	CatchingUp bool `json:"catchingUp,omitempty" doc:"The ledger here is known to be old, so lists may lack a member"`
 }
 
 // DiskStatus is the room that is left, in bytes.

@@ -6310,16 +6310,17 @@ type QuotingLetter struct {
 
 // RaftStatus is the schema RaftStatus of the OpenAPI document.
 type RaftStatus struct {
-	ID        string `json:"id"`   // Of this incarnation
-	Role      string `json:"role"` // leader, follower, candidate, learner or stopped
-	Leader    string `json:"leader,omitempty"`
-	Term      uint64 `json:"term"`
-	Applied   uint64 `json:"applied"`
-	Committed uint64 `json:"committed"`
-	Lag       uint64 `json:"lag"`    // Entries known to be committed and not yet applied here
-	Quorum    bool   `json:"quorum"` // A majority of the voters is reachable from here
-	Voters    int    `json:"voters"`
-	Reachable int    `json:"reachable"` // Voters reachable from here, this one included
+	ID         string `json:"id"`   // Of this incarnation
+	Role       string `json:"role"` // leader, follower, candidate, learner or stopped
+	Leader     string `json:"leader,omitempty"`
+	Term       uint64 `json:"term"`
+	Applied    uint64 `json:"applied"`
+	Committed  uint64 `json:"committed"`
+	Lag        uint64 `json:"lag"`    // Entries known to be committed and not yet applied here
+	Quorum     bool   `json:"quorum"` // A majority of the voters is reachable from here
+	Voters     int    `json:"voters"`
+	Reachable  int    `json:"reachable"`            // Voters reachable from here, this one included
+	CatchingUp bool   `json:"catchingUp,omitempty"` // The ledger here is known to be old, so lists may lack a member
 }
 
 // ReadValue is the schema ReadValue of the OpenAPI document.

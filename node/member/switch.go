@@ -35,12 +35,16 @@ func (p program) String() string { return fmt.Sprintf("%s (%s)", p.balai, p.vers
 // checkPrograms refuses a switch that a member is known to be unable to follow. It returns the members that did
 // not confirm just now that they can.
 func (c *Connection) checkPrograms(ctx context.Context, terms membership.MotionTerms) (unchecked []casework.BalaiCode, err error) {
+	isCatchingUp := c.ledger.IsCatchingUp()
 	programs, err := c.askPrograms(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, code := range terms.Without {
 		if !slices.ContainsFunc(programs, func(p program) bool { return p.balai == code }) {
+			if isCatchingUp {
+				return nil, membership.ErrCatchingUp
+			}
 			return nil, casework.Faulty(casework.Fault{Field: "without", Words: "names a balai that is no other member"})
 		}
 	}

@@ -77,6 +77,7 @@ func (m *Monitor) raftStatus(facts health.Facts, s *api.Status) {
 		Applied:   st.Applied,
 		Committed: st.Commit,
 	}
+	s.Raft.CatchingUp = m.Member.IsCatchingUp()
 	if st.Commit > st.Applied {
 		s.Raft.Lag = st.Commit - st.Applied
 	}

@@ -205,6 +205,9 @@ func TestANodeThatCatchesUpCallsNoMemberAStranger(t *testing.T) {
 		if _, err := srk.TryOffer(id, "MGL", nil); !strings.Contains(fmt.Sprint(err), "still catching up") {
 			t.Errorf("without a ledger it says: %v", err)
 		}
+		if status, err := srk.Status(); err != nil || !status.Raft.CatchingUp {
+			t.Errorf("its status does not tell the commands: %+v, %v", status.Raft, err)
+		}
 		c.Heal("SRK")
 		given(c, srk, c.Of("MGL"), id)
 		if _, err := srk.TryOffer(srk.Open("Lainnya", nil).ID, "XYZ", nil); !strings.Contains(fmt.Sprint(err), "is not a balai") {

@@ -101,7 +101,8 @@ func (a Commands) memberShow() *cobra.Command {
 						a.T("Terakhir terhubung", "Last heard"), a.Time(m.Heard), a.T("Kunci", "Key"), m.Key)
 				}
 			}
-			return exit.Errorf(a.T("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], format.List(all))
+			noMember := exit.Errorf(a.T("tidak ada anggota %s; yang ada: %s", "there is no member %s; there are: %s"), args[0], format.List(all))
+			return a.UnlessCatchingUp(ctx, c, noMember)
 		}),
 	}
 }

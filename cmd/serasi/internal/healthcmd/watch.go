@@ -42,7 +42,8 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 		w.Late = slices.DeleteFunc(w.Late, func(l client.LateHandoffs) bool { return l.From != code && l.To != code })
 		w.Incidents = slices.DeleteFunc(w.Incidents, func(x client.HealthIncident) bool { return !slices.Contains(x.Balais, code) })
 		if days = 90; len(w.Balais) == 0 {
-			return exit.Usagef("CODE", "%s", a.T("bukan anggota federasi ini", "is no member of this federation"))
+			noMember := exit.Usagef("CODE", "%s", a.T("bukan anggota federasi ini", "is no member of this federation"))
+			return a.UnlessCatchingUp(ctx, c, noMember)
 		}
 	}
 	if a.Output != "json" {
