@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // standIn plays every tool of CI that is slow or needs the network. It fails if its command line matches FAIL.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // `make install` builds the program and puts it below DESTDIR, where everybody may run it.

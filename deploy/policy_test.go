@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 func TestPackageFollowsDebianPolicy(t *testing.T) {

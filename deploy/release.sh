@@ -47,7 +47,7 @@ git archive "$from" | tar -x -C "$scratch/tree"
     sed -i.old "s#^var released = \"\"#var released = \"$from\"#" cmd/serasi/version.go
     sed -i.old "s#^var committed = \"\"#var committed = \"$made\"#" cmd/serasi/version.go
     find . -name '*.old' -delete
-    gofmt -w cmd deploy federation internal node replication # imports are in order again
+    gofmt -w cmd deploy federation node replication # imports are in order again
 )
 export GIT_INDEX_FILE="$scratch/index" GIT_WORK_TREE="$scratch/tree"
 GIT_DIR=$(git rev-parse --absolute-git-dir)

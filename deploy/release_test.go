@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // TestGoInstallFromAnAddress installs the program from the branch that release.sh

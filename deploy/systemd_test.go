@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
+	"serasi/testdata/long"
 )
 
 // machine is a fresh Debian without a network.

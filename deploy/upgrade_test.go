@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/upgrade"
+	"serasi/testdata/long"
 )
 
 // serasi upgrade with real packages, apt and the hardened unit: one program does not start, the

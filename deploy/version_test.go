@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/upgrade"
+	"serasi/testdata/long"
 )
 
 // releasedVersionForm is what the manifests of releases 0.3 and 0.4 accept as a version.

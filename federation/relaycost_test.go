@@ -10,10 +10,10 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/internal/long"
 	"serasi/node/nodetest/memnet"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 var idleHours = flag.Int("idle-hours", 0, "virtual hours for which TestWhatIdleGossipCostsARelay counts bytes")

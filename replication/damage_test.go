@@ -16,10 +16,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // gossip tells every node what the others say of their history, for some time-outs.

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/memnet"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // A member that was away has all that it missed soon after its poor line is back,

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // voters are the codes that vote in the raft group as n sees it.

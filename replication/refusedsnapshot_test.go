@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
+	"serasi/testdata/long"
 )
 
 // compacting starts three voters that keep a short log and call point at each crash point.

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 func TestASlowFollowerCatchesUpByASnapshot(t *testing.T) {

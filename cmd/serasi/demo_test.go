@@ -18,8 +18,8 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // screen is what a demo writes to its terminal.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/internal/long"
 	"serasi/node/client"
+	"serasi/testdata/long"
 )
 
 func TestTheDemoWithAYearOfHistory(t *testing.T) {

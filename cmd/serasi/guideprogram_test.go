@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestTheProgramInTheGuideTransfersACase(t *testing.T) {

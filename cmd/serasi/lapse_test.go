@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 // lastThatEndsCareAtALapse is release 0.7.

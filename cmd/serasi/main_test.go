@@ -20,12 +20,12 @@ import (
 
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
 	"serasi/node/vault"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // TestMain lets the scripts run this very program as serasi, and lets the demo

@@ -10,12 +10,12 @@ import (
 
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/poll"
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // fiveProcesses are five voters without cases. SRK is in Surakarta's time zone, and JYP in Papua's.

@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 var onwardPeople = flag.Int("onward", 10, "how many people to send over three balai in each setup")

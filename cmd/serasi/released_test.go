@@ -18,10 +18,10 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/format"
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // newRelease names a program whose folder is to be kept, as make golden does for a new

@@ -14,10 +14,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 type askingVerb struct {

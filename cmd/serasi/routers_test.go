@@ -16,11 +16,11 @@ import (
 	"serasi/cmd/serasi/internal/bench"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // Two balai whose routers forward no port join with no setting, and work with each other.

@@ -10,10 +10,10 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest/release"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // An allergy, a corrected dose and the hour of a task go through a node of 0.1.0 to a new one, and by the same way home.

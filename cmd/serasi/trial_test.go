@@ -13,9 +13,9 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/internal/long"
 	"serasi/node/nodetest/hosts"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // The guide's federation of one's own works as typed: its very lines lead to a case

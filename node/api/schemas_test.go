@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/npm"
+	"serasi/testdata/long"
 )
 
 // Generated clients name their types after the schemas, so a name that was released must stay.

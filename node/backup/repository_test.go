@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/folder"
@@ -23,6 +22,7 @@ import (
 	"serasi/node/member"
 	"serasi/node/store"
 	"serasi/node/vault"
+	"serasi/testdata/long"
 )
 
 // An office is a real data folder whose clock and free space the test sets.

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 // A diligentWorker does each task on the day on which it is due, and counts the forms. Services are not among them.

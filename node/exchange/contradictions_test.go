@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/exchange"
+	"serasi/testdata/long"
 )
 
 // A family is a child with their mother. Mothers have several children, and some have the same name.

@@ -5,8 +5,8 @@ import (
 	"os/exec"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/npm"
+	"serasi/testdata/long"
 )
 
 // answersFolder names the variable that makes the tests keep each answer as a file.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/replication/voting"
+	"serasi/testdata/long"
 )
 
 var federations = flag.Int("federations", 300, "how many random federations are tried")

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // breaks each disable one part of a rule. Those with q.judged leave the flags alone, so that an offer must give them away.

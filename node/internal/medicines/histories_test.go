@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/internal/medchart/chartcheck"
 	"serasi/node/internal/medicines"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var histories = flag.Uint64("histories", 6, "how many random histories to send through REST")

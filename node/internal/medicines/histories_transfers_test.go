@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/internal/medchart/chartcheck"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 var transfers = flag.Int("transfers", 6, "how many random histories of a transfer to play")

@@ -17,8 +17,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/release"
+	"serasi/testdata/long"
 )
 
 var keep = flag.String("release", "", "keep the names of this commit or tag, as make golden does for a new release")

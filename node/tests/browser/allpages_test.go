@@ -8,9 +8,9 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 //go:embed testdata/axe.min.js

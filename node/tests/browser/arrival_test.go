@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // The sender writes at the departure who and what goes along. The receiver then records

@@ -21,10 +21,10 @@ import (
 	"github.com/chromedp/cdproto/security"
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/nodetest"
 	"serasi/node/trust"
+	"serasi/testdata/long"
 )
 
 // chromiumPath is the program of the browser, for a test that needs one of its own.

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{{name: "batches", as: "worker", path: "/kasus/bersama", says: "Riwayat tindakan bersama"}})

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // serve fills a case of the world with a plan, its approval, a bed and a task.

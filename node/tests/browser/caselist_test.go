@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/client"
+	"serasi/testdata/long"
 )
 
 // Each step is "name=value" for a box, "name:value" for a list, "?text" for the search, or the words of a link or button.

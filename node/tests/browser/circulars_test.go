@@ -9,12 +9,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/circular"
 	"serasi/node/council"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // paperFrom reads the download that a script gets.

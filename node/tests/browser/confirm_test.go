@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // The page of all balai says when it is outdated, and is not painted anew under its reader.

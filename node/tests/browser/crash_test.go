@@ -15,8 +15,8 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // cutOff are the tests under which the browser crashed. They have neither passed nor failed.

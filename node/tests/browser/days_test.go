@@ -3,10 +3,10 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // A day is work at three balai in a row, with script or without it. Everybody

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // detours are an empty list that stands before a form to fill in, and a page whose only way on is back.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // A transfer comes to each of its ends. Where the person still waits, the first page of

@@ -9,13 +9,13 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/nodetest"
 	"serasi/node/web"
+	"serasi/testdata/long"
 )
 
 func reportViolence(b *nodetest.Balai, id casework.CaseID) {

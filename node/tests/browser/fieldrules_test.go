@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
+	"serasi/testdata/long"
 )
 
 // ownForm has what the built-in forms lack.

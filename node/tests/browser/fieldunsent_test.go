@@ -15,9 +15,9 @@ import (
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // moveClock sets the phone's clock so many days from the true time. A page that was idle for that long locks.

@@ -3,9 +3,9 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // Two colleagues share a telephone.

@@ -12,11 +12,11 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/nodetest"
 	"serasi/node/web"
+	"serasi/testdata/long"
 )
 
 var (

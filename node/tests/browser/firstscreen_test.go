@@ -11,9 +11,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var firstScreens = []struct{ width, height, people int64 }{{1280, 900, 14}, {360, 640, 4}}

@@ -6,9 +6,9 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
+	"serasi/testdata/long"
 )
 
 func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/formedit"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 const safetySection = "/susun-formulir/F2/bagian/keselamatan"

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{

@@ -11,10 +11,10 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/web/handbook"
+	"serasi/testdata/long"
 )
 
 var handbookPages = []pageRow{

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // handOn leaves a collective handoff, one that waits for the head, and a letter to

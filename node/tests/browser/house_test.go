@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{{name: "group session", as: "worker", path: "/sesi-kelompok", says: "Siapa yang hadir?"}})

@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestAnImportAsksOnceInTheBrowser(t *testing.T) {

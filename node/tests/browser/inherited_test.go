@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // A furnisher opens cases in which something of each kind is under way.

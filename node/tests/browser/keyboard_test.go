@@ -8,9 +8,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // mostKeys is how often somebody may press Tab to reach what a page is for.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/internal/long"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // A letter goes through the office: the social worker writes it, the supervisor

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestALostDocumentIsShownAsLost(t *testing.T) {

@@ -3,7 +3,7 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 func TestBothHeadsApproveAMerger(t *testing.T) {

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 // rowsWithRed counts the rows that have text or a background in the colour of the risk mark.

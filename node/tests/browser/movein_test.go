@@ -10,12 +10,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/exchange"
 	"serasi/node/nodetest"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{{name: "earlier imports, none", as: "head", path: "/impor/lama", says: "Tidak ada impor yang perlu diperbaiki"}})

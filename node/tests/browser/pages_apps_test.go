@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/partnerapp"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{

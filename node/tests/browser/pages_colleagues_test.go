@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -14,6 +13,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/nodetest"
 	"serasi/node/report"
+	"serasi/testdata/long"
 )
 
 var colleaguePages = []pageRow{

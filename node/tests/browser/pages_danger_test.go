@@ -4,12 +4,12 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 var dangerPages = []pageRow{

@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // shootBoth keeps a wide and a narrow picture.

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var districtPages = []pageRow{

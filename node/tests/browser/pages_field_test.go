@@ -3,11 +3,11 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{

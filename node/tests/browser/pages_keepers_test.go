@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var keeperPages = []pageRow{

@@ -7,10 +7,10 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/national"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var nationalPages = []pageRow{

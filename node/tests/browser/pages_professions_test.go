@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var professionPages = []pageRow{

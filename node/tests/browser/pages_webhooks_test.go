@@ -6,11 +6,11 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/partnerapp"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{

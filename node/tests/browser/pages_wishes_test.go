@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 var wishPages = []pageRow{

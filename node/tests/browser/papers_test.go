@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // A consent that was spoken is heard, a scan is read, and nothing in either runs.

@@ -4,11 +4,11 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {

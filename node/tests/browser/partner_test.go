@@ -5,12 +5,12 @@ import (
 	"reflect"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
 	"serasi/node/partner"
+	"serasi/testdata/long"
 )
 
 // The proof of who she is comes between the click and the signature, and must not lose what she changed.

@@ -15,13 +15,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/exchange/sheet"
 	"serasi/node/nodetest"
 	"serasi/node/report"
+	"serasi/testdata/long"
 )
 
 var _ = addRows([]pageRow{{name: "cases without a unit", as: "head", path: "/unit-kerja", says: "Kasus rahasia tetap memerlukan izin"}})

@@ -7,8 +7,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestOneClickOffersToABalaiThatSaidYes(t *testing.T) {

@@ -3,8 +3,8 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestTheAdminSeesWhatANewBalaiLacks(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // Nothing is chosen unseen: neither the balai nor the bed. What was chosen stands on each page of the offer.

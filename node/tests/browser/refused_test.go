@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 var anID = regexp.MustCompile(`[0-9a-f]{32}`)

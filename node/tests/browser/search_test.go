@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
+	"serasi/testdata/long"
 )
 
 func TestSearchShowsOwnCasesFirstAndSaysWhomToAsk(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 func TestTheUploadOffersToShrinkAPhoto(t *testing.T) {

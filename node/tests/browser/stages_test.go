@@ -9,9 +9,9 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // mostClicksToStage6 counts the clicks of worker, psychologist and head, but not the answers to questions.

@@ -15,8 +15,8 @@ import (
 
 	"github.com/chromedp/cdproto/network"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // A runningDemo is what make demo starts.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // An emergency offer that is not delivered sends its worker and the head to the telephone.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 func TestAnOldTelevisionStillShowsTheCalls(t *testing.T) {

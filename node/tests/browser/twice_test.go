@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/exchange"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // formsOf takes a page as it is sent, fills its forms as somebody in a hurry does, one

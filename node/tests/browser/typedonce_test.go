@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // typedFacts counts how often each fact had to be typed.

@@ -16,8 +16,8 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 
-	"serasi/internal/long"
 	"serasi/node/web/handbook"
+	"serasi/testdata/long"
 )
 
 // A load is what the browser asked for since it last left a page.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // reads opens a page until it says some words.

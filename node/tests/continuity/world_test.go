@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -18,6 +17,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 var (

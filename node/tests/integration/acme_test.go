@@ -18,13 +18,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/wait"
 	"serasi/node/nodetest/zone"
+	"serasi/testdata/long"
 )
 
 // These tests run on the wall clock: pebble is another program.

@@ -5,7 +5,6 @@ import (
 	"net/url"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -15,6 +14,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 func TestAMemberIsAskedOnceForItsName(t *testing.T) {

@@ -3,11 +3,11 @@ package integration_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	reports "serasi/node/report"
+	"serasi/testdata/long"
 )
 
 func TestAReferralCarriesItsFieldOfTheMinistry(t *testing.T) {

@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"serasi/federation/rpc"
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A restore from a file keeps the keys of the old machine, and one from the backup peers replaces them.

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework/care"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // The plan, the services and the stay of a case go with it, and the bed it had

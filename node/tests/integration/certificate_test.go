@@ -17,7 +17,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/health"
@@ -25,6 +24,7 @@ import (
 	"serasi/node/trust"
 	"serasi/node/vault"
 	"serasi/replication"
+	"serasi/testdata/long"
 )
 
 // These tests run on the wall clock: they use TLS clients on real sockets.

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -18,6 +17,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 const nationalForm = `{"code": "F3", "from": "2020-01-01", "title": {"id": "Asesmen nasional", "en": "National assessment"}, "sections": [

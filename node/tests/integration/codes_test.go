@@ -14,12 +14,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 var update = flag.Bool("update", false, "write files of expected results anew")

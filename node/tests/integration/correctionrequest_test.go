@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 const wrongNIK, rightNIK = "3372014504490001", "3372014504490007"

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -17,6 +16,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/store"
+	"serasi/testdata/long"
 )
 
 // A longStay is a resident with twelve doses and a note for each day.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/custody"
 	"serasi/node/membership"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A case goes through three balai while one changes its key and the federation is recovered. The first

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
@@ -19,6 +18,7 @@ import (
 	"serasi/node/membership"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func status(t *testing.T, b *nodetest.Balai) api.Status {

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A postRound is what SRK has open with MGL.

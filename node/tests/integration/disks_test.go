@@ -15,7 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -24,6 +23,7 @@ import (
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 var (

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -16,6 +15,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
+	"serasi/testdata/long"
 )
 
 // guideOfPartnerRights is the last part of permissions.md.

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // The person has arrived, and two of three documents have not. One of those turns out to be somebody else's.

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // sharedBench is for tests that only ask a node which doors it has.

@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/letter"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // rare is a word that occurs only in texts about one person.

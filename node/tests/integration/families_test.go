@@ -3,11 +3,11 @@ package integration_test
 import (
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func TestMembersTravelWithTheirHouseholdAndBack(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
@@ -15,6 +14,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // sendAlone takes a case as far as its departure, with a reason in case that parts a child from a carer.

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/npm"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapp"
+	"serasi/testdata/long"
 )
 
 const fhirSamples = "../../fhir/testdata/"

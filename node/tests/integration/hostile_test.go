@@ -13,7 +13,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"serasi/federation/link"
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/api"
 	"serasi/node/casework"
@@ -21,6 +20,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // siege is a federation of four in which a voter and a member without a vote

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"serasi/federation"
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -18,6 +17,7 @@ import (
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // An incident is a real fault, with what the health checks must then report. The incidents of

@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // An ordinary day: 200 writes on 60 of a balai's cases, each in a batch of its own, and 10 documents of 100 KB.

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // MGL burns as the sender of two handoffs and as the receiver of two. It has also erased somebody who came from SRK.

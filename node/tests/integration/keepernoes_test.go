@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // noes is a balai with one of each thing that can be ended, under a marker word.

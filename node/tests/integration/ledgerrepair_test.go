@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -17,6 +16,7 @@ import (
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // outageWithATransfer has MGL hand a person to SRK while GWA is off. Then both are off too.

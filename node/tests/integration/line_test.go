@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/cable"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A handoff with a large attachment goes over a poor line that is cut while its

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // Whoever runs a node reads on the first page that the majority is lost, whom to

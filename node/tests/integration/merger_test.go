@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -14,6 +13,7 @@ import (
 	"serasi/node/internal/merger"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func isToldOf(b *nodetest.Balai, login, kind string) bool {

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -17,6 +16,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 func signJanuary(b *nodetest.Balai, people int) {

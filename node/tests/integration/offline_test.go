@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A balai that is cut off works on: fifty edits and twenty offers. Its power

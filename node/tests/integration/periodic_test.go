@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/folder"
 	"serasi/node/internal/schedule"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // jobAges returns how many days ago each job of a stopped balai last succeeded.

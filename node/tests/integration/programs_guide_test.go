@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/npm"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
+	"serasi/testdata/long"
 )
 
 // These tests run on the wall clock: other programs call the node.

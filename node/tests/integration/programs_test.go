@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
@@ -21,6 +20,7 @@ import (
 	"serasi/node/nodetest/virtual"
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
+	"serasi/testdata/long"
 )
 
 // asProgram calls the REST door, and fails the test unless the status is the wanted one.

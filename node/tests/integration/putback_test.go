@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // A machine is put back to a day before its balai had a new key. It notices that the

@@ -13,13 +13,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func awaitItem(c *nodetest.Cluster, b *nodetest.Balai, id health.ItemID, state health.ItemState) (item health.ReadinessItem) {

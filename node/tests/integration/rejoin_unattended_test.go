@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func TestADamagedOldMachineDoesNotTakeItsPlaceBack(t *testing.T) {

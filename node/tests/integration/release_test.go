@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/upgrade"
 	"serasi/node/upgrade/upgradetest"
+	"serasi/testdata/long"
 )
 
 func TestEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	monthly "serasi/node/report"
+	"serasi/testdata/long"
 )
 
 // After a restore the node counts anew, so there a kept figure meets a fresh one.

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/client"
 	"serasi/node/folder"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func TestAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {

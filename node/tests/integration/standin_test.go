@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/health"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/replication"
+	"serasi/testdata/long"
 )
 
 // onlySRKIsReachable also turns backup peers on.

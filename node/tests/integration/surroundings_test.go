@@ -18,7 +18,6 @@ import (
 	"testing/fstest"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -26,6 +25,7 @@ import (
 	"serasi/node/folder"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // On the wall clock: it needs real IPv6.

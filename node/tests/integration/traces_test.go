@@ -13,9 +13,9 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // These tests run on the wall clock: the exporter of traces opens its own sockets.

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -14,6 +13,7 @@ import (
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 // waiting returns what waits at a balai for somebody about a case or a handoff, but for

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/access"
 	"serasi/node/casework"
@@ -21,6 +20,7 @@ import (
 	"serasi/node/monitor"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func watchAt(b *nodetest.Balai) (w health.Watch) {

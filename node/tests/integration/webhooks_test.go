@@ -17,7 +17,6 @@ import (
 	"sync"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -28,6 +27,7 @@ import (
 	"serasi/node/partnerapi"
 	"serasi/node/partnerapp"
 	"serasi/node/webhook"
+	"serasi/testdata/long"
 )
 
 // A hookReceiver checks signatures by the text of Standard Webhooks, and not by the library that made them.

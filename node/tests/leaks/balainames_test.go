@@ -10,12 +10,12 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/directory"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // The story fills every page and writes the letters, so this test uses it too. Its two balai say that they are

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // showsCopies are the addresses beside those of a case that can show a copy of it.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
 // A hit is a marker that somebody saw although its person's fate hides it from them.

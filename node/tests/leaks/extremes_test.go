@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // An acceptedCall is a request of the story that has succeeded, so that a change of one field reaches its use case.

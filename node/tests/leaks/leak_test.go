@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // Every text field gets a marker, every person a fate, and every role reads every route. Whatever

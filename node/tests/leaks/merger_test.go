@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/internal/merger"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // The story fills the tables of a balai, which then merges. The successor must have every row that is declared to

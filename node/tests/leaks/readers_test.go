@@ -13,10 +13,10 @@ import (
 	"strings"
 	"sync"
 
-	"serasi/internal/long"
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/nodetest"
+	"serasi/testdata/long"
 )
 
 // shortRoles are the names of the roles in the exceptions. Any other role goes by its own name.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework/table"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // notInAnEntry are the texts of the chapter "care" that go into the case's own fields, or are no part of its file.

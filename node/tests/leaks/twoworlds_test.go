@@ -13,9 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
+	"serasi/testdata/long"
 )
 
 // absence is the fate, in the exceptions, of a difference between the two worlds.

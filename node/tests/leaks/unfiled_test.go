@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/internal/fieldwork"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // These markers are protected by no confidential case: they wait outside any case, or stand in an ordinary one.

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/client"
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
 	"serasi/node/report"
+	"serasi/testdata/long"
 )
 
 // unchecked are the figures of the report for which nothing happens in the year, and why.

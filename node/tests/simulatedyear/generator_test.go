@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 func TestTheTruthSharesNoCodeWithTheReport(t *testing.T) {

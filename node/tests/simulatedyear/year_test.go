@@ -11,13 +11,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node"
 	"serasi/node/client"
 	"serasi/node/internal/simyear"
 	"serasi/node/internal/simyear/truth"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // The year is fixed, so that a seed means the same on whichever day the test runs.

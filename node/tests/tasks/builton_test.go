@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/internal/medicines"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
+	"serasi/testdata/long"
 )
 
 // Each story in testdata/slips/builton.txt is about a resident of SRK who has arrived at MGL, before the handover.

@@ -12,12 +12,12 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
 	"serasi/node/web/words"
+	"serasi/testdata/long"
 )
 
 // Each story in testdata/slips does something by mistake for one of two identical people, and takes it back. It has the

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/nodetest/wait"
 	"serasi/node/waits"
+	"serasi/testdata/long"
 )
 
 func TestMain(m *testing.M) {

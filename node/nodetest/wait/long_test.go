@@ -1,4 +1,4 @@
-package long_test
+package wait_test
 
 import (
 	"os"
@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/internal/long"
+	"serasi/testdata/long"
 )
 
-// The test starts its own program again, because the marks read its flags.
+// The test of package long is here, because go test ./... leaves testdata out. It starts its own program again,
+// because the marks read its flags.
 func TestWhichTestsRun(t *testing.T) {
 	if os.Getenv("MARKED_SUBTESTS") != "" {
 		t.Run("sweep", func(t *testing.T) { long.Test(t) })
@@ -28,7 +29,7 @@ func TestWhichTestsRun(t *testing.T) {
 		{"LONG=", "-test.run=/sweep", "sweep"},
 		{"LONG=", "-test.run=/^(other|sweep-all)$", "sweep-all"},
 	} {
-		child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", tt.flag)
+		child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.skip=^Test[^W]", tt.flag)
 		child.Env = []string{"MARKED_SUBTESTS=1", tt.env}
 		out, err := child.CombinedOutput()
 		if err != nil {
