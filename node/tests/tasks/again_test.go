@@ -115,7 +115,6 @@ func TestAConsentInErrorIsNoWithdrawalAfterARestore(t *testing.T) {
 			`worker: POST /cases/$case/consents/$photo/withdraw`,
 			`worker: POST /cases/$case/retractions {"entry":"$photo","reason":"wrong-content"}`,
 		)
-		j.Of("SRK").WaitKept()
 		j.restoreFrom("SRK", backup)
 		j.must(refers...)
 		j.stillShow("consent in error; consent withdrawn")

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -100,7 +101,6 @@ func TestBothBalaiAgreeAfterASlipThatWasBuiltOn(t *testing.T) {
 		}
 		forEach("taking it back", w.undoAndTell)
 		if then.restores != "" {
-			w.Of(then.restores).WaitKept()
 			w.restoreFrom(then.restores, backup)
 		}
 		if then.passes != "" {
@@ -118,6 +118,8 @@ func TestBothBalaiAgreeAfterASlipThatWasBuiltOn(t *testing.T) {
 
 func (w *world) restoreFrom(code string, backup nodetest.Saved) {
 	b := w.Of(code)
+	b.WaitKept()
+	virtual.Sleep(10 * time.Second) // the list of revocations follows the copy by up to two seconds, and no call tells of it
 	b.Stop()
 	b.Restore(backup)
 	b.Start()
