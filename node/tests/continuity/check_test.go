@@ -31,7 +31,9 @@ func (w *world) read(b *balai) pages {
 	}
 	path := "/houses/" + string(b.house.ID) + "/shift"
 	b.Must(nurse, http.MethodGet, path, nil, &now)
-	b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
+	if b.lastDose == w.day-1 {
+		b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
+	}
 	out := pages{map[casework.CaseID]shift.Resident{}, map[casework.CaseID]bool{}, now.GrantNotice != nil, map[string][]waits.Errand{}}
 	for _, row := range now.Residents {
 		out.residents[row.Person.Case] = row

@@ -162,10 +162,14 @@ func (w *world) giveDoses(p *person) {
 	case len(status.Lines[0].Holds) > 0:
 		b.step(p, status.Lines[0], "/continue", nil)
 	}
+	if p.transfer == nil && w.day%7 != 0 { // between transfers, more doses only make the run slower
+		return
+	}
 	for _, dose := range offeredDoses(row) {
 		given := medicines.NewDose{Medicine: dose.Medicine, Time: dose.Time, Outcome: care.DoseTaken, IfOffered: true}
 		b.Must(nurse, http.MethodPost, p.path(b, "/doses"), given, nil)
 		p.shown[item{"dose", string(w.date())}] = true
+		b.lastDose = w.day
 		w.counts["doses"]++
 	}
 }

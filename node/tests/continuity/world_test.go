@@ -100,6 +100,7 @@ type balai struct {
 	house     care.House
 	nurse     casework.UserID
 	grantEnds int // the first day on which the nurse has no grant
+	lastDose  int // the day on which she last recorded one
 
 	today, yesterday pages
 }
