@@ -17,7 +17,8 @@ const (
 
 	// OlderCaller is what releases up to 0.6 lack when they call, and OlderAnswerer when they answer.
 	OlderCaller   = instance.AnswererIsChecked | instance.AnswersAreRemembered
-	OlderAnswerer = instance.NewInstanceGivesNoVote | instance.NewInstanceAcknowledgesNothing | instance.FilesAreComparedAtStart | instance.CopyWaits
+	OlderAnswerer = instance.NewInstanceGivesNoVote | instance.NewInstanceAcknowledgesNothing |
+		instance.FilesAreComparedAtStart | instance.CopyWaits
 )
 
 // Omit takes safeguards out of a node.

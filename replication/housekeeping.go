@@ -52,13 +52,20 @@ func (l *Log) runHousekeeping() {
 	}
 }
 
+// writeWitnessAndTime tries both files, because each is of use without the other.
+func (l *Log) writeWitnessAndTime() error {
+	witnessErr := l.writeWitness()
+	timeErr := l.clock.writeSeenTime()
+	return errors.Join(witnessErr, timeErr)
+}
+
 // housekeepAsMember is what every node does.
 func (l *Log) housekeepAsMember() {
 	l.checkWitness()
 	l.histories.compareClaims(l.appliedAt)
 	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
 		l.housekeeping.witnessed = now
-		if err := errors.Join(l.writeWitness(), l.clock.writeSeenTime()); err != nil {
+		if err := l.writeWitnessAndTime(); err != nil {
 			l.log.Warn("writing the witness and the time", "err", err)
 		}
 		if err := l.transport.DropStaleSnapshot(); err != nil {

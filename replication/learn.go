@@ -257,9 +257,7 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 			if err != nil {
 				return err
 			}
-			for _, e := range v.Since(before, 1<<30) {
-				c.heads[e.Outcome.Head] = true
-			}
+			l.noteHeads(v, before)
 			news = news || some
 			c.odd = c.odd || !some && isUnknownRecovery(v, b)
 			if now, _ := v.Cluster(); i == 0 && now.ID != was.ID && now.ID != c.group && c.upto > c.base {
@@ -281,6 +279,12 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 		l.adoptHints(later)
 	}
 	return news, again, err
+}
+
+func (l *learner) noteHeads(v ledger.View, after uint64) {
+	for _, e := range v.Since(after, 1<<30) {
+		l.progress.heads[e.Outcome.Head] = true
+	}
 }
 
 // adoptHints makes what was learnt the hints, unless those say more.

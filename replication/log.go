@@ -169,7 +169,8 @@ func (l *Log) Close() error {
 	if fault == nil {
 		l.fsm.Flush()
 		l.notePosition(l.store.End())
-		err = errors.Join(err, l.writeWitness(), l.clock.writeSeenTime())
+		writeErr := l.writeWitnessAndTime()
+		err = errors.Join(err, writeErr)
 	}
 	return errors.Join(err, l.fsm.Close(), l.store.Close())
 }

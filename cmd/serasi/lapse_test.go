@@ -34,7 +34,8 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 
 	fromOlder.awaitLapse()
 	today.awaitTask(fromOlder.handoff, waits.LapsedHere)
-	today.awaitHandoff(fromOlder.handoff, "an incomplete copy", func(h referral.Handoff) bool { return h.Copy.Cause == referral.CauseWithheld })
+	isIncomplete := func(h referral.Handoff) bool { return h.Copy.Cause == referral.CauseWithheld }
+	today.awaitHandoff(fromOlder.handoff, "an incomplete copy", isIncomplete)
 	today.prescribes(fromOlder.there, "Fenitoin")
 	wait.For(t, "the new order at the earlier release", func() bool { return len(older.chartOf(fromOlder.here).List) == 2 })
 	fromOlder.offerAgain()

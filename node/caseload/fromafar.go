@@ -70,7 +70,13 @@ func (f *caseTx) takeDeath(day casework.Day, from casework.BalaiCode) error {
 		return cmp.Or(f.writeHistory(deathUndoneLabel+": "+string(from)), f.raiseDeath("", f.now), f.recordAsNode(ofDeath))
 	}
 	line := diedLabel + " pada " + day.In(time.UTC).Format("02-01-2006") + ". " + string(from)
-	if err := cmp.Or(f.writeHistory(line), f.noteDeath(day, f.now), f.recordAsNode(ofDeath)); err != nil {
+	if err := f.writeHistory(line); err != nil {
+		return err
+	}
+	if err := f.noteDeath(day, f.now); err != nil {
+		return err
+	}
+	if err := f.recordAsNode(ofDeath); err != nil {
 		return err
 	}
 	return put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{Noted: f.now, From: from})

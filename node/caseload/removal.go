@@ -383,7 +383,10 @@ func (r *removal) sheet(id string) error {
 		if len(a.Values) == 0 || a.At.After(r.of.At) {
 			continue
 		}
-		if err := cmp.Or(r.emptyAnswer(a), r.copiesOf(a)); err != nil {
+		if err := r.emptyAnswer(a); err != nil {
+			return err
+		}
+		if err := r.copiesOf(a); err != nil {
 			return err
 		}
 	}

@@ -84,7 +84,10 @@ func CheckPages(file *os.File, tx *bbolt.Tx) (err error) {
 	if err != nil {
 		return fmt.Errorf("map the file: %w", err)
 	}
-	defer func() { err = errors.Join(err, unix.Munmap(data)) }()
+	defer func() {
+		unmapErr := unix.Munmap(data)
+		err = errors.Join(err, unmapErr)
+	}()
 	faults := pages.CountFaults(pages.File{
 		Data:     data[:min(tx.Size(), info.Size())], // the file may have been cut
 		PageSize: tx.DB().Info().PageSize,

@@ -82,7 +82,10 @@ func createBuckets(tx *bbolt.Tx, owner []byte) error {
 		}
 	}
 	meta := tx.Bucket(metaBucket)
-	return errors.Join(meta.Put(formatKey, []byte{fileFormat}), meta.Put(ownerKey, owner))
+	if err := meta.Put(formatKey, []byte{fileFormat}); err != nil {
+		return err
+	}
+	return meta.Put(ownerKey, owner)
 }
 
 // checkHeader refuses a file that is not this node's to use. Only a later release writes a higher format.

@@ -76,7 +76,10 @@ func (sm *FSM) replay(db *bbolt.DB, in io.Reader, witness Mark, accept func(*Ros
 		members = newRoster(readHot(readerOn(tx, slots)), h.Events)
 		return nil
 	})
-	if err = errors.Join(err, accept(members)); err != nil {
+	if err != nil {
+		return h, err
+	}
+	if err := accept(members); err != nil {
 		return h, err
 	}
 	return h, db.Update(func(tx *bbolt.Tx) error {

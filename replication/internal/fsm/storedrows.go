@@ -100,7 +100,10 @@ func rowsToWrite(tx *bbolt.Tx, slots *custodySlots) (*bucketKV, error) {
 	for _, k := range moved {
 		kv.keep(kv.rows.Delete(k))
 	}
-	return kv, errors.Join(kv.err, tx.Bucket(metaBucket).Put(formatKey, []byte{fileFormat}))
+	if kv.err != nil {
+		return kv, kv.err
+	}
+	return kv, tx.Bucket(metaBucket).Put(formatKey, []byte{fileFormat})
 }
 
 func (b *bucketKV) Put(key, value []byte) {
