@@ -22,6 +22,9 @@ func (v *visit) renewable(grants []access.Grant, colleagues []casework.Colleague
 }
 
 func (v *visit) showGrantRenewal(f *ui.Form) error {
+	if !v.May(casework.GrantSecrecy) {
+		return casework.Forbidden.Because("your role may not do this")
+	}
 	grants, err := v.people.Grants(v.Ctx, v.By)
 	if err != nil {
 		return err
