@@ -212,6 +212,9 @@ func lookAround(t *testing.T, f demoFile) {
 			waits--
 		}
 		waits -= strings.Count(now, ">Isi hari libur dari") // and this while a year lacks its decree
+		if login == "peksos" {
+			waits -= strings.Count(now, "Dalam perjalanan dari ") // somebody on the road stands near the top, but needs no work yet
+		}
 		if strings.Count(first, "<h3>") < 2 || waits > 6 {
 			t.Errorf("%d things wait for %s:\n%s", waits, login, regexp.MustCompile(`(?s)<h3>.*?</h3>`).FindAllString(first, -1))
 		}

@@ -50,13 +50,14 @@ var parts = map[string][]string{
 var shifts = [][]string{{"leader", "voter"}, {"sender"}, {"receiver"}, {"bystander"}}
 
 // isPoint finds the names of points in the code.
-var isPoint = regexp.MustCompile(`(?:[pP]oint\(|g\.write\("[a-z ]+", )"([a-z]+\.[a-z-]+)"`)
+var isPoint = regexp.MustCompile(`(?:[pP]oint\(|w\.write\("[a-z ]+", )"([a-z]+\.[a-z-]+)"`)
 
 // Every point that the code names is in the table, every name in the table is in
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
 	inCode := map[string]bool{}
-	for _, room := range []string{"handoff", "handoff/internal/*", "../replication", "store", "folder", "member", "backup", "."} {
+	rooms := []string{"handoff", "handoff/internal/*", "../replication", "../replication/internal/*"}
+	for _, room := range append(rooms, "store", "folder", "member", "backup", ".") {
 		files, err := filepath.Glob(filepath.Join("..", "..", room, "*.go"))
 		if err != nil {
 			t.Fatal(err)
