@@ -3,6 +3,7 @@ package main
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"serasi/node/casework/referral"
 	"serasi/node/client"
@@ -31,6 +32,14 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 	today.awaitReady()
 	older.awaitReady()
 	fromOlder, toOlder := arrive(older, today, "Wartini Prawiro"), arrive(today, older, "Rosmala Harahap")
+	last := today.awaitHandoff(toOlder.handoff, "the arrival", func(h referral.Handoff) bool { return !h.Arrived.IsZero() })
+	f.must(f.StopAll())
+	f.must(f.SetClocks(last.Deadline.Add(time.Minute)))
+	for _, n := range f.State.Nodes {
+		f.must(f.Start(t.Context(), n))
+	}
+	today.awaitReady()
+	older.awaitReady()
 
 	fromOlder.awaitLapse()
 	today.awaitTask(fromOlder.handoff, waits.LapsedHere)
@@ -61,7 +70,7 @@ func arrive(from, to neighbour, name string) lapsingTransfer {
 	x := lapsingTransfer{from: from, to: to, here: from.opens(name), house: house.ID}
 	from.prescribes(x.here, "Insulin")
 	terms := client.Terms{To: to.code, Reason: "uji", Wanted: "asrama", Basis: "vital interest", BasisWhy: "darurat", Residential: true}
-	terms.ArriveIn = int(wait.Minute().Seconds() / 2)
+	terms.ArriveIn = int(time.Hour.Seconds())
 	offer, err := from.head.OfferTransfer(ctx, x.here, terms)
 	from.ok(nil, err)
 	x.handoff = offer.ID

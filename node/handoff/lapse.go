@@ -39,10 +39,16 @@ func (svc *Service) endAtDestination(tx casework.Tx, rec *record.Record) error {
 	if err := inheritCase(tx, rec); err != nil || rec.Case == "" {
 		return err
 	}
-	if err := record.ContinueCare(tx, rec); err != nil || rec.CareContinues() {
+	if err := record.ContinueCare(tx, rec); err != nil {
 		return err
 	}
-	return svc.changes.ReleaseCopy(tx, *rec)
+	if !rec.CareContinues() {
+		return svc.changes.ReleaseCopy(tx, *rec)
+	}
+	// Release 0.7 stops sending without a word, so ask until the sender has seen the lapse too.
+	rec.Follow = record.FollowWanted
+	svc.fetches.Schedule(tx, rec.ID)
+	return nil
 }
 
 // inheritCase gives a transfer whose file never came the case of the one that it replaced.
