@@ -73,6 +73,7 @@ var dropped = map[string]string{
 	"notes.for":       "names an account, which means nothing at another balai",
 	"case.died":       "never taken over: a death travels only in succession",
 	"case.arrived":    "never sent: the step of the handover has it",
+	"case.lapsed":     "never sent",
 	"case.lostGroups": "never sent",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
 

@@ -45,7 +45,8 @@ var ownAnswers = []struct {
 	{
 		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
 		"tx.Get(table.Limits, id, id, &r)", "standing.Of or standing.MayLeave",
-		[]string{"access/privacy.go", "access/revocations.go", "caseload/succession.go"}, // they set, lift, repeat and move restrictions
+		// They set, lift, repeat and move restrictions.
+		[]string{"access/privacy.go", "access/revocations.go", "caseload/succession.go", "handoff/internal/changes/restriction.go"},
 	},
 }
 
