@@ -30,7 +30,7 @@ const ownRowsReturnFor = 90 * 24 * time.Hour
 
 func newMerger(f *caseTx, from casework.BalaiCode, blobs map[casework.DocumentID]string) (*merger, error) {
 	restored, err := access.CameBackAt(f.tx)
-	f.sentBack = map[revocation.RowRef]bool{}
+	f.sentBack = nil
 	return &merger{caseTx: f, from: from, blobs: blobs, lostOwnRows: restored.Add(ownRowsReturnFor).After(f.now)}, err
 }
 
@@ -46,9 +46,13 @@ func (m *merger) origin(said casework.BalaiCode) casework.BalaiCode {
 // noteSentBack remembers a row that claims to be ours. If a retraction has removed it here, origin stores it as the
 // sender's, and it must not stay as that balai's work.
 func (m *merger) noteSentBack(t table.Name, id string, said casework.BalaiCode) {
-	if said == m.cfg.Balai {
-		m.sentBack[revocation.RefOf(t, id)] = true
+	if said != m.cfg.Balai {
+		return
 	}
+	if m.sentBack == nil {
+		m.sentBack = map[revocation.RowRef]bool{}
+	}
+	m.sentBack[revocation.RefOf(t, id)] = true
 }
 
 // addIfMissing adds a row unless its id is taken.
