@@ -65,6 +65,8 @@ var _ = settings(
 	Setting{ID: "lost records", Row: "bool"},
 	Setting{ID: "alerts from words", Row: "bool"},
 	Setting{ID: "former numbers from notes", Row: "bool"},
+	Setting{ID: "import doubles reported", Row: "bool"},
+	Setting{ID: "erased out of reports", Row: "bool"},
 	Setting{ID: "old facts raised", Row: "bool"},
 	Setting{ID: "claims under cases", Row: "bool"},
 )

@@ -1,0 +1,14 @@
+package table
+
+var (
+	// RegisterRows lets a later import know a row again. The id is that of the import, "/" and the number of the row.
+	RegisterRows = ofCase("register rows", "rowmatch.Identity", aboutThisBalai, aboutCase, revokesNothing)
+
+	// RegisterHistory has what reports count of a house, a partner or a staff member, as it was before each change.
+	RegisterHistory = ofNobody("register history", "registerhistory.version") // time, table and id
+
+	// ErasedCounts has what erased people add to a report that was not signed at their erasure.
+	ErasedCounts = ofNobody("erased counts", "report.erasedPart") // period
+	// CountedAsErased marks a case that is in ErasedCounts, until its key is destroyed.
+	CountedAsErased = ofCase("counted as erased", "bool", aboutThisBalai, aboutCase, revokesNothing)
+)
