@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
@@ -126,5 +127,19 @@ func TestAWideTableRepeatsItsLabelsOnEachPage(t *testing.T) {
 	names := written(t, wide).GetDefinedName()
 	if len(names) != 1 || names[0].RefersTo != "'Balai'!$A:$B,'Balai'!$2:$2" {
 		t.Errorf("the pages repeat %+v", names)
+	}
+}
+
+func TestEveryCellHasItsAddress(t *testing.T) {
+	row := append(make([]report.Cell, 26), report.NumberCell(7), report.TextCell("2026-03-02"))
+	file := written(t, report.Worksheet{
+		Title: "A", Above: []string{"Judul"}, Columns: []string{"Kode"}, Beside: "x", Rows: [][]report.Cell{row},
+	})
+	part, _ := file.Pkg.Load("xl/worksheets/sheet1.xml")
+	xml := fmt.Sprintf("%s", part)
+	for _, address := range []string{"A1", "A2", "C2", "Z3", "AA3", "AB3"} {
+		if !strings.Contains(xml, `<c r="`+address+`"`) || strings.Count(xml, "<c ") != strings.Count(xml, "<c r=") {
+			t.Fatalf("want %s, and no cell without an address: %s", address, xml)
+		}
 	}
 }

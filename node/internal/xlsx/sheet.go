@@ -24,6 +24,7 @@ type sheet struct {
 	sample [][]report.Cell // the rows that wait for widths
 	widths []int           // nil until the sample is written
 	rows   int             // that are written, with those above the data
+	cells  int             // that are written of the last row
 
 	line     bytes.Buffer // XML that is not compressed yet
 	packer   *flate.Writer
@@ -71,7 +72,7 @@ func (s *sheet) writeTop() {
 		s.writeText(heading, headingStyle)
 	}
 	if s.layout.Beside != "" {
-		s.line.WriteString(`<c/>`) // so that a spreadsheet does not take it for a heading
+		s.cells++ // a gap, so that a spreadsheet does not take it for a heading
 		s.writeText(s.layout.Beside, captionStyle)
 	}
 	s.line.WriteString(`</row>`)
@@ -85,6 +86,7 @@ func (s *sheet) writeTop() {
 func (s *sheet) beginRow(cells []report.Cell) {
 	const linePoints, mostLines = 15, 27 // a row has at most 409 points
 	s.rows++
+	s.cells = 0
 	fmt.Fprintf(&s.line, `<row r="%d"`, s.rows)
 	if lines := linesOf(cells, s.widths); lines > 1 {
 		fmt.Fprintf(&s.line, ` ht="%d" customHeight="1"`, linePoints*min(lines, mostLines))
@@ -98,9 +100,9 @@ func (s *sheet) writeRow(row []report.Cell) {
 	for _, cell := range row {
 		switch serial, isDay := daySerial(cell.Text); {
 		case cell.IsNum:
-			fmt.Fprintf(&s.line, `<c s="%d"><v>%s</v></c>`, numberStyle, numberText(cell.Number))
+			fmt.Fprintf(&s.line, `<c r="%s" s="%d"><v>%s</v></c>`, s.nextCell(), numberStyle, numberText(cell.Number))
 		case isDay && !s.daysAsText:
-			fmt.Fprintf(&s.line, `<c s="%d"><v>%d</v></c>`, dayStyle, serial)
+			fmt.Fprintf(&s.line, `<c r="%s" s="%d"><v>%d</v></c>`, s.nextCell(), dayStyle, serial)
 		default:
 			s.writeText(cell.Text, textStyle)
 		}
@@ -108,14 +110,21 @@ func (s *sheet) writeRow(row []report.Cell) {
 	s.line.WriteString(`</row>`)
 }
 
+// nextCell returns the address of a further cell. The standard makes it optional, but ExcelJS and Gnumeric need it.
+func (s *sheet) nextCell() string {
+	s.cells++
+	return columnName(s.cells) + strconv.Itoa(s.rows)
+}
+
 func numberText(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
 
 func (s *sheet) writeText(text string, style int) {
 	if text == "" {
-		fmt.Fprintf(&s.line, `<c s="%d"/>`, style)
+		fmt.Fprintf(&s.line, `<c r="%s" s="%d"/>`, s.nextCell(), style)
 		return
 	}
-	fmt.Fprintf(&s.line, `<c s="%d" t="inlineStr"><is><t xml:space="preserve">%s</t></is></c>`, style, escaped(fitCell(text)))
+	fmt.Fprintf(&s.line, `<c r="%s" s="%d" t="inlineStr"><is><t xml:space="preserve">%s</t></is></c>`,
+		s.nextCell(), style, escaped(fitCell(text)))
 }
 
 // fitCell cuts a text to what Excel opens, and keeps it from reading _x0041_ as the letter A.
