@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -82,19 +83,46 @@ func (d dateField) isEnd() bool {
 	return strings.HasSuffix(name, "until") || strings.HasSuffix(name, "endsat") || strings.HasSuffix(name, "expires")
 }
 
-// plausibleDates returns the input of a call without the ends that mean no end. Any other far date is a fault.
-func plausibleDates(in any) (_ any, faults []ProblemError) {
+// plausibleDates returns the input of a call without the ends that mean no end. It also returns all other far dates.
+func plausibleDates(in any) (any, *farDates) {
+	far := new(farDates)
 	checked := withDates(dateField{Value: reflect.ValueOf(in)}, func(d dateField) reflect.Value {
 		switch day := d.day(); {
 		case day == inputlimit.NoEnd && d.isEnd() && d.isOptional:
 			return reflect.Zero(d.Type())
 		case day == inputlimit.NoEnd && d.isEnd(), !day.Valid(), inputlimit.IsPlausibleYear(day.In(time.UTC).Year()):
 		default:
-			faults = append(faults, ProblemError{d.location, inputlimit.YearsFault()})
+			*far = append(*far, farDate{d.day(), d.location})
 		}
 		return d.Value
 	})
-	return checked.Interface(), faults
+	return checked.Interface(), far
+}
+
+type farDate struct {
+	day      casework.Day
+	location string
+}
+
+// farDates are faults, unless an edit only sends back what an earlier release has stored. They are a writehook.ReadCheck.
+type farDates []farDate
+
+func (far *farDates) Saw(row any) {
+	withDates(dateField{Value: reflect.ValueOf(row)}, func(stored dateField) reflect.Value {
+		*far = slices.DeleteFunc(*far, func(d farDate) bool { return d.day == stored.day() })
+		return stored.Value
+	})
+}
+
+func (far *farDates) BeforeWrite() error {
+	var faults []ProblemError
+	for _, d := range *far {
+		faults = append(faults, ProblemError{d.location, inputlimit.YearsFault()})
+	}
+	if len(faults) == 0 {
+		return nil
+	}
+	return invalid(faults...)
 }
 
 // withoutUnwritableTimes leaves out the times that JSON cannot hold. They follow from a far day that an earlier release

@@ -203,3 +203,14 @@ func TestReplyCodesAreNotGuessed(t *testing.T) {
 	}
 	w.do("", "POST", base+"/replies/look", `{"code":"AAAA-AAAA-AAAAA"}`).want(429)
 }
+
+func TestAFarDateOfAnEarlierReleaseBlocksNoEdit(t *testing.T) {
+	w := newWorld(t)
+	old := partner.Partner{Code: "M00001", Details: partner.Details{Name: "LKS Lama", Kind: "lks", GradeUntil: "2999-12-31"}, Version: 1}
+	if err := w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Partners, "", "M00001", old) }); err != nil {
+		t.Fatal(err)
+	}
+	const path, edit = base + "/partners/M00001", `{"name":"LKS Baru","kind":"lks","gradeUntil":`
+	w.do("head", "PUT", path, edit+`"2998-12-31"}`, ifMatch(`"1"`)).want(422).fault("body.gradeUntil")
+	w.do("head", "PUT", path, edit+`"2999-12-31"}`, ifMatch(`"1"`)).want(200)
+}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"reflect"
@@ -13,6 +14,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"serasi/node/casework"
+	"serasi/node/internal/writehook"
 )
 
 // prefix begins the path of every call of this version.
@@ -170,11 +172,15 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 			return nil, err
 		}
 	}
+	far := new(farDates)
 	if r.method != http.MethodGet {
-		var faults []ProblemError
-		if in, faults = plausibleDates(in); len(faults) > 0 {
-			return nil, invalid(faults...)
+		in, far = plausibleDates(in)
+	}
+	if refusal := far.BeforeWrite(); refusal != nil {
+		if !r.ifMatch || r.method != http.MethodPut {
+			return nil, refusal
 		}
+		c.Context = writehook.WithReadCheck(c.Context, far)
 	}
 	c.ran = true
 	if r.checkedHere {
@@ -184,7 +190,7 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 	}
 	result, err := h.run(c, in)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(far.BeforeWrite(), err)
 	}
 	return r.respond(c, result)
 }

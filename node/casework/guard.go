@@ -141,6 +141,7 @@ func (r *Reader) run(tx Tx, f func(*Reader) error) error {
 }
 
 func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) error {
+	r.check = writehook.ReadCheckFrom(ctx)
 	hook := writehook.From[*Reader](ctx)
 	if hook == nil {
 		return r.run(tx, f)

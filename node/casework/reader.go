@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/casework/table"
+	"serasi/node/internal/writehook"
 )
 
 // A Reader is the transaction of a use case, bound to who asks. It gives the rows of a case only
@@ -28,6 +29,8 @@ type Reader struct {
 	refused Line             // the case that was refused last
 	passed  bool             // the gate has said yes
 	hid     error            // the refusal that was answered as NotFound
+
+	check writehook.ReadCheck // nil after the first write, and for most use cases
 }
 
 var errNoCase = NotFound.Because("there is no such case, or it needs a grant that you do not have")
@@ -199,7 +202,11 @@ func (r *Reader) Get(t table.Name, owner, id string, into any) (bool, error) {
 	if err := r.gives(t, owner); err != nil {
 		return false, err
 	}
-	return r.tx.Get(t, owner, id, into)
+	found, err := r.tx.Get(t, owner, id, into)
+	if found && r.check != nil {
+		r.check.Saw(into)
+	}
+	return found, err
 }
 
 // Each is that of Tx.
@@ -207,7 +214,16 @@ func (r *Reader) Each(t table.Name, owner, from string, f func(string, func(any)
 	if err := r.gives(t, owner); err != nil {
 		return err
 	}
-	return r.tx.Each(t, owner, from, f)
+	check := r.check
+	if check == nil {
+		return r.tx.Each(t, owner, from, f)
+	}
+	return r.tx.Each(t, owner, from, func(id string, decode func(any) error) (bool, error) {
+		return f(id, func(into any) error {
+			defer check.Saw(into)
+			return decode(into)
+		})
+	})
 }
 
 // All is that of Tx. It gives no table of cases.
@@ -229,6 +245,12 @@ func (r *Reader) Last(t table.Name, owner string) (string, error) {
 // Put is that of Tx. Whoever writes a new case has it open, and so has whoever adds to one that they
 // found: saving it takes all its rows.
 func (r *Reader) Put(t table.Name, owner, id string, v any) error {
+	if r.check != nil {
+		if err := r.check.BeforeWrite(); err != nil {
+			return err
+		}
+		r.check = nil
+	}
 	if t == table.Cases || r.found[owner] != nil {
 		r.opens(owner)
 	}

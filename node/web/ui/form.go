@@ -63,6 +63,9 @@ func (f *Form) SetDate(name, iso string) {
 	for i, part := range []string{"y", "m", "d"} {
 		f.Set(name+"."+part, strings.TrimLeft(parts[i], "0"))
 	}
+	if f.HasImplausibleYear(name) { // an earlier release has stored it, and it must block no other edit
+		f.Set(name+storedYear, f.Trim(name+".y"))
+	}
 }
 
 // Date returns what stands in a date field as 2006-01-02, or only as much of it
@@ -88,8 +91,13 @@ func (f *Form) Date(name string) string {
 func (f *Form) HasImplausibleYear(name string) bool {
 	typed := f.Trim(name + ".y")
 	year, _ := strconv.Atoi(typed) // no number is refused like year 0
-	return len(typed) == len("2006") && !inputlimit.IsPlausibleYear(year)
+	isNew := typed != f.Trim(name+storedYear)
+	isFar := len(typed) == len("2006") && !inputlimit.IsPlausibleYear(year)
+	return isNew && isFar
 }
+
+// storedYear ends the name of the hidden part of a date field.
+const storedYear = ".was"
 
 func two(s string) string {
 	if len(s) == 1 {
