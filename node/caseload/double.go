@@ -285,6 +285,11 @@ func (cs *Cases) Judge(ctx context.Context, by casework.Actor, id, other casewor
 		if out, err = f.judge(second, j); err != nil {
 			return err
 		}
+		if out.Verdict != casework.Undecided {
+			if err := f.dropAskAboutDouble(second); err != nil {
+				return err
+			}
+		}
 		return f.raiseVerdict(second, out)
 	})
 	return stored.UnlessFailed(out, err)

@@ -27,6 +27,9 @@ type Legacy struct {
 	Allergies string        // "": the records do not say
 	Dangers   []danger.Kind // they mark the person, unless the case has ended
 	Doubtful  bool          // a remark may tell of a danger
+
+	// Unattributed keeps the case from its importer, who lacks the grant, and must not learn whether a row opened one.
+	Unattributed bool
 }
 
 // FirstStage is the stage of the case on its day of intake.
@@ -75,6 +78,10 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 		return casework.Case{}, Mark{}, err
 	}
 	f.c.FormerNumber = l.FormerNumber
+	author := by
+	if l.Unattributed {
+		f.c.By, author = "", casework.Actor{Via: "node"}
+	}
 	if l.Stage.Valid() {
 		f.c.Stage = l.Stage
 	}
@@ -108,7 +115,7 @@ func (cs *Cases) Enter(tx casework.Tx, by casework.Actor, l Legacy) (casework.Ca
 	if err := f.writeLegacyHistory(l, in.At); err != nil {
 		return f.c, Mark{}, err
 	}
-	err = cs.record(tx, by, casework.Import, ofImport, f.c)
+	err = cs.record(tx, author, casework.Import, ofImport, f.c)
 	if in.Again != "" {
 		return f.c, Mark{Case: f.c.Revision, Person: f.own.Version, Again: true}, err
 	}
@@ -223,6 +230,9 @@ func (cs *Cases) Withdraw(tx casework.Tx, by casework.Actor, id casework.CaseID,
 	}
 	f := cs.caseIn(tx, c, by.User)
 	if err := f.freeImportedBed(); err != nil {
+		return "", err
+	}
+	if err := f.withdrawDoubles(); err != nil {
 		return "", err
 	}
 	if err := f.numbers.Cancel(f.file(), "impor dibatalkan"); err != nil {

@@ -18,19 +18,23 @@ type FactKind string
 
 // The kinds. All but FactOther make a task for today.
 const (
-	FactDanger  FactKind = "danger"
-	FactAllergy FactKind = "allergy"
-	FactDeath   FactKind = "death"
-	FactSecret  FactKind = "secret"
-	FactOther   FactKind = "other"
+	FactDanger   FactKind = "danger"
+	FactAllergy  FactKind = "allergy"
+	FactDeath    FactKind = "death"
+	FactMedicine FactKind = "medicine"
+	FactLeaving  FactKind = "leaving"
+	FactSecret   FactKind = "secret"
+	FactOther    FactKind = "other"
 )
 
 // factWords go into the task, which is Indonesian.
 var factWords = []struct {
 	kind  FactKind
 	words string
-}{{FactDanger, "risiko"}, {FactAllergy, "alergi"}, {FactDeath, "kematian"}, {FactSecret, "hal yang mungkin rahasia"},
-	{FactOther, "data lain"}}
+}{
+	{FactDanger, "risiko"}, {FactAllergy, "alergi"}, {FactMedicine, "obat"}, {FactDeath, "kematian"}, {FactLeaving, "keluar dari balai"},
+	{FactSecret, "hal yang mungkin rahasia"},
+}
 
 // A LegacyFact is one thing that a row of a register says about a person. The case has it if a note has its line, or if
 // the case agrees with the one further field that is set.
@@ -50,9 +54,7 @@ func (f LegacyFact) Line() string { return f.Label + ": " + f.Text }
 
 const (
 	ofImportNews = "import news"
-	// newsWithin is how many days the worker has for news that is not urgent.
-	newsWithin = 7
-	newsLead   = "Dari daftar yang diimpor. Belum ada data yang diubah."
+	newsLead     = "Dari daftar yang diimpor. Belum ada data yang diubah."
 	// tellingText is the length from which a text is the same also under another heading.
 	tellingText = 12
 )
@@ -112,7 +114,7 @@ func (k knownFile) has(f LegacyFact) bool {
 		return slices.Contains(k.PPKS, f.Category)
 	case f.Kind == FactDeath:
 		return k.Died != "" || k.Reason == "meninggal"
-	case f.Leaving != "":
+	case f.Leaving != "", f.Kind == FactLeaving:
 		return hasEnded(k.Case)
 	case f.Began != "":
 		return !hasEnded(k.Case) || f.Began < casework.DayOf(k.Ended)
@@ -172,13 +174,15 @@ func kindsOf(news []LegacyFact) string {
 // matterOf names the task about some news. Its id must not let a reader of the case guess confidential words.
 func matterOf(news []LegacyFact) string {
 	if isSecretNews(news) {
-		return fmt.Sprint(ofImportNews, kindsOf(news), len(linesOf(news)))
+		urgent := slices.DeleteFunc(slices.Clone(news), func(f LegacyFact) bool { return f.Kind == FactOther })
+		words := slices.DeleteFunc(slices.Clone(urgent), func(f LegacyFact) bool { return f.Kind == FactSecret })
+		return fmt.Sprint(ofImportNews, kindsOf(news), len(urgent), len(linesOf(words)))
 	}
 	return fmt.Sprintf("%s %x", ofImportNews, sha256.Sum256([]byte(linesOf(news))))
 }
 
-// PassOnNews gives the lead of a case one task about the news of a register's row, and a note with its words. News that
-// is more confidential than the case gets no note, and the task says whom to ask. Nothing else of the case changes.
+// PassOnNews writes the news of a register's row into one note. Unless all is of FactOther, the lead gets a task too. News
+// that is more confidential than the case gets no note, and the task says whom to ask. Nothing else of the case changes.
 func (cs *Cases) PassOnNews(tx casework.Tx, by casework.Actor, id casework.CaseID, row string, news []LegacyFact) error {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
@@ -187,21 +191,21 @@ func (cs *Cases) PassOnNews(tx casework.Tx, by casework.Actor, id casework.CaseI
 	if err := tasksOpen(c); err != nil {
 		return err
 	}
-	f := cs.caseIn(tx, c, by.User)
-	due, what := f.day(f.now), "Daftar yang diimpor memuat hal baru: "+kindsOf(news)+". "
-	if !slices.ContainsFunc(news, func(f LegacyFact) bool { return f.Kind != FactOther }) {
-		due = due.Plus(newsWithin)
+	advice := "Tanyakan isi baris " + row + " kepada " + by.Name + "."
+	if c.NeedsGrant() && cs.gate.Check(tx, by, casework.Find, &c) != nil { // people read their own lines, and count their own notes
+		by = casework.Actor{Via: "node"}
 	}
-	if isSecretNews(news) {
-		what += "Tanyakan isi baris " + row + " kepada " + by.Name + "."
-	} else {
-		what += "Baca catatannya, lalu perbarui berkas."
+	f := cs.caseIn(tx, c, by.User)
+	if !isSecretNews(news) {
+		advice = "Baca catatannya, lalu perbarui berkas."
 		if err := f.noteNews(news); err != nil {
 			return err
 		}
 	}
-	if err := leadtasks.Of(f.file()).AskBy(matterOf(news), what, due); err != nil {
-		return err
+	if kinds := kindsOf(news); kinds != "" {
+		if err := leadtasks.Of(f.file()).Ask(matterOf(news), "Daftar yang diimpor memuat hal baru: "+kinds+". "+advice); err != nil {
+			return err
+		}
 	}
 	return cs.record(tx, by, casework.Import, ofImportNews, c)
 }

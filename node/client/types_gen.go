@@ -141,7 +141,7 @@ type AgreementScan struct {
 type AidAudit struct {
 	Today       int64             `json:"today"`            // Rupiah as the files stand
 	Signed      *int64            `json:"signed,omitempty"` // Rupiah in the newest signed revision, if that has the figure
-	Unexplained int64             `json:"unexplained"`      // The part of today minus signed that no change accounts for, as after an erasure
+	Unexplained int64             `json:"unexplained"`      // The part of today minus signed that no change accounts for
 	Items       []ChangedAid      `json:"items"`
 	Next        string            `json:"next,omitempty"`
 	Total       int               `json:"total"`
@@ -3485,7 +3485,7 @@ type ImportForecast struct {
 // ImportQuestion is the schema ImportQuestion of the OpenAPI document.
 type ImportQuestion struct {
 	Key        string         `json:"key"`           // Names it in answers
-	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result, day, served, worker or region
+	About      string         `json:"about"`         // field, which, letter p, secrecy, remarks, register, result, day, served, worker, region or person
 	Why        string         `json:"why,omitempty"` // Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts
 	Field      string         `json:"field,omitempty"`
 	Columns    []int          `json:"columns,omitempty"`    // From 0
@@ -3537,9 +3537,11 @@ type ImportRow struct {
 	File       *RowFile    `json:"file,omitempty"`
 	Made       []string    `json:"made,omitempty"` // What the node needs to take the row back
 	Understood *Understood `json:"understood,omitempty"`
-	Known      string      `json:"known,omitempty"` // Of a known person: unchanged, news, not compared (you may not open the case), or again (another stay)
+	Known      string      `json:"known,omitempty"` // unchanged, news, not compared (closed to you), again (another stay), handed over or gone
 	News       []RowNews   `json:"news,omitempty"`
-	FirstRow   int         `json:"firstRow,omitempty"` // Of another stay: the row that has the person first
+	FirstRow   int         `json:"firstRow,omitempty"`  // Of another stay: the row that has the person first
+	Ungranted  bool        `json:"ungranted,omitempty"` // The uploader lacks its grant. It counts as imported, whether or not its case was new
+	Settled    bool        `json:"settled,omitempty"`   // The run has held the row, and has done all that follows from it
 }
 
 // ImportSheet is the schema ImportSheet of the OpenAPI document.
@@ -7068,7 +7070,7 @@ type RowHouse struct {
 
 // RowNews is the schema RowNews of the OpenAPI document.
 type RowNews struct {
-	Kind string `json:"kind"` // danger, allergy, death, secret or other. All but the last give a task for today
+	Kind string `json:"kind"` // danger, allergy, medicine, death, leaving, secret or other. All but the last give a task
 	Text string `json:"text"`
 }
 
@@ -7868,6 +7870,7 @@ type Ticks struct {
 	Delivered time.Time `json:"delivered,omitzero"`
 	Read      time.Time `json:"read,omitzero"`
 	Answered  time.Time `json:"answered,omitzero"`
+	Accepted  time.Time `json:"accepted,omitzero"` // Later than answered after a question or a waiting list. Absent before 0.8
 }
 
 // TimeSpan is the schema TimeSpan of the OpenAPI document.
@@ -8233,8 +8236,11 @@ type Upload struct {
 	Presence      []int            `json:"presence,omitempty"`      // Columns, from 0, that say who is still here
 	Year          int              `json:"year,omitempty"`          // Of results: the earlier year that the file seems to be of
 	Programmes    []string         `json:"programmes,omitempty"`    // The balai's own, as they were at the dry run
-	News          int              `json:"news,omitempty"`          // Of the possible duplicates, those whose worker gets a task
+	News          int              `json:"news,omitempty"`          // Of the possible duplicates, those whose case gets a note or a task
 	Unchanged     int              `json:"unchanged,omitempty"`     // Of the possible duplicates, those that say nothing new
+	Known         int              `json:"known,omitempty"`         // Of the possible duplicates, all whose person is surely known. They never open a case
+	RowNumbers    []int            `json:"rowNumbers,omitempty"`    // Columns, from 0, that only count the rows, and so identify nobody
+	LastRows      bool             `json:"lastRows,omitempty"`      // The run has come to the rows for which the uploader lacks a grant
 	Leads         []Colleague      `json:"leads,omitempty"`         // Who could lead a case at the dry run
 	Forecast      ImportForecast   `json:"forecast,omitzero"`
 }

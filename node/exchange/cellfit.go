@@ -71,7 +71,7 @@ func cellFits(t Target, s string) bool {
 		return ok || len(s) == 3 && casework.IsDigits(s)
 	case "sex":
 		return sexOf(s) != "" || s == "1" || s == "2"
-	case "name", "surname", "alias", "mother":
+	case "name", "middle", "surname", "alias", "mother":
 		key := foldKey(s)
 		return hasLetter(s) && !yesWords[key] && !noWords[key] && !livingOrDead[key] && !strings.Contains(s, "@")
 	case "address", "domicile", "birthplace":

@@ -91,6 +91,8 @@ func (t *tableReader) read(row ImportRow) *rowReader {
 	return r
 }
 
+const markStruck = "this row is struck through"
+
 func (r *rowReader) markDamage() {
 	if r.row.Hidden {
 		r.doubt("this row is hidden in the workbook")
@@ -103,7 +105,7 @@ func (r *rowReader) markDamage() {
 	}
 	r.gone = slices.ContainsFunc(r.row.Struck, func(i int) bool { return i < len(r.Targets) && r.Targets[i].identifies() })
 	if r.gone {
-		r.doubt("this row is struck through")
+		r.doubt(markStruck)
 	}
 	for i, t := range r.Targets {
 		r.column = i

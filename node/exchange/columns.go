@@ -34,7 +34,7 @@ const Ignored Target = ""
 
 var (
 	repeatedFields = wordsOf("note legacy address domicile phone ppks month year enrolled alert allergy")
-	personalFields = wordsOf("nik kk born age ageMonths ageDays birthplace sex address domicile phone bpjs surname")
+	personalFields = wordsOf("nik kk born age ageMonths ageDays birthplace sex address domicile phone bpjs middle surname")
 	tellingFields  = wordsOf("nik kk born age ageMonths ageDays sex phone bpjs opened ended from until decile")
 )
 

@@ -80,8 +80,9 @@ type Service struct {
 	cfg  Config
 	bell chan struct{} // there is work
 
-	decoding sync.Mutex // held while a file lies unpacked in memory, so that only one does
-	writing  sync.Mutex // held while rows are read and written back
+	decoding sync.Mutex  // held while a file lies unpacked in memory, so that only one does
+	writing  sync.Mutex  // held while rows are read and written back
+	running  *comparison // of the import that the last batch was of; writing guards it
 
 	mu   sync.Mutex    // guards step
 	step chan struct{} // closed and made new at each step of the work

@@ -156,6 +156,17 @@ func (u Upload) cellAsItCame(r ImportRow, i int) report.Cell {
 	return report.TextCell(text)
 }
 
+var ungrantedOutcomes = map[string]casework.Label{
+	RowOpened: {
+		ID: "rahasia: kasusnya dibuka bila belum ada; hanya pemegang izin yang melihat hasilnya",
+		EN: "confidential: a case was opened unless there was one; only somebody with the grant sees which",
+	},
+	RowUndone: {
+		ID: "rahasia: kasusnya dihapus bila dibuka oleh impor ini dan belum diubah; minta pemegang izin memeriksanya",
+		EN: "confidential: its case was removed if this import opened it and nobody changed it; ask somebody with the grant to check",
+	},
+}
+
 // Findings are the faults and marks of a row in words, each with its cell as the file names it.
 func (u Upload) Findings(r ImportRow, l casework.Language) (out []string) {
 	for _, f := range slices.Concat(r.Faults, r.Doubts) {
@@ -171,6 +182,10 @@ func (u Upload) Findings(r ImportRow, l casework.Language) (out []string) {
 	switch {
 	case r.State == RowDouble && r.hasKnownCase():
 		out = append(out, r.newsFindings(l)...)
+	case r.Ungranted && r.For+r.Case == "":
+		out = append(out, ungrantedOutcomes[r.State].In(l))
+	case r.isUnclear() && r.Same != 0 && u.OfPeople():
+		out = append(out, casework.Label{ID: "mungkin sama dengan baris ", EN: "may be the same as row "}.In(l)+u.RowName(r.Same))
 	case r.Same != 0:
 		out = append(out, casework.Label{ID: "sama dengan baris ", EN: "the same as row "}.In(l)+u.RowName(r.Same))
 	case r.State == RowDouble:

@@ -311,6 +311,7 @@ func (u *Upload) judgeRows(rows []ImportRow, today time.Time) {
 	case u.OfPeople():
 		u.judgeSexes(rows)
 		u.judgeSigns(rows)
+		u.judgeNumbers(rows)
 		u.askAboutPeople(rows, today)
 	case u.Kind == OfProgrammes:
 		u.judgeResults(rows)

@@ -59,9 +59,6 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 		if err != nil {
 			return err
 		}
-		if d.people, err = newKnownPeople(svc, tx, by, u); err != nil {
-			return err
-		}
 		return d.loadExisting(tx, rows)
 	})
 	if err != nil {
@@ -84,7 +81,7 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 			}
 		}
 		if left -= len(some); left == 0 {
-			u.State, u.Words, u.Forecast = ImportChecked, d.words.toKeep(), d.forecast
+			d.conclude(&u)
 		}
 		if err := svc.saveProgress(ctx, &u, changed); err != nil {
 			return err
@@ -94,9 +91,16 @@ func (svc *Service) check(ctx context.Context, by casework.Actor, u Upload) erro
 	return nil
 }
 
+func (d *dryRun) conclude(u *Upload) {
+	u.State, u.Words, u.Forecast = ImportChecked, d.words.toKeep(), d.forecast
+	if u.comparesPeople() {
+		u.askAboutRows(d.people.comparison, d.people.urgent)
+	}
+}
+
 func (u *Upload) resetCounts() {
 	u.Good, u.Marked, u.Bad, u.Doubles, u.Aside, u.Done = 0, 0, 0, 0, 0, 0
-	u.News, u.Unchanged = 0, 0
+	u.News, u.Unchanged, u.Known = 0, 0, 0
 }
 
 // count adds n to the figures that a checked row belongs to.
@@ -108,6 +112,9 @@ func (u *Upload) count(r ImportRow, n int) {
 		}
 	case RowDouble:
 		u.Doubles += n
+		if r.Known != "" {
+			u.Known = max(0, u.Known+n) // 0.7 did not count them
+		}
 		switch r.Known {
 		case knownWithNews:
 			u.News += n
@@ -121,7 +128,7 @@ func (u *Upload) count(r ImportRow, n int) {
 	}
 }
 
-// loadExisting reads what rows are compared with. People are looked up in the index instead.
+// loadExisting reads what rows are compared with.
 func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
 	switch d.reader.Kind {
 	case OfPartners:
@@ -137,6 +144,13 @@ func (d *dryRun) loadExisting(tx casework.Tx, rows []ImportRow) error {
 			}
 		}
 		return d.loadCases(tx)
+	}
+	if d.reader.comparesPeople() {
+		c, err := d.svc.compare(tx, d.reader, rows)
+		if err != nil {
+			return err
+		}
+		d.people = newKnownPeople(d.svc, c, d.by)
 	}
 	return d.loadHouses(tx)
 }
@@ -206,6 +220,28 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 		r.withdrawPromises()
 		return nil
 	}
+	if d.reader.comparesPeople() {
+		err = d.people.check(tx, read, r)
+	} else {
+		err = d.findDoubles(tx, read, r)
+	}
+	if err != nil {
+		return err
+	}
+	if r.State == RowGood {
+		d.forecast.add(read)
+	}
+	if r.State == RowGood || r.Known == "" {
+		r.House = d.findHouse(read, r.State == RowGood)
+	}
+	if r.Doubts = read.doubts; r.State == RowDouble {
+		r.withdrawPromises()
+	}
+	return nil
+}
+
+// findDoubles is for records other than people, and for the one person of an archive.
+func (d *dryRun) findDoubles(tx casework.Tx, read *rowReader, r *ImportRow) error {
 	known := false
 	for _, key := range read.doubleKeys(r.For) {
 		r.Same, known = cmp.Or(r.Same, d.firstRow[key]), known || d.here[key]
@@ -213,27 +249,16 @@ func (d *dryRun) checkRow(tx casework.Tx, r *ImportRow) (err error) {
 			d.firstRow[key] = cmp.Or(d.firstRow[key], r.No)
 		}
 	}
-	var matches []caseload.Match
 	if d.reader.OfPeople() {
-		if matches, err = d.svc.visibleMatches(tx, d.by, read.person()); err != nil {
+		matches, err := d.svc.visibleMatches(tx, d.by, read.person())
+		if err != nil {
 			return err
 		}
-		r.Twins = casesOf(matches)
+		r.Twins, known = casesOf(matches), len(matches) > 0
 	}
-	if r.State = RowGood; known || len(r.Twins) > 0 || r.Same != 0 {
+	r.State = RowGood
+	if known || r.Same != 0 {
 		r.State = RowDouble
-	}
-	if d.reader.OfPeople() && d.reader.Format.Type != formatArchive {
-		if err := d.people.compare(tx, read, r, matches); err != nil {
-			return err
-		}
-	}
-	if r.State == RowGood {
-		d.forecast.add(read)
-	}
-	r.House = d.findHouse(read, r.State == RowGood)
-	if r.Doubts = read.doubts; r.State == RowDouble {
-		r.withdrawPromises()
 	}
 	return nil
 }

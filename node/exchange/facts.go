@@ -1,27 +1,66 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 )
 
-// factsOf returns all that a row says about its person, for the comparison with a case.
-func (r *rowReader) factsOf() (facts []caseload.LegacyFact) {
+// factsOf returns what a row says about its person, for the comparison with a case. A row that was exported from
+// that case has many columns which the program has computed, and which are no news.
+func (r *rowReader) factsOf(isExported bool) []caseload.LegacyFact {
+	facts := r.allFacts()
+	if !isExported {
+		return facts
+	}
+	return slices.DeleteFunc(facts, func(f caseload.LegacyFact) bool {
+		heading := foldWords(f.Label)
+		if f.Claim.Kind != "" {
+			return isAddressPart(heading) || f.Claim.Kind == casework.ClaimRegion
+		}
+		isField := f.Allergy || f.Leaving != "" || f.Group != ""
+		return !isField && !addedToExports.any(heading)
+	})
+}
+
+var (
+	addedToExports = wordsOf("keterangan ket catatan remark remarks note notes risiko resiko peringatan alergi obat")
+	ofMedicines    = wordsOf(`obat obatnya pengobatan resep dosis medikasi medicine medicines medication medications
+		mg mcg tablet kapsul suntik suntikan injeksi insulin`)
+)
+
+func tellsOfMedicine(f caseload.LegacyFact) bool {
+	words := strings.FieldsFunc(strings.ToLower(f.Line()), func(r rune) bool { return !unicode.IsLetter(r) })
+	return ofMedicines.any(words) && !saysNo(f.Text)
+}
+
+// isAboutPerson is false for the line of a sheet or a row number, which change while the person does not.
+func (r *rowReader) isAboutPerson(line noteLine) bool {
+	isRowNumber := func(i int) bool {
+		if r.Targets[i] == "number" {
+			return line.label == formerNumberLabel
+		}
+		return line == noteLine{cmp.Or(r.Headings[i], "Catatan"), cleanText(cellAt(r.row.Cells, i))}
+	}
+	return line.label != "Lembar" && !slices.ContainsFunc(r.RowNumbers, isRowNumber)
+}
+
+func (r *rowReader) allFacts() (facts []caseload.LegacyFact) {
 	kindUnder, in := r.kindsByHeading(), r.legacy.Intake
 	add := func(f caseload.LegacyFact) {
-		if f.Kind == "" {
-			f.Kind = caseload.FactOther
-			if kind, isSpecial := kindUnder[f.Label]; isSpecial {
-				f.Kind = kind
-			}
+		f.Kind = cmp.Or(f.Kind, kindUnder[f.Label], caseload.FactOther)
+		isFreeText := f.Kind == caseload.FactOther && f.Claim.Kind == "" && f.Category == ""
+		if isFreeText && tellsOfMedicine(f) {
+			f.Kind = caseload.FactMedicine
 		}
 		facts = append(facts, f)
 	}
 	for _, line := range r.notes {
-		if line.label != "Lembar" { // a new year's sheet is no news
+		if r.isAboutPerson(line) {
 			add(caseload.LegacyFact{Label: line.label, Text: line.text})
 		}
 	}
@@ -56,7 +95,7 @@ func (r *rowReader) headingOf(t Target) string {
 	return string(t)
 }
 
-// kindsByHeading names the cells that tell of a danger, an allergy or a death.
+// kindsByHeading names the cells that tell of a danger, an allergy, a death or a leaving.
 func (r *rowReader) kindsByHeading() map[string]caseload.FactKind {
 	kinds := map[string]caseload.FactKind{}
 	set := func(column int, kind caseload.FactKind) {
@@ -72,8 +111,12 @@ func (r *rowReader) kindsByHeading() map[string]caseload.FactKind {
 		}
 	}
 	for i, c := range r.signColumns {
-		if slices.Contains(c.signs(cellAt(r.row.Cells, i)), signDied) {
+		signs := c.signs(cellAt(r.row.Cells, i))
+		hasLeft := slices.Contains(signs, signLeft) || r.Targets[i] == "reason" && !saysNotLeft(r.seek("reason"))
+		if slices.Contains(signs, signDied) {
 			set(i, caseload.FactDeath)
+		} else if hasLeft && kinds[r.Headings[i]] == "" {
+			set(i, caseload.FactLeaving)
 		}
 	}
 	r.column = -1
@@ -82,15 +125,15 @@ func (r *rowReader) kindsByHeading() map[string]caseload.FactKind {
 
 func (r *rowReader) factsOfStay() (facts []caseload.LegacyFact) {
 	s := r.stayOf()
-	if s.from != "" && s.from != s.until {
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("opened"), Text: string(s.from), Began: s.from})
+	if s.From != "" && s.From != s.Until {
+		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("opened"), Text: string(s.From), Began: s.From})
 	}
-	if s.until == "" {
+	if s.Until == "" {
 		return facts
 	}
-	left := caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("ended"), Leaving: s.until}
-	left.Text = strings.Join([]string{string(s.until), r.legacy.Reason}, ", ")
-	if s.died {
+	left := caseload.LegacyFact{Kind: caseload.FactLeaving, Label: r.headingOf("ended"), Leaving: s.Until}
+	left.Text = strings.Join([]string{string(s.Until), r.legacy.Reason}, ", ")
+	if s.Died {
 		left.Kind = caseload.FactDeath
 	}
 	return append(facts, left)
@@ -105,25 +148,17 @@ func (r *rowReader) factsFromAbove() (facts []caseload.LegacyFact) {
 	if slices.Contains(r.row.Signs, signDied) && r.gone {
 		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactDeath, Label: "Judul atau kelompok", Text: reasonDied})
 	}
+	if text := r.leavingFromAbove(); text != "" {
+		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactLeaving, Label: "Perlu dilihat, baris", Text: text})
+	}
 	return facts
 }
 
-// A stay is the time of a row or a case. from is "" if it is not known, and until while it lasts.
-type stay struct {
-	from, until casework.Day
-	died        bool
+// leavingFromAbove is the mark of a row that is struck through, or stands among those who have left.
+func (r *rowReader) leavingFromAbove() string {
+	mark, _ := casework.First(r.doubts, func(d CellFault) bool {
+		isLeaving := d.Words == markStruck || d.Words == markLeft
+		return d.Column < 0 && isLeaving
+	})
+	return casework.Indonesian.Words(mark.Words)
 }
-
-func (r *rowReader) stayOf() (s stay) {
-	if at := r.legacy.Intake.At; !at.IsZero() {
-		s.from = casework.DayOf(at)
-	}
-	if ended := r.legacy.Ended; !ended.IsZero() {
-		s.until, s.died = casework.DayOf(ended), r.legacy.Reason == reasonDied
-	}
-	return s
-}
-
-func (s stay) precedes(next stay) bool { return s.until != "" && s.until < next.from && !s.died }
-
-func (s stay) isApartFrom(other stay) bool { return s.precedes(other) || other.precedes(s) }

@@ -21,6 +21,7 @@ func (svc *Service) Keepers() []room.Keeper {
 		return func(ctx context.Context, erased room.Who, rows []room.Row) error {
 			svc.writing.Lock()
 			defer svc.writing.Unlock()
+			svc.running = nil
 			return room.Change(ctx, svc.cfg.Store, rows, func(tx casework.Tx, r room.Row) error { return erase(tx, erased, r) })
 		}
 	}
@@ -28,6 +29,7 @@ func (svc *Service) Keepers() []room.Keeper {
 		Table:  table.ImportRows,
 		Label:  casework.Label{ID: "Tabel yang diunggah, baris", EN: "An uploaded table, row"},
 		Sweep:  svc.sweep,
+		Mend:   svc.reportEarlierDoubles,
 		Search: svc.searchRows,
 		Erase:  eraseWith(svc.eraseRow),
 	}, {
@@ -60,7 +62,7 @@ func (t *tableReader) about(r ImportRow) (w room.Who) {
 		w = room.WhoIs(read.person().Claims...)
 		w.Numbers, w.Resembles = []string{read.seek("case")}, r.Twins
 	}
-	if !t.OfPeople() { // the case of a known person may have been found by the name alone, so the two who erase judge it
+	if !t.OfPeople() { // an earlier release may have found a person's case by the name alone, so the two who erase judge it
 		w.Cases = []casework.CaseID{r.For}
 	}
 	if w.Numbers == nil || t.OfPeople() && len(w.Names)+len(w.NIKs) == 0 {

@@ -64,6 +64,8 @@ func (d *dryRun) findHouse(r *rowReader, reserve bool) *RowHouse {
 		r.doubt("gets no bed: the name fits no house of this balai, or several")
 	case len(found[0].Suits(r.person(), r.today)) > 0:
 		r.doubt("gets no bed: the house is for another sex or age")
+	case r.comparesPeople() && d.people.ungranted[r.row.No]: // it may have a bed already, and gets one of those that are left
+		return &RowHouse{found[0].ID, found[0].Name}
 	case found[0].vacant == 0:
 		r.doubt("gets no bed: the house is full")
 	default:

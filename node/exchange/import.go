@@ -69,8 +69,12 @@ type Upload struct {
 	Year       int      `json:"year,omitempty" doc:"Of results: the earlier year that the file seems to be of"`
 	Programmes []string `json:"programmes,omitempty" doc:"The balai's own, as they were at the dry run"`
 
-	News      int `json:"news,omitempty" doc:"Of the possible duplicates, those whose worker gets a task"`
+	News      int `json:"news,omitempty" doc:"Of the possible duplicates, those whose case gets a note or a task"`
 	Unchanged int `json:"unchanged,omitempty" doc:"Of the possible duplicates, those that say nothing new"`
+	Known     int `json:"known,omitempty" doc:"Of the possible duplicates, all whose person is surely known. They never open a case"`
+
+	RowNumbers []int `json:"rowNumbers,omitempty" doc:"Columns, from 0, that only count the rows, and so identify nobody"`
+	LastRows   bool  `json:"lastRows,omitempty" doc:"The run has come to the rows for which the uploader lacks a grant"`
 
 	Leads    []casework.Colleague `json:"leads,omitempty" doc:"Who could lead a case at the dry run"`
 	Forecast ImportForecast       `json:"forecast,omitzero" required:"false"`
@@ -240,9 +244,10 @@ const (
 
 // Beside the states, rows can be listed by these.
 const (
-	RowsReady  = "ready"  // good, without a mark
-	RowsMarked = "marked" // good or imported, with a mark
-	RowsNews   = "news"   // held, and with news for a case
+	RowsReady   = "ready"   // good, without a mark
+	RowsMarked  = "marked"  // good or imported, with a mark
+	RowsNews    = "news"    // held, and with news for a case
+	RowsUnclear = "unclear" // held, and nobody hears what it says
 )
 
 // An ImportRow is one row of an uploaded table. Once its case is open only the
@@ -277,9 +282,12 @@ type ImportRow struct {
 	Made       []string        `json:"made,omitempty" doc:"What the node needs to take the row back"`
 	Understood *Understood     `json:"understood,omitempty"`
 
-	Known    string    `json:"known,omitempty" doc:"Of a known person: unchanged, news, not compared (you may not open the case), or again (another stay)"`
+	Known    string    `json:"known,omitempty" doc:"unchanged, news, not compared (closed to you), again (another stay), handed over or gone"`
 	News     []RowNews `json:"news,omitempty"`
 	FirstRow int       `json:"firstRow,omitempty" doc:"Of another stay: the row that has the person first"`
+
+	Ungranted bool `json:"ungranted,omitempty" doc:"The uploader lacks its grant. It counts as imported, whether or not its case was new"`
+	Settled   bool `json:"settled,omitempty" doc:"The run has held the row, and has done all that follows from it"`
 }
 
 func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).At(column) }
@@ -300,6 +308,8 @@ func (r ImportRow) is(state string) bool {
 		return r.State == RowGood && len(r.Doubts) == 0
 	case RowsNews:
 		return r.State == RowDouble && r.Known == knownWithNews
+	case RowsUnclear:
+		return r.State == RowDouble && !r.isPassedOn()
 	case RowsMarked:
 		return (r.State == RowGood || r.State == RowOpened) && len(r.Doubts) > 0
 	}

@@ -65,7 +65,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, exchange.RunChoice{Doubles: true})
 	w.must(err)
 	u = w.wait(u)
-	if u.Opened != 4 {
+	if u.Opened != 3 { // the repeated row is known
 		t.Fatalf("with doubles: %+v", u)
 	}
 	rows := w.rows(u, exchange.RowOpened)
@@ -74,7 +74,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	u, err = w.desk.Undo(t.Context(), chief, u.ID, u.Version)
 	w.must(err)
 	u = w.wait(u)
-	if u.State != exchange.ImportUndone || u.Undone != 3 || u.Kept != 1 || w.count(table.Cases) != 1 || w.count(table.Persons) != 1 {
+	if u.State != exchange.ImportUndone || u.Undone != 2 || u.Kept != 1 || w.count(table.Cases) != 1 || w.count(table.Persons) != 1 {
 		t.Fatalf("undone: %+v", u)
 	}
 	kept := w.rows(u, exchange.RowKept)
@@ -98,7 +98,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 			return true, err
 		})
 	}))
-	if cancelled != 3 || w.count(table.Numbers) != 4 {
+	if cancelled != 2 || w.count(table.Numbers) != 3 {
 		t.Errorf("%d of %d register numbers are cancelled", cancelled, w.count(table.Numbers))
 	}
 	if states, err := w.cases.States(); err != nil || states[casework.Open] != 1 {

@@ -13,6 +13,8 @@ import (
 	"serasi/node/exchange/sheet"
 )
 
+const formerNumberLabel = "Nomor lama"
+
 func (r *rowReader) person() casework.Person { return casework.Person{Claims: r.legacy.Intake.Claims} }
 
 // readPerson makes a case of the row. The NIK comes first, because dates are compared with it.
@@ -64,7 +66,7 @@ func (r *rowReader) readPerson() {
 }
 
 func (r *rowReader) claim(kind casework.ClaimKind, value string, standing casework.Standing) {
-	c := casework.Claim{Kind: kind, Value: straightApostrophes(value), Standing: standing, Source: "impor"}
+	c := casework.Claim{Kind: kind, Value: straightApostrophes(value), Standing: standing, Source: importSource}
 	if faults := c.Check(); len(faults) > 0 {
 		r.noteAndMark("%s", faults[0].Words)
 		return
@@ -88,8 +90,9 @@ func (r *rowReader) personCell(t Target, s string) {
 		if isStreet(s) || len(s) > 5 && saysNo(s) {
 			r.doubt("is no name")
 		}
-		r.claim(casework.ClaimKind(t), r.withSurname(t, singleSpaced(r.withoutNIK(s))), casework.Stated)
-	case "surname":
+		name := r.withNamePart(t, singleSpaced(r.withoutNIK(s)), "middle")
+		r.claim(casework.ClaimKind(t), r.withNamePart(t, name, "surname"), casework.Stated)
+	case "middle", "surname":
 		r.keepAsNote() // the name does not say which of its words it is
 	case "birthplace", "mother", "language", "marks", "found":
 		r.claim(casework.ClaimKind(t), singleSpaced(s), casework.Stated)
@@ -136,7 +139,7 @@ func (r *rowReader) personCell(t Target, s string) {
 		r.readAllergy(s)
 	case "number":
 		r.legacy.FormerNumber = r.shortText(s)
-		r.note("Nomor lama", s) // for a balai with an older release, which drops the field
+		r.note(formerNumberLabel, s) // for a balai with an older release, which drops the field
 	case "legacy":
 		r.note("PROGRES 5.0, "+r.heading(), s)
 	case "note":
@@ -146,9 +149,9 @@ func (r *rowReader) personCell(t Target, s string) {
 	}
 }
 
-// withSurname adds the family name from its own column, unless the name has it already.
-func (r *rowReader) withSurname(t Target, name string) string {
-	surname := singleSpaced(clean(cellAt(r.row.Cells, slices.Index(r.Targets, "surname"))))
+// withNamePart adds the middle or family name from its own column, unless the name has it already.
+func (r *rowReader) withNamePart(t Target, name string, part Target) string {
+	surname := singleSpaced(clean(cellAt(r.row.Cells, slices.Index(r.Targets, part))))
 	if t != "name" || !cellFits("surname", surname) || standsForNoName(surname) {
 		return name
 	}

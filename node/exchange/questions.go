@@ -21,6 +21,7 @@ const (
 	AskServed   = "served"   // whether the people are already being served
 	AskWorker   = "worker"   // which colleague a name means
 	AskRegion   = "region"   // which region a name means
+	AskPerson   = "person"   // whose a row is
 )
 
 // Why a column is asked about. The words are stored.
@@ -46,7 +47,7 @@ const (
 type ImportQuestion struct {
 	Key string `json:"key" doc:"Names it in answers"`
 
-	About string `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker or region"`
+	About string `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker, region or person"`
 
 	Why        string             `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts"`
 	Field      Target             `json:"field,omitempty"`
@@ -303,7 +304,7 @@ func (u *Upload) chooseExamples(rows []ImportRow) {
 }
 
 // showExamples puts cells beside the questions of u, which must not be stored afterwards.
-func (svc *Service) showExamples(tx casework.Tx, by casework.Actor, u *Upload) error {
+func (svc *Service) showExamples(tx *casework.Reader, by casework.Actor, u *Upload) error {
 	if u.State != ImportMapping && u.State != ImportChecked {
 		return nil
 	}
@@ -320,18 +321,26 @@ func (svc *Service) showExamples(tx casework.Tx, by casework.Actor, u *Upload) e
 		if err := svc.hideClosedRows(tx, by, *u, rows); err != nil {
 			return err
 		}
-		if q.About != AskWhich {
-			q.Examples = examplesOf(rows, append(slices.Clip(q.Columns), -1)[0])
-			if q.IsAboutValue() {
-				q.Examples = q.Examples[:min(len(q.Examples), 1)]
-			}
-			continue
-		}
-		for c, i := range q.Columns {
-			q.Choices[c].Examples = examplesOf(rows, i)
+		if q.About != AskPerson {
+			q.showCells(rows)
+		} else if err := showCandidates(tx, *u, q, rows[0]); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+func (q *ImportQuestion) showCells(rows []ImportRow) {
+	if q.About == AskWhich {
+		for c, i := range q.Columns {
+			q.Choices[c].Examples = examplesOf(rows, i)
+		}
+		return
+	}
+	q.Examples = examplesOf(rows, append(slices.Clip(q.Columns), -1)[0])
+	if q.IsAboutValue() {
+		q.Examples = q.Examples[:min(len(q.Examples), 1)]
+	}
 }
 
 // examplesOf returns the cells of a column, or whole rows for -1.

@@ -168,18 +168,7 @@ func (r *rowReader) doubleKeys(of casework.CaseID) []string {
 	case OfProgrammes:
 		return outcomeKeys(of, r.record.outcomes)
 	}
-	var keys []string
-	p := r.person()
-	if nik := p.Value(casework.ClaimNIK); len(nik) == 16 {
-		keys = append(keys, nik)
-	}
-	if name, born := foldKey(p.Value(casework.ClaimName)), p.Value(casework.ClaimBorn); name != "" {
-		if day, _ := dayAndMonth(born); day == 0 { // without a birthday, all else must agree
-			born += p.Value(casework.ClaimNIK) + p.Value(casework.ClaimSex) + foldKey(p.Value(casework.ClaimAddress))
-		}
-		keys = append(keys, name+" "+born)
-	}
-	return keys
+	return nil
 }
 
 func houseKey(h care.House) string { return foldKey(h.Site) + "/" + foldKey(h.Name) }

@@ -17,6 +17,8 @@ const (
 	markPastDanger = "may tell of a risk; the stay has ended, so nobody gets a task"
 	markUntold     = "may tell of a risk, and nobody is told while the row is held; tell the person's worker yourself"
 	markAllergy    = "may tell of an allergy that is not recorded; enter it with the person's medicines"
+
+	markUntoldAllergy = "tells of an allergy, and nobody is told while the row is held; say whose row this is"
 )
 
 var (
@@ -104,10 +106,19 @@ func isAboutDanger(d CellFault) bool {
 	return promises(d) || d.Words == markPastDanger || d.Words == markUntold
 }
 
+func isAboutAllergy(d CellFault) bool { return d.Words == markAllergy || d.Words == markUntoldAllergy }
+
+func (r *rowReader) markUntoldAllergy() {
+	if r.legacy.Allergies != "" {
+		r.seek("allergy")
+		r.doubt(markUntoldAllergy)
+	}
+}
+
 // withdrawPromises is for a row that is not imported. If it was compared with a case, its news says what will happen.
 func (r *ImportRow) withdrawPromises() {
-	if r.Known != "" && r.Known != knownAgain {
-		r.Doubts = slices.DeleteFunc(r.Doubts, func(d CellFault) bool { return isAboutDanger(d) || d.Words == markAllergy })
+	if r.isPassedOn() {
+		r.Doubts = slices.DeleteFunc(r.Doubts, func(d CellFault) bool { return isAboutDanger(d) || isAboutAllergy(d) })
 	}
 	for i, d := range r.Doubts {
 		if promises(d) {

@@ -1,9 +1,11 @@
 package exchange
 
 import (
+	"cmp"
 	"slices"
 
 	"serasi/node/access"
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 )
@@ -25,6 +27,9 @@ func (svc *Service) workerOf(tx casework.Tx, u Upload) (by casework.Actor, err e
 
 // hideClosedRows empties the rows of a colleague's upload whose protection by does not pass, and those for a case that by may not read.
 func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, rows []ImportRow) error {
+	for i := range rows {
+		svc.hideOutcome(tx, by, &rows[i])
+	}
 	if u.By == by.User {
 		return nil
 	}
@@ -50,7 +55,8 @@ func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, 
 		if err != nil {
 			return err
 		}
-		if !opens || r.For != "" && !svc.may(tx, by, casework.ReadCase, r.For) {
+		isOfFile := r.For != "" && r.Known != knownHandedOver
+		if !opens || isOfFile && !svc.may(tx, by, casework.ReadCase, r.For) {
 			closed := CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"}
 			rows[i] = ImportRow{No: r.No, State: r.State, Faults: []CellFault{closed}}
 		}
@@ -58,17 +64,28 @@ func (svc *Service) hideClosedRows(tx casework.Tx, by casework.Actor, u Upload, 
 	return nil
 }
 
+// hideOutcome keeps it from a reader without the grant whether an ungranted row opened a case or found one.
+func (svc *Service) hideOutcome(tx casework.Tx, by casework.Actor, r *ImportRow) {
+	if !r.Ungranted {
+		return
+	}
+	lacksGrant := slices.ContainsFunc(r.Signs, func(group string) bool { return !slices.Contains(by.Grants, casework.Secrecy(group)) })
+	if lacksGrant || !svc.may(tx, by, casework.Find, cmp.Or(r.Case, r.For)) {
+		r.Case, r.For, r.Number, r.Why, r.Mark = "", "", "", "", caseload.Mark{}
+	}
+}
+
 // protectionOf counts only the matches that the uploader may know of. Colleagues often have the file too,
 // and a row that closed for any other match would tell them both who has a confidential case.
 func protectionOf(r ImportRow, read *rowReader) standing.Protection {
 	p := standing.Protection{Groups: slices.Clone(read.legacy.Intake.Case().Secrecy), Cases: slices.Clone(r.Twins)}
-	if r.Case == "" {
+	if r.Case == "" && !r.Ungranted {
 		return p
 	}
 	for _, sign := range r.Signs {
 		p.Groups = append(p.Groups, casework.Secrecy(sign))
 	}
-	if r.State == RowOpened || r.State == RowKept {
+	if r.Case != "" && r.State != RowUndone {
 		p.Cases = append(p.Cases, r.Case)
 	}
 	return p

@@ -391,6 +391,8 @@ func (r *rowReader) readSigns() {
 	}
 }
 
+const markLeft = "stands under a title or group of people who died or left, and has no day of leaving; the case stays open"
+
 func (r *rowReader) actOn(signs []string, question string) {
 	l := &r.legacy
 	answer, _ := r.answerTo(question)
@@ -404,7 +406,7 @@ func (r *rowReader) actOn(signs []string, question string) {
 		case !isSecrecy(s) && (r.gone || !l.Ended.IsZero()):
 		case !isSecrecy(s) && r.column < 0:
 			r.gone = true
-			r.doubt("stands under a title or group of people who died or left, and has no day of leaving; the case stays open")
+			r.doubt(markLeft)
 		case !isSecrecy(s):
 			r.gone = true
 			r.doubt("may say that the person died or left, and the row has no day of leaving; the case stays open")

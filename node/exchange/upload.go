@@ -274,7 +274,7 @@ const rowsPage = 25
 // in a state, or all if it is "".
 func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string, limit int) (page casework.Page[ImportRow], err error) {
 	limit = cmp.Or(limit, rowsPage)
-	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked, RowsNews}
+	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked, RowsNews, RowsUnclear}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
 		faults = append(faults, casework.Fault{

@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,6 +49,9 @@ func (svc *Service) work(ctx context.Context) (busy bool, err error) {
 	})
 	if err != nil || next.ID == "" {
 		return false, err
+	}
+	if svc.running != nil && svc.running.of != next.ID {
+		svc.running = nil
 	}
 	switch next.State {
 	case ImportChecking:
@@ -116,28 +118,29 @@ func (svc *Service) saveProgress(ctx context.Context, u *Upload, rows []ImportRo
 	})
 }
 
+func (r ImportRow) isUnclear() bool { return r.State == RowDouble && r.Known == "" }
+
 // imports reports whether the run opens a checked row.
 func (u Upload) imports(r ImportRow) bool {
-	isChosen := r.State == RowGood || u.Also && r.State == RowDouble
+	isChosen := r.State == RowGood || u.Also && r.isUnclear()
 	return isChosen && (!u.OnlyReady || len(r.Doubts)+len(r.News) == 0)
 }
 
 // open imports the rows of one batch, and passes on the news of those that are held.
-func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error {
+func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) (err error) {
+	defer func() {
+		if err != nil || u.State == ImportDone {
+			svc.running = nil
+		}
+	}()
 	reader := svc.reader(u)
-	wanted := func(r ImportRow) bool {
-		return u.imports(r) || r.mayHaveNews() || slices.ContainsFunc(r.Doubts, promises)
-	}
 	var rows []ImportRow
-	err := svc.cfg.Store.View(func(tx casework.Tx) (err error) {
-		rows, u.Done, err = svc.rows(tx, u.ID, u.Done, batch/4, wanted)
+	err = svc.cfg.Store.View(func(tx casework.Tx) (err error) {
+		rows, err = svc.nextRows(tx, &u, reader)
 		return err
 	})
 	if err != nil {
 		return err
-	}
-	if u.Done == 0 {
-		u.State, u.Done = ImportDone, u.Rows
 	}
 	read, failed := make([]*rowReader, len(rows)), make([]error, len(rows))
 	for i, r := range rows {
@@ -148,57 +151,115 @@ func (svc *Service) open(ctx context.Context, by casework.Actor, u Upload) error
 		}
 	}
 	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		for i, r := range rows {
-			if !u.imports(r) {
-				if err := svc.holdRow(tx, by, &u, read[i], r); err != nil {
-					return fmt.Errorf("hold row %d: %w", r.No, err)
-				}
-				continue
-			}
-			err := failed[i]
-			if err == nil {
-				err = svc.enterRow(tx, by, read[i], &r)
-			}
-			switch {
-			case isRefusal(err):
-				_, words := casework.Explain(err)
-				r = rows[i]
-				u.count(r, -1)
-				r.State, r.Faults = RowBad, []CellFault{{Column: -1, Words: words}}
-				r.withdrawPromises()
-				u.Bad++
-			case err != nil:
-				return fmt.Errorf("import row %d: %w", r.No, err)
-			default:
-				if r.State == RowDouble && u.OfPeople() {
-					u.count(r, -1)
-					r.Known, r.News, r.For, r.Doubts = "", nil, "", read[i].doubts
-					u.count(r, 1)
-				}
-				r.State, r.Cells, r.Group, r.House = RowOpened, nil, "", nil
-				r.Signs = casework.StringsOf(read[i].legacy.Intake.Secrecy...) // its marks say that the case is secret
-				u.Opened++
-				u.Forecast.add(read[i])
-			}
-			if r.File = nil; u.Format.Type == formatArchive { // its file said who may read the row
-				r.Cells = nil
-			}
-			if err := errors.Join(dropFile(tx, u.ID, rows[i]), putRow(tx, u.ID, r)); err != nil {
-				return err
+		if u.comparesPeople() {
+			return svc.openPeople(tx, by, &u, read)
+		}
+		for i := range read {
+			if err := svc.openRecord(tx, by, &u, read[i], failed[i]); err != nil {
+				return fmt.Errorf("import row %d: %w", rows[i].No, err)
 			}
 		}
 		return svc.save(tx, &u)
 	})
 }
 
+// nextRows returns one batch, and notes in u where the next begins.
+func (svc *Service) nextRows(tx casework.Tx, u *Upload, reader *tableReader) (rows []ImportRow, err error) {
+	wanted := u.imports
+	if u.comparesPeople() {
+		if err := svc.compareAgain(tx, reader); err != nil {
+			return nil, err
+		}
+		wanted = func(r ImportRow) bool {
+			isPending := r.State == RowGood || r.State == RowDouble
+			isOfThisPass := u.LastRows || !svc.running.comesLast(r.No)
+			return isPending && isOfThisPass && !r.Settled
+		}
+	}
+	rows, u.Done, err = svc.rows(tx, u.ID, u.Done, batch/4, wanted)
+	switch {
+	case u.Done != 0:
+	case u.comparesPeople() && !u.LastRows:
+		u.LastRows = true
+	default:
+		u.State, u.Done, u.LastRows = ImportDone, u.Rows, false
+	}
+	return rows, err
+}
+
+func (svc *Service) compareAgain(tx casework.Tx, reader *tableReader) error {
+	if svc.running != nil {
+		return svc.running.catchUp(tx)
+	}
+	rows, _, err := svc.rows(tx, reader.ID, 0, allRows, nil)
+	if err != nil {
+		return err
+	}
+	svc.running, err = svc.compare(tx, reader, rows)
+	return err
+}
+
+// openPeople writes nothing if somebody was registered a moment ago, so that the batch is compared and tried again.
+func (svc *Service) openPeople(tx casework.Tx, by casework.Actor, u *Upload, rows []*rowReader) error {
+	if isCurrent, err := svc.running.isCurrent(tx); err != nil || !isCurrent {
+		return err
+	}
+	run := peopleRun{comparison: svc.running, svc: svc, tx: tx, by: by, u: u}
+	for _, read := range rows {
+		if err := run.do(read, read.row); err != nil {
+			return fmt.Errorf("import row %d: %w", read.row.No, err)
+		}
+	}
+	return svc.save(tx, u)
+}
+
+// openRecord takes the error with which the row's file was stored.
+func (svc *Service) openRecord(tx casework.Tx, by casework.Actor, u *Upload, read *rowReader, err error) error {
+	r := read.row
+	if err == nil {
+		err = svc.enterRow(tx, by, read, &r)
+	}
+	if err := u.noteEntered(read, &r, read.row, err); err != nil {
+		return err
+	}
+	r.File = nil
+	if u.Format.Type == formatArchive { // its file said who may read the row
+		r.Cells = nil
+	}
+	if err := dropFile(tx, u.ID, read.row); err != nil {
+		return err
+	}
+	return putRow(tx, u.ID, r)
+}
+
+// noteEntered says in r and u what became of a row. It returns err unless that concerns only this row.
+func (u *Upload) noteEntered(read *rowReader, r *ImportRow, before ImportRow, err error) error {
+	if isRefusal(err) {
+		_, words := casework.Explain(err)
+		*r = before
+		u.count(before, -1)
+		r.State, r.Faults = RowBad, []CellFault{{Column: -1, Words: words}}
+		r.withdrawPromises()
+		u.Bad++
+		return nil
+	}
+	if r.State == RowDouble && u.OfPeople() {
+		r.Doubts = read.doubts
+	}
+	r.State, r.Cells, r.Group, r.House = RowOpened, nil, "", nil
+	r.Signs = casework.StringsOf(read.legacy.Intake.Case().Groups()...) // its marks say that the case is secret
+	u.Opened++
+	u.Forecast.add(read)
+	return err
+}
+
 // takeBack withdraws the cases of one batch, and shreds all that were withdrawn
 // after the last.
 func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) error {
 	var gone []casework.CaseID
-	opened := func(r ImportRow) bool { return r.State == RowOpened || r.State == RowKept }
 	last := false
 	err := svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
-		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, opened)
+		rows, next, err := svc.rows(tx, u.ID, u.Done, batch/4, ImportRow.hasWritten)
 		if err != nil {
 			return err
 		}
@@ -211,17 +272,11 @@ func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) e
 		for len(rows) > 0 {
 			r := rows[0]
 			rows = rows[1:]
-			why, err := svc.withdrawRow(tx, by, u.Kind, r, inUse)
-			if err != nil {
+			if err := svc.takeBackRow(tx, by, &u, &r, inUse); err != nil {
 				return fmt.Errorf("take back row %d: %w", r.No, err)
 			}
-			if r.State, r.Why = RowUndone, why; why != "" {
-				r.State = RowKept
-			} else if u.Undone++; u.OfPeople() {
+			if r.State == RowUndone && r.Case != "" {
 				gone = append(gone, r.Case)
-			}
-			if err := putRow(tx, u.ID, r); err != nil {
-				return err
 			}
 			if rows, err = withKeptFirstRow(tx, u.ID, r, rows); err != nil {
 				return err
@@ -242,6 +297,42 @@ func (svc *Service) takeBack(ctx context.Context, by casework.Actor, u Upload) e
 		return nil
 	}
 	return svc.shred(ctx, u)
+}
+
+func (r ImportRow) wasImported() bool {
+	return slices.Contains([]string{RowOpened, RowKept, RowUndone}, r.State)
+}
+
+func (r ImportRow) hasWritten() bool {
+	wasMatched := r.Settled && r.For != ""
+	return wasMatched || slices.Contains([]string{RowOpened, RowKept}, r.State)
+}
+
+// takeBackRow counts an ungranted row as undone, whether its case goes, stays, or was there before.
+func (svc *Service) takeBackRow(tx casework.Tx, by casework.Actor, u *Upload, r *ImportRow, inUse map[casework.BalaiCode]bool) (err error) {
+	if r.Settled {
+		return forgetRow(tx, u.ID, *r)
+	}
+	if r.Ungranted {
+		by = casework.Actor{Via: "node"}
+	}
+	if r.Ungranted && r.Case == "" {
+		err = forgetRow(tx, u.ID, *r)
+	} else {
+		r.Why, err = svc.withdrawRow(tx, by, u.Kind, *r, inUse)
+	}
+	if err != nil {
+		return err
+	}
+	if r.Ungranted && r.Why != "" {
+		r.For, r.Case = r.Case, ""
+	}
+	r.State = RowKept
+	if r.Ungranted || r.Why == "" {
+		r.State = RowUndone
+		u.Undone++
+	}
+	return putRow(tx, u.ID, *r)
 }
 
 // withKeptFirstRow adds to rows the first stay of a person, which stayed while the further stay r was there.
@@ -275,10 +366,11 @@ func (svc *Service) shred(ctx context.Context, u Upload) error {
 	var owners []string
 	u.Opened, u.Undone, u.Kept = 0, 0, 0
 	err := svc.cfg.Store.View(func(tx casework.Tx) error {
-		rows, _, err := svc.rows(tx, u.ID, 0, allRows, func(r ImportRow) bool { return r.Case != "" || r.Made != nil })
+		rows, _, err := svc.rows(tx, u.ID, 0, allRows, ImportRow.wasImported)
 		for _, r := range rows {
 			if r.State == RowUndone {
-				if u.Undone++; u.OfPeople() {
+				u.Undone++
+				if r.Case != "" {
 					owners = append(owners, string(r.Case))
 				}
 			} else {

@@ -172,9 +172,10 @@ func (w *world) wait(u exchange.Upload) exchange.Upload {
 func (w *world) rows(u exchange.Upload, state string) []exchange.ImportRow {
 	w.Helper()
 	var out []exchange.ImportRow
-	cursor := ""
+	cursor, reader := "", chief
+	reader.Grants = casework.Secrecies // to see the cases of confidential rows
 	for {
-		page, err := w.desk.Rows(w.Context(), chief, u.ID, state, cursor, 0)
+		page, err := w.desk.Rows(w.Context(), reader, u.ID, state, cursor, 0)
 		w.must(err)
 		out = append(out, page.Items...)
 		if cursor = page.Next; cursor == "" {

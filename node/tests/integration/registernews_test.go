@@ -331,7 +331,7 @@ func (r registry) checkNews(before, after map[casework.CaseID]caseState, told ma
 		}
 		isOverwritten := is.Version != was.Version || is.State != was.State || is.signs > was.signs &&
 			len(is.person.Cases) == len(was.person.Cases)
-		if isOld && (isOverwritten || len(added) == 0 && is.Revision != was.Revision) {
+		if isOld && (isOverwritten || len(added) == 0 && is.notes == was.notes && is.Revision != was.Revision) {
 			r.t.Errorf("the case was %+v, and is %+v", was, is)
 		}
 	}

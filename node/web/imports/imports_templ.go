@@ -468,8 +468,8 @@ func importStart(u exchange.Upload, f *ui.Form) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					if u.Doubles > 0 {
-						templ_7745c5c3_Err = ui.Check(f, "doubles", words.N(ctx, "import.doubles", u.Doubles), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					if u.Doubles > u.Known {
+						templ_7745c5c3_Err = ui.Check(f, "doubles", words.N(ctx, "import.doubles", u.Doubles-u.Known), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -33,7 +33,7 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 	for _, c := range importCounts(u) {
 		limit := previewRows
 		switch c.state {
-		case exchange.RowAside:
+		case exchange.RowAside, exchange.RowDouble:
 			continue
 		case exchange.RowsMarked, exchange.RowsNews:
 			limit = searchedForRisk
@@ -46,8 +46,12 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 	}
 	marked := sliceutil.Take(riskFirst(rows[exchange.RowsMarked]), previewRows)
 	news := sliceutil.Take(riskFirst(rows[exchange.RowsNews]), previewRows)
-	held := sliceutil.Filter(rows[exchange.RowDouble], func(r exchange.ImportRow) bool { return len(r.News) == 0 })
-	doubtful := riskFirst(slices.Concat(news, rows[exchange.RowBad], held, marked))
+	unclear, err := v.exchange.Rows(v.Ctx, v.By, u.ID, exchange.RowsUnclear, "", searchedForRisk)
+	if err != nil {
+		return preview{}, err
+	}
+	held := sliceutil.Take(riskFirst(unclear.Items), previewRows)
+	doubtful := riskFirst(slices.Concat(held, news, rows[exchange.RowBad], marked))
 	return preview{doubtful: doubtful, others: rows[exchange.RowsReady]}, nil
 }
 
@@ -122,6 +126,8 @@ func rowOutcome(ctx context.Context, u exchange.Upload, r exchange.ImportRow) (k
 		return ui.Bad, words.T(ctx, "preview.outcome.bad")
 	case len(r.News) > 0:
 		return ui.Wait, words.T(ctx, "import.row.news")
+	case r.State == exchange.RowDouble && r.Known != "":
+		return ui.Plain, words.T(ctx, "preview.outcome.known")
 	case r.State == exchange.RowDouble && toRun:
 		return ui.Wait, words.T(ctx, "preview.outcome.double")
 	case r.State == exchange.RowGood && toRun:

@@ -35,7 +35,7 @@ func importPreview(u exchange.Upload, rows preview) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		doubtful := u.Bad + u.Doubles + u.Marked
+		doubtful := u.Bad + u.Doubles - u.Unchanged + u.Marked
 		templ_7745c5c3_Err = importNotices(u).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
