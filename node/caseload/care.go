@@ -55,6 +55,7 @@ func (cs *Cases) Care() *Care {
 	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) casework.Day { return x.Day }))
 	services := newSheet(cs, table.Services, ofService, validateService)
 	services.preserve = func(was care.Service, x *care.Service) { x.Course = was.Course }
+	services.afterHandover = checkLateService
 	return &Care{cs, care.Sheets{
 		Members:     cs.memberSheet(),
 		Conferences: conferences,
@@ -107,6 +108,8 @@ type recordSheet[T care.Checked] struct {
 	preserve func(was T, x *T)                               // what an edit does not take away; nil: nothing
 	added    func(*caseTx, care.Record[T]) error             // what follows from a new record; nil: nothing
 
+	afterHandover func(*caseTx, T) error // whether the sender may still add a record; nil: never
+
 	// current is set for records of a state, which a later record follows. It leaves out those that were followed.
 	current func([]care.Record[T]) []care.Record[T]
 }
@@ -126,7 +129,7 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 	var r care.Record[T]
 	err := s.cs.write(ctx, by, s.act, s.what, id, func(f *caseTx) error {
 		writehook.Returns(ctx, func() care.Record[T] { return r })
-		if err := s.open(f.c); err != nil {
+		if err := s.mayAdd(f, data); err != nil {
 			return err
 		}
 		if s.preserve != nil {
@@ -144,6 +147,14 @@ func (s *recordSheet[T]) Add(ctx context.Context, by casework.Actor, id casework
 		return saveRecord(f, s.table, r)
 	})
 	return stored.UnlessFailed(r, err)
+}
+
+func (s *recordSheet[T]) mayAdd(f *caseTx, data T) error {
+	isLate := f.c.State == casework.HandedOver && !f.c.TakesAddenda
+	if isLate && s.afterHandover != nil {
+		return s.afterHandover(f, data)
+	}
+	return s.open(f.c)
 }
 
 func (s *recordSheet[T]) check(f *caseTx, data *T) error {

@@ -3,6 +3,7 @@ package casecare_test
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
@@ -40,4 +41,24 @@ func TestTheFormSaysWhenThePersonGotTheItemAndAsksWhySignedAidChanges(t *testing
 	refused(w.Post(edit, aid("Kursi Roda anak", "950.000", "_versi", "1")...), "tulis alasan perubahannya")
 	w.Post(edit, aid("Kursi Roda anak", "950.000", "_versi", "1", "why", "sesuai nota")...)
 	w.See(w.Get("/kasus/"+string(c.ID)), "Bantuan diralat: Rp900.000 (2026-11-22) menjadi Rp950.000")
+}
+
+func TestTheSenderRecordsAidAfterTheHandover(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	c := w.OpenCase(casework.NotUrgent, webtest.Named("Darmo"))
+	left := time.Date(2026, 11, 20, 3, 0, 0, 0, time.UTC)
+	w.Rewrite(c, func(c *casework.Case) { c.State, c.To, c.Ended = casework.HandedOver, "MGL", left })
+	w.Put(table.Steps, string(c.ID), "1", casework.Step{What: casework.WentAway, Balai: "SRK", At: left})
+	form := "/kasus/" + string(c.ID) + "/layanan/baru?susulan=1"
+	w.See(w.Get("/kasus/"+string(c.ID)), form)
+	w.See(w.Get(form), "Berkasnya tetap tertutup", form)
+	post := func(day string) webtest.Answer {
+		return w.Post(form, "day.d", day, "day.m", "11", "day.y", "2026", "component", "K1", "activity", "bantuan", "base", "keluarga",
+			"item", "kasur", "value", "650.000")
+	}
+	if late := post("21"); !late.Has("hanya layanan sampai hari itu") || !late.Has(`value="kasur"`) {
+		t.Errorf("a day after the handover: %s", late.HTML)
+	}
+	post("20")
+	w.See(w.Get("/kasus/"+string(c.ID)+"/salah-input"), "Layanan")
 }

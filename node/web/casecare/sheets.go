@@ -52,6 +52,9 @@ func sheetRoutes(r router, k careparts.Sheet) {
 // recordPage is the form of one record, empty or as it is kept. f is what was
 // sent and must be mended, and both what somebody else wrote meanwhile.
 func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference) error {
+	if v.isLateService(k) {
+		return v.lateServicePage(k, v.Form())
+	}
 	file, err := careparts.ReadPart(v.Visit, v.care, k.Part)
 	if err != nil {
 		return err
@@ -106,6 +109,9 @@ func (v *visit) fillToday(f *ui.Form, inputs []careparts.Input) {
 }
 
 func (v *visit) saveRecord(k careparts.Sheet) error {
+	if v.isLateService(k) {
+		return v.saveLateService(k)
+	}
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care "+k.Name+" "+string(row), v.CaseID())
 	err := cmp.Or(v.askIfSureOfMember(k, row, f), v.askIfSureOfDay(f), v.askIfSureOfAid(k, f))

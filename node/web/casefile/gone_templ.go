@@ -117,6 +117,16 @@ func goneBody(v *visit, f web.CaseFile, late casework.Page[casework.Note]) templ
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			if v.May(casework.AddToCase) {
+				templ_7745c5c3_Err = ui.More(v.CasePath("layanan", "baru")+"?susulan=1", v.T("care.late.service")).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, " ")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			templ_7745c5c3_Err = ui.More(v.CasePath("salah-input"), v.T("retract.title")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
