@@ -105,6 +105,10 @@ func (v *visit) terms(p sheet) (terms []ui.Term) {
 	}
 	for i, code := range flowCodes {
 		c := p.Total.Figures[code]
+		if c.Hidden() {
+			terms = append(terms, ui.Term{Label: words.Dotted(labels[i], v.T("national.hidden.why")), Value: "–"})
+			continue
+		}
 		if c.Least {
 			labels[i] = words.Dotted(labels[i], v.T("national.least"))
 		}
@@ -263,6 +267,9 @@ func (v *visit) routes(p sheet) (caption, note string, rows []ui.Share) {
 		others := national.Figures{national.Moved: {N: rest, Least: moved.Least}}
 		rows = append(rows, ui.Share{Label: v.T("national.routes.other"), Amount: v.amount(others, national.Moved)})
 	}
+	if moved.Hidden() {
+		return v.T("national.routes.hidden"), v.T("national.routes.about"), rows
+	}
 	if moved.Least {
 		return v.T("national.routes.least", "people", v.number(moved.N)), v.T("national.routes.about"), rows
 	}
@@ -271,7 +278,7 @@ func (v *visit) routes(p sheet) (caption, note string, rows []ui.Share) {
 
 func (v *visit) deviceShares(p sheet) (rows []ui.Share) {
 	for _, d := range p.Devices {
-		amount := ui.Amount{Value: d.Waiting.N, Before: v.T("national.least")}
+		amount := v.amount(national.Figures{d.Device: {N: d.Waiting.N, Least: true}}, d.Device)
 		rows = append(rows, ui.Share{Label: words.Code(v.Ctx, "workshop.device", d.Device), Amount: amount})
 	}
 	return rows
