@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/registerhistory"
 )
 
 // readHouses returns the houses of this balai in order of site and name. It is for
@@ -77,7 +78,7 @@ func (k *Care) PutHouse(ctx context.Context, by casework.Actor, version uint64, 
 			return err
 		}
 		h.Beds, h.Version = beds, was.Version+1
-		return put(tx, table.Houses, casework.NodeOwner, string(h.ID), h)
+		return registerhistory.Put(tx, table.Houses, string(h.ID), h, k.cs.now())
 	})
 	return stored.UnlessFailed(h, err)
 }

@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/photo"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/registerhistory"
 	"serasi/node/letter"
 )
 
@@ -52,7 +53,7 @@ func (cs *Cases) EnterBeds(tx casework.Tx, h care.House) (receipt []string, err 
 	}
 	house.Version++
 	receipt[1] += " " + bedsDigest(house, receipt[2:])
-	return receipt, put(tx, table.Houses, casework.NodeOwner, string(house.ID), house)
+	return receipt, registerhistory.Put(tx, table.Houses, string(house.ID), house, cs.now())
 }
 
 // WithdrawBeds removes beds and, with its last bed, a house that the import added. It refuses if one of the

@@ -314,7 +314,7 @@ func (d *Desk) Withdraw(ctx context.Context, a Agent, id ID) error {
 
 func (k *Card) withdraw(now time.Time) {
 	if k.State == Sent {
-		k.State = Withdrawn
+		k.State, k.Withdrawn = Withdrawn, now
 	} else {
 		k.Recalled, k.Consent = true, ""
 	}

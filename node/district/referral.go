@@ -187,7 +187,8 @@ type Card struct {
 	Introduced bool              `json:"introduced,omitempty"` // its case knows who referred
 	Print      string            `json:"print,omitempty"`      // of what a program handed in, to tell the same message from another
 
-	Doubted time.Time `json:"doubted,omitzero"` // when the partner last wrote words that may tell of a danger
+	Withdrawn time.Time `json:"withdrawn,omitzero"` // before an answer; zero in a card of 0.7 or earlier
+	Doubted   time.Time `json:"doubted,omitzero"`   // when the partner last wrote words that may tell of a danger
 
 	Labels    Labels `json:"labels,omitempty"`
 	Documents int    `json:"documents,omitempty"` // how many its file has

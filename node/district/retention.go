@@ -21,6 +21,9 @@ const (
 	keepCardYears = 5   // the number and the dates, after it was sent
 )
 
+// CardsKeptYears is for how long a report can count a referral.
+const CardsKeptYears = keepCardYears
+
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
 func (r *Register) Sweep(ctx context.Context) error {
 	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx), r.freeRoom(ctx)); err != nil { // before their files go

@@ -209,6 +209,9 @@ func (svc *Service) copyLedgerState(rec *record.Record, s pulledEvent) {
 		if s.Act == ledger.Depart && rec.Departed.IsZero() { // else the sender has said when
 			rec.Departed = s.Time.Time()
 		}
+		if s.Act == ledger.Accept {
+			rec.Ticks.Accepted = record.WallTime(s.Time)
+		}
 		rec.HideVoidDeparture()
 		if s.step.Reason != 0 {
 			rec.Reason = steps.ReasonWord(s.Act, s.step.Reason)

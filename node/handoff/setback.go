@@ -14,7 +14,7 @@ func (svc *Service) followSetBack(tx casework.Tx, to ledger.Time) error {
 	ahead, err := record.Where(tx, func(r record.Record) bool {
 		t := r.Ticks
 		latest := max(ledger.At(r.Deadline), ledger.At(r.Ended), ledger.At(t.Committed), ledger.At(t.Delivered), ledger.At(t.Read))
-		return r.Event != 0 && max(latest, ledger.At(t.Answered)) > to
+		return r.Event != 0 && max(latest, ledger.At(t.Answered), ledger.At(t.Accepted)) > to
 	})
 	if err != nil {
 		return err
@@ -32,6 +32,9 @@ func (svc *Service) followSetBack(tx casework.Tx, to ledger.Time) error {
 		return fmt.Errorf("read the times of handoffs: %w", err)
 	}
 	for _, r := range ahead {
+		if ledger.At(r.Ticks.Accepted) > to { // the ledger does not keep this time
+			r.Ticks.Accepted = record.WallTime(to)
+		}
 		if err := record.Put(tx, r); err != nil {
 			return err
 		}

@@ -78,7 +78,7 @@ var workerScopes = []string{"read", "write", "handoff"}
 
 func (b *Balai) hireOffice(workers int) simyear.Office {
 	b.c.T.Helper()
-	o := simyear.Office{As: b.As, Head: "head", Supervisor: "supervisor"}
+	o := simyear.Office{As: b.As, Head: "head", Supervisor: "supervisor", PrivacyOfficer: b.confirmedPrivacyOfficer}
 	for i := range workers {
 		login := "worker"
 		if i > 0 {
@@ -114,4 +114,10 @@ func (b *Balai) renewOffice(o simyear.Office) {
 	for _, w := range o.Workers[1:] {
 		b.tokens.Store(w.Login, b.token(w.Login, workerScopes))
 	}
+}
+
+// confirmedPrivacyOfficer has just given the password again, as an erasure asks.
+func (b *Balai) confirmedPrivacyOfficer() *client.Client {
+	b.SignInAgain("dpo", "read", "write", "stepup")
+	return b.As("dpo")
 }

@@ -3,7 +3,6 @@ package partner
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -31,6 +30,7 @@ type indexRow struct {
 	To    casework.BalaiCode `json:"to"`
 	Due   casework.Day       `json:"due"`
 	At    time.Time          `json:"at"`
+	Times ReferralTimes      `json:"times,omitzero"`
 }
 
 // Refer sends somebody to a partner: it makes the referral with its reply code, which the
@@ -112,8 +112,10 @@ func (r *Register) send(tx casework.Tx, by casework.Actor, c casework.Case, in r
 	if err := tx.Put(table.ReplyCodes, casework.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
-	counted := care.CountInMonth(tx, r.cfg.Today(), 1, in.Bidang.ReferredFigure())
-	if err := errors.Join(counted, putOutside(tx, o)); err != nil || r.cfg.Letters == nil {
+	if err := care.CountInMonth(tx, r.cfg.Today(), 1, in.Bidang.ReferredFigure()); err != nil {
+		return o, err
+	}
+	if err := r.putOutside(tx, o); err != nil || r.cfg.Letters == nil {
 		return o, err
 	}
 	err = r.cfg.Letters.ToPartner(tx, by, o, p.Address)
@@ -124,7 +126,7 @@ func (r *Register) send(tx casework.Tx, by casework.Actor, c casework.Case, in r
 		return o, err
 	}
 	o.SignedLater = true // others check it first, or it lacks something
-	return o, putOutside(tx, o)
+	return o, r.putOutside(tx, o)
 }
 
 func isSigned(tx casework.Tx, o referral.Outside) (bool, error) {
@@ -321,7 +323,7 @@ func (r *Register) changeOutside(ctx context.Context, by casework.Actor, id case
 			return err
 		}
 		o.Version++
-		if err := putOutside(tx, o); err != nil {
+		if err := r.putOutside(tx, o); err != nil {
 			return err
 		}
 		o, err = r.withVisibleText(tx, by, o, whole)
@@ -347,10 +349,18 @@ func loadOutside(tx casework.Tx, of casework.CaseID, id casework.HandoffID) (ref
 	return stored.Need[referral.Outside](tx, table.Outsides, of, id, errNoLetter)
 }
 
-func putOutside(tx casework.Tx, o referral.Outside) error {
+func (r *Register) putOutside(tx casework.Tx, o referral.Outside) error {
+	was, err := stored.Row[indexRow](tx, table.OutsideIndex, casework.NodeOwner, o.ID)
+	if err != nil {
+		return err
+	}
+	times, err := was.times(tx, o.ID)
+	if err != nil {
+		return err
+	}
 	if err := tx.Put(table.Outsides, string(o.Case), string(o.ID), o); err != nil {
 		return fmt.Errorf("write letter %s: %w", o.ID, err)
 	}
-	m := indexRow{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At}
+	m := indexRow{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At, Times: times.after(o, r.cfg.Now())}
 	return tx.Put(table.OutsideIndex, casework.NodeOwner, string(o.ID), m)
 }

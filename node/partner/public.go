@@ -71,7 +71,7 @@ func (r *Register) FileReply(tx casework.Tx, o referral.Outside, in referral.Rep
 		return err
 	}
 	o.Version++
-	return putOutside(tx, o)
+	return r.putOutside(tx, o)
 }
 
 // OpenLettersTo returns the referrals that p may read and answer with an account, the newest first.

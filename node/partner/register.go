@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/registerhistory"
 )
 
 // A Register keeps partners and the referrals to them. All methods may be called concurrently.
@@ -129,5 +130,5 @@ func Load(tx casework.Tx, code casework.BalaiCode) (Partner, error) {
 }
 
 func putPartner(tx casework.Tx, p Partner) error {
-	return tx.Put(table.Partners, casework.NodeOwner, string(p.Code), p)
+	return registerhistory.Put(tx, table.Partners, string(p.Code), p, p.Changed)
 }

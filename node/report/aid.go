@@ -56,7 +56,7 @@ type ChangedAid struct {
 type AidAudit struct {
 	Today       int64        `json:"today" doc:"Rupiah as the files stand"`
 	Signed      *int64       `json:"signed,omitempty" doc:"Rupiah in the newest signed revision, if that has the figure"`
-	Unexplained int64        `json:"unexplained" doc:"The part of today minus signed that no change accounts for, as after an erasure"`
+	Unexplained int64        `json:"unexplained" doc:"The part of today minus signed that no change accounts for"`
 	Items       []ChangedAid `json:"items"`
 	Next        string       `json:"next,omitempty"`
 	Total       int          `json:"total"`

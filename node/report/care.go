@@ -86,21 +86,8 @@ func hasRows(tx casework.Tx, t table.Name, likely string) (found bool, err error
 	return found, err
 }
 
-// bedsOf returns the beds in use at this balai.
-func bedsOf(tx casework.Tx) (beds []Thing, err error) {
-	houses, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
-	for _, h := range houses {
-		for _, b := range h.Beds {
-			if !b.Closed {
-				beds = append(beds, Thing{Kind: "bed", ID: string(h.ID) + "/" + string(b.ID)})
-			}
-		}
-	}
-	return beds, err
-}
-
-// countCases counts the marks of all cases.
-func (p period) countCases(t tallies, m *memory, beds []Thing) {
+// countCases counts the marks of all cases, and returns the beds that are taken at the end of the period.
+func (p period) countCases(t tallies, m *memory) (taken map[string]bool) {
 	for name, codes := range map[table.Name][]string{
 		table.Services: {"base.family", "base.community", "base.residential", "base.day", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "served", "traced"},
 		table.Provisions: {
@@ -113,8 +100,11 @@ func (p period) countCases(t tallies, m *memory, beds []Thing) {
 	} {
 		t.begin(m.keeps[name], codes...)
 	}
-	countBeds(t, beds, p.countMarks(t, m.cases))
-	t.concludeAid(m.keeps[table.Services])
+	return p.countMarks(t, m.cases)
+}
+
+func (t tallies) concludeCases(keepsServices bool) {
+	t.concludeAid(keepsServices)
 	t.conclude("response.hours", median)
 	t.conclude(assessedOnTime, share(func(days float64) bool { return days != missedDeadline }))
 	t.conclude("functioning", share(func(gained float64) bool { return gained > 0 }))

@@ -49,8 +49,8 @@ func FactsOf(tx casework.Tx, c casework.Case, balai casework.BalaiCode, zone *ti
 		return f, err
 	}
 	f.Services, f.Devices = k.care.services, k.care.deliveries()
-	for _, s := range k.spans {
-		f.Stays = append(f.Stays, BeneficiaryStay{s.in, s.out, s.why})
+	if f.Stays, err = k.ownStays(tx); err != nil {
+		return nil, err
 	}
 	for _, stay := range k.care.stays {
 		if stay.Data.Until == "" && c.State != casework.HandedOver && c.Died == "" {
@@ -58,6 +58,45 @@ func FactsOf(tx casework.Tx, c casework.Case, balai casework.BalaiCode, zone *ti
 		}
 	}
 	return f, nil
+}
+
+// ownStays joins overlapping cases of one person as the report does: the stay is that of the case that lasts longest.
+func (k *marker) ownStays(tx casework.Tx) (stays []BeneficiaryStay, err error) {
+	cases := []casework.Case{k.c}
+	if len(k.others) > 0 {
+		if cases, err = k.c.OwnCases(tx); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortFunc(cases, func(a, b casework.Case) int { return cmp.Compare(a.ID, b.ID) })
+	var all []presence
+	for _, c := range cases {
+		spans, err := k.spansIn(tx, c)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range spans {
+			all = append(all, presence{digest: &digest{id: c.ID}, span: s})
+		}
+	}
+	for _, one := range union(all) {
+		if one.id == k.c.ID {
+			stays = append(stays, BeneficiaryStay{one.in, one.out, one.why})
+		}
+	}
+	return stays, nil
+}
+
+func (k *marker) spansIn(tx casework.Tx, c casework.Case) ([]span, error) {
+	if c.ID == k.c.ID {
+		return k.spans, nil
+	}
+	if came, err := cameHere(tx, c, k.own.balai); err != nil || !came {
+		return nil, err
+	}
+	other := marker{caseFacts: &caseFacts{c: c}, zone: k.zone}
+	err := other.readHistory(tx, caseFactTables, k.own.balai)
+	return other.spans, err
 }
 
 // OwnServices returns CaseFacts.Services. Unlike FactsOf, it reads no other case of the person.

@@ -92,6 +92,7 @@ func changesSince(now sum, was snapshot) caseChanges {
 		}
 		delete(signedGroups, m.Case) // a second stay may begin in another age group
 	}
+	maps.DeleteFunc(all, func(id casework.CaseID, _ *ChangedCase) bool { return isPlaceholder(id) })
 	return all
 }
 

@@ -83,7 +83,8 @@ func (s *session) check(out *sum, t tallies) error {
 	}
 	sexColumn := slices.Index(Breakdowns, BySex)
 	for _, m := range out.movers {
-		if !slices.Contains(fixedGroups(BySex, nil), m.at(sexColumn)) || m.at(ageColumn) == "" {
+		isUnknown := !slices.Contains(fixedGroups(BySex, nil), m.at(sexColumn)) || m.at(ageColumn) == ""
+		if isUnknown && !isPlaceholder(m.Case) {
 			t.add(checkGroups, m.Case)
 		}
 	}

@@ -103,7 +103,7 @@ func FileAnswered(tx casework.Tx, by casework.UserID, number, topic string, came
 // erasedWords stand where a complaint had words of somebody who was erased.
 const erasedWords = "[…]"
 
-// Keepers look after the words of complaints. Number, topic and times stay, for they are counted.
+// Keepers look after the words of complaints, whose number, topic and times stay, and after an erased person's figures.
 func (svc *Service) Keepers() []room.Keeper {
 	return []room.Keeper{{
 		Table: table.Complaints,
@@ -124,5 +124,9 @@ func (svc *Service) Keepers() []room.Keeper {
 				return tx.Put(table.Complaints, casework.NodeOwner, r.ID, c)
 			})
 		},
+	}, {
+		Table: table.ErasedCounts,
+		Erase: svc.keepCountsOf,
+		Mend:  svc.anonymiseEarlierErasures,
 	}}
 }

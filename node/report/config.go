@@ -8,7 +8,6 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/follow"
-	"serasi/node/casework/referral"
 	"serasi/node/room"
 )
 
@@ -42,7 +41,7 @@ func (c Config) Check() error {
 type Service struct {
 	cfg      Config
 	memory   *memory
-	handoffs follow.Extracts[referral.Handoff, handoffFacts]
+	handoffs follow.Extracts[handoffRow, handoffFacts]
 }
 
 // New returns the use cases.

@@ -66,8 +66,11 @@ func (m *memory) read(tx casework.Tx, c casework.Case) (*digest, error) {
 	return m.digestOf(tx, c)
 }
 
-// digestOf returns nil if the person of the case never came.
+// digestOf returns nil if the person of the case never came, or already counts as erased.
 func (m *memory) digestOf(tx casework.Tx, c casework.Case) (*digest, error) {
+	if isErased, err := tx.Get(table.CountedAsErased, string(c.ID), string(c.ID), new(bool)); err != nil || isErased {
+		return nil, err
+	}
 	if came, err := cameHere(tx, c, m.balai); err != nil || !came {
 		return nil, err
 	}

@@ -26,11 +26,31 @@ type handoffFacts struct {
 	To                       casework.BalaiCode
 	Stage                    string
 	Created, Answered, Ended time.Time
+	Accepted                 time.Time // zero if 0.7 or earlier saw it
 	Merger, InError          bool
 }
 
-func factsOfHandoff(h referral.Handoff) *handoffFacts {
-	return &handoffFacts{h.ID, h.Case, h.Box, h.To, h.Stage, h.Created, h.Ticks.Answered, h.Ended, h.Merger, h.WasSentInError()}
+type handoffRow struct {
+	referral.Handoff
+	Erased bool `json:"erased"`
+}
+
+func factsOfHandoff(row handoffRow) *handoffFacts {
+	h := row.Handoff
+	if row.Erased {
+		h.Case = ""
+	}
+	return &handoffFacts{
+		h.ID, h.Case, h.Box, h.To, h.Stage, h.Created, h.Ticks.Answered, h.Ended, h.Ticks.Accepted, h.Merger, h.WasSentInError(),
+	}
+}
+
+// decided is when the destination said yes or no. Its first answer may have been a question or a waiting list.
+func (h *handoffFacts) decided() time.Time {
+	if slices.Contains(refusals, h.Stage) {
+		return cmp.Or(h.Ended, h.Answered)
+	}
+	return cmp.Or(h.Accepted, h.Answered)
 }
 
 // handoffsIn returns the handoffs that matter to a month, by id.
@@ -59,10 +79,7 @@ func (p period) handoffs(t tallies, list []*handoffFacts) {
 		if p.has(h.Created) {
 			p.countHandoff(t, name, h)
 		}
-		answered := h.Answered
-		if answered.IsZero() && slices.Contains(refusals, h.Stage) {
-			answered = h.Ended
-		}
+		answered := h.decided()
 		heard := !answered.IsZero() && !slices.Contains(unheard, h.Stage) && !slices.Contains(waiting, h.Stage)
 		switch {
 		case heard && p.has(answered):
@@ -71,7 +88,7 @@ func (p period) handoffs(t tallies, list []*handoffFacts) {
 			} else {
 				p.countHandoff(t, name+".accepted", h)
 			}
-			one, took := p.thingOf(h), oneDecimal(casework.Since(answered, h.Created).Hours())
+			one, took := p.thingOf(h), oneDecimal(casework.Since(cmp.Or(h.Answered, answered), h.Created).Hours())
 			one.Value = &took
 			t.thing(name+".hours", one)
 		case h.Created.Before(p.until) && (!heard || !answered.Before(p.until)) && (h.Ended.IsZero() || !h.Ended.Before(p.until)):

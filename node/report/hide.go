@@ -17,6 +17,8 @@ var families = [][]string{
 	{"out", "out.reunified", "out.referred", "out.goal", "out.resigned", "out.left", "out.died", outOther},
 	{"sent", "sent.accepted", "sent.declined", "sent.waiting"},
 	{"got", "got.accepted", "got.declined", "got.waiting"},
+	{toPartners, "partner.sent.accepted", "partner.sent.declined", "partner.sent.waiting"},
+	{fromPartners, "partner.got.accepted", "partner.got.declined", "partner.got.waiting"},
 	{"counter", "counter.informed", "counter.served", "counter.referred", "counter.registered", "counter.left"},
 	{"asked", "asked.rehabilitasi", "asked.jaminan", "asked.pemberdayaan", "asked.kemiskinan"},
 	{"referred", "referred.rehabilitasi", "referred.jaminan", "referred.pemberdayaan", "referred.kemiskinan"},

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/table"
+	"serasi/node/internal/registerhistory"
 )
 
 // EnterStaff adds a member of staff inside the transaction of an import. The caller has checked the right to do so.
@@ -15,7 +16,7 @@ func EnterStaff(tx casework.Tx, in NewStaff, now time.Time) (id string, err erro
 	if id, err = nextID(tx, table.Staff, "P"); err != nil {
 		return "", err
 	}
-	return id, tx.Put(table.Staff, casework.NodeOwner, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now})
+	return id, registerhistory.Put(tx, table.Staff, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now}, now)
 }
 
 // WithdrawStaff removes whom EnterStaff added. The error is Conflict if the entry was changed since.

@@ -22,7 +22,7 @@ import (
 // reports stale.
 var caseTables = append([]table.Name{
 	table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers, table.Teams, table.PastTeams, table.Retractions,
-	table.FormsThere,
+	table.FormsThere, table.CountedAsErased,
 }, careTables...)
 
 // memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so

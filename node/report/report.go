@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/partner"
@@ -50,16 +51,20 @@ func (l peopleLists) keep(code string, f *tally) {
 
 // A dataset is the registers that belong to no case.
 type dataset struct {
-	beds     []Thing
+	houses   []care.House
 	partners []partner.Partner
 	breaches []access.Breach
 	staff    []Staff
 
 	complaints []Complaint
+	referrals  map[string][]partner.ReferralTimes // by the code of their figure
 }
 
 func readRegisters(tx casework.Tx) (s dataset, err error) {
-	if s.beds, err = bedsOf(tx); err != nil {
+	if s.referrals, err = readPartnerReferrals(tx); err != nil {
+		return s, err
+	}
+	if s.houses, err = stored.Rows[care.House](tx, table.Houses, casework.NodeOwner); err != nil {
 		return s, err
 	}
 	if s.partners, err = stored.Rows[partner.Partner](tx, table.Partners, casework.NodeOwner); err != nil {
@@ -94,18 +99,9 @@ func (s *session) sum(month Month) (sum, error) {
 	if err != nil {
 		return sum{}, err
 	}
-	handoffs, err := s.svc.handoffsIn(s.tx.Tx, p)
+	t, movers, err := s.count(whole, p)
 	if err != nil {
 		return sum{}, err
-	}
-	t, movers := p.countPeople(s.beneficiaries())
-	p.countCases(t, s.memory, s.registers.beds)
-	p.handoffs(t, handoffs)
-	whole.countRegisters(t, *s.registers)
-	for _, count := range roomCounts {
-		if err := count(whole, s.tx, t); err != nil {
-			return sum{}, err
-		}
 	}
 	now := s.svc.now()
 	out := sum{movers: movers, peopleLists: newLists()}
@@ -133,6 +129,36 @@ func (s *session) sum(month Month) (sum, error) {
 	}
 	out.report.Hash, err = hashOf(out.report)
 	return out, err
+}
+
+// count takes the cases from p, which is the whole period unless the balai began in it.
+func (s *session) count(whole, p period) (tallies, []beneficiary, error) {
+	was, err := s.snapshot(p.month)
+	if err != nil {
+		return nil, nil, err
+	}
+	handoffs, err := s.svc.handoffsIn(s.tx.Tx, p)
+	if err != nil {
+		return nil, nil, err
+	}
+	t, movers := p.countPeople(s.beneficiaries())
+	taken := p.countCases(t, s.memory)
+	erased, err := s.countErased(p.month, t, was)
+	if err != nil {
+		return nil, nil, err
+	}
+	t.concludeCases(s.keeps[table.Services])
+	p.handoffs(t, handoffs)
+	whole.partnerReferrals(t, s.registers.referrals, was)
+	if err := s.countRegistersThen(whole, t, taken, was); err != nil {
+		return nil, nil, err
+	}
+	for _, count := range roomCounts {
+		if err := count(whole, s.tx, t); err != nil {
+			return nil, nil, err
+		}
+	}
+	return t, append(movers, erased...), nil
 }
 
 func figure(i Indicator, t *tally, entered string) Figure {

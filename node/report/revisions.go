@@ -17,7 +17,7 @@ const maxRevision = 999
 // Revision is 1 for a report as it is first signed, and one more for each signed correction.
 func (r Report) Revision() int { return len(r.Earlier) + 1 }
 
-// revisionRow says where a signed report is stored. No row is ever written twice.
+// revisionRow says where a signed report is stored. Its figures are never written twice.
 // Tasks and national totals take each row of table.Reports for a month, so all else has a table of its own.
 func revisionRow(period Period, revision int) (table.Name, string) {
 	if revision == 1 && period.Length() == OneMonth {

@@ -14,7 +14,7 @@ import (
 )
 
 // A snapshot is a row of Reports or ReportRevisions: what was signed, with the lists behind it.
-// The ids in it name nobody and stay when a case is erased.
+// An erasure replaces the ids of its cases: see erased.go.
 type snapshot struct {
 	Report Report `json:"report"`
 	peopleLists

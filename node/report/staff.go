@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/registerhistory"
 )
 
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
@@ -72,7 +73,7 @@ func (svc *Service) AddStaff(ctx context.Context, by casework.Actor, in NewStaff
 			return err
 		}
 		s = Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
-		return tx.Put(table.Staff, casework.NodeOwner, id, s)
+		return registerhistory.Put(tx, table.Staff, id, s, s.Changed)
 	})
 	return s, err
 }
@@ -94,7 +95,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by casework.Actor, id strin
 		if was.Version != version {
 			return casework.Stale(was, s)
 		}
-		return tx.Put(table.Staff, casework.NodeOwner, id, s)
+		return registerhistory.Put(tx, table.Staff, id, s, s.Changed)
 	})
 	return s, err
 }

@@ -38,6 +38,8 @@ type Ticks struct {
 	Delivered time.Time `json:"delivered,omitzero"` // at the destination's node
 	Read      time.Time `json:"read,omitzero"`      // opened by a person there
 	Answered  time.Time `json:"answered,omitzero"`  // accepted, declined, ...
+
+	Accepted time.Time `json:"accepted,omitzero" doc:"Later than answered after a question or a waiting list. Absent before 0.8"`
 }
 
 // A Handoff is what this balai knows of one transfer or referral: what the

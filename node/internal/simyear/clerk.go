@@ -28,7 +28,8 @@ type Account struct{ ID, Login, Name string }
 // An Office is the node of one balai, as its staff use it. The supervisor is in the workers' unit.
 type Office struct {
 	As               func(login string) *client.Client
-	Head, Supervisor string // logins
+	Head, Supervisor string                // logins
+	PrivacyOfficer   func() *client.Client // asks for erasures; nil: nobody is erased
 	Workers          []Account
 }
 
@@ -71,12 +72,15 @@ func NewClerk(year *Year, env Environment) *Clerk {
 		for _, e := range b.Episodes {
 			c.files[e] = &caseFile{Episode: e, office: o, mistake: year.Mistakes[e]}
 		}
-		c.schedule(b.Code, o.entries(year.Period))
+		c.schedule(b.Code, append(o.entries(year.Period), c.laterEntries(o)...))
 	}
 	for i, p := range year.People {
 		var entries []entry
 		for _, e := range p.Episodes {
 			entries = append(entries, c.episodeEntries(c.files[e])...)
+		}
+		if p.Erased != 0 {
+			entries = append(entries, onTime("erasure", p.Erased, c.files[p.Episodes[0]].erase))
 		}
 		c.schedule(fmt.Sprintf("person %d", i), entries)
 	}
@@ -175,7 +179,7 @@ func enter(ctx context.Context, list []entry) error {
 	return nil
 }
 
-// CaseID returns the case in which an episode was entered, or "" before that.
+// CaseID returns the case in which an episode was entered, or "" before that and after its erasure.
 func (c *Clerk) CaseID(e *truth.Episode) string { return c.files[e].id }
 
 // Sign has the head of a balai sign a monthly report.

@@ -88,6 +88,9 @@ func (o *office) addDesks(ctx context.Context) error {
 
 func (o *office) addPartners(ctx context.Context) error {
 	for i, p := range o.balai.Partners {
+		if p.Entered != 0 {
+			continue
+		}
 		agreement := client.Memo{Number: fmt.Sprintf("%d/PKS", i+1), Scope: "Rujukan", From: p.From.String(), Until: p.Until.String()}
 		in := client.PartnerBody{Name: p.Name, Kind: "rumah sakit", Region: regencies[0].Code, Agreements: []client.Memo{agreement}}
 		if p.Institution {

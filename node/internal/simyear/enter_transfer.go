@@ -39,12 +39,15 @@ func (c *Clerk) transferEntries(t *truth.Transfer) []entry {
 			"time": t.Ended.At(entryHour).Format("02/01/2006 15.04 MST"), "place": "Ruang penerimaan", "condition": "baik",
 			"handedBy": c.files[t.From].account().Name, "receivedBy": worker.Name, "belongings": "satu tas",
 		}
-		return []entry{
-			offer,
+		list := []entry{offer}
+		if t.Waitlisted != 0 {
+			list = append(list, h.step(t.Waitlisted, h.receiver, "wait", "waitlisted", client.Said{Expected: t.Ended.At(entryHour)}))
+		}
+		return append(list,
 			h.step(t.Answered, h.receiver, "accept", "accepted", client.Said{Worker: worker.ID}),
 			h.step(t.Ended, h.sender, "depart", "departed", client.Said{}),
 			h.step(t.Ended, h.receiver, "receive", "received", client.Said{Worker: worker.ID, Form: record}),
-		}
+		)
 	}
 }
 

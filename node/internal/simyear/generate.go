@@ -101,6 +101,9 @@ func Generate(seed uint64, period truth.Period, sizes ...Size) *Year {
 		}
 		assignBeds(b, g.First)
 	}
+	if len(sizes) > 1 && !sizes[0].Diligent {
+		g.addLaterEvents()
+	}
 	return g.Year
 }
 

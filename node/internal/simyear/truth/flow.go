@@ -1,5 +1,7 @@
 package truth
 
+import "cmp"
+
 var (
 	arrivalCodes = map[Arrival]string{FirstTime: "in.new", Readmitted: "in.again", ByTransfer: "in.handoff"}
 	exitCodes    = map[Exit]string{
@@ -106,6 +108,6 @@ func (t *tally) countTransfer(x *Transfer) {
 	if t.Has(x.Answered) {
 		t.addIf(x.Outcome == Declined, side+".declined")
 		t.addIf(x.Outcome != Declined, side+".accepted")
-		t.addToMedian(side+".hours", 24*int(x.Answered-x.Offered))
+		t.addToMedian(side+".hours", 24*int(cmp.Or(x.Waitlisted, x.Answered)-x.Offered))
 	}
 }

@@ -26,6 +26,7 @@ type Person struct {
 	Disabilities []string
 	Members      int        // of a family or community
 	Episodes     []*Episode // oldest first
+	Erased       Day        // 0: never. It changes no figure
 }
 
 // A Regency is a kabupaten or kota.
@@ -168,6 +169,7 @@ type Transfer struct {
 	Next                     *Episode // if the person arrived
 	Field                    string
 	Offered, Answered, Ended Day
+	Waitlisted               Day // 0, or the day of a first answer before Answered
 	Outcome                  Outcome
 }
 
@@ -187,6 +189,8 @@ type Balai struct {
 	Visitors   []Visitor
 	Requests   []Request
 	Breaches   []Day
+	Referrals  []PartnerReferral
+	NewHouse   NewHouse
 
 	OwnQuestion Day // when it adds a question to the comprehensive assessment, or Never
 
@@ -207,6 +211,20 @@ type Partner struct {
 	Institution     bool
 	AccreditedUntil Day // 0 without accreditation
 	From, Until     Day
+
+	Entered, Accredited Day // 0: before the year
+}
+
+// A PartnerReferral goes to a partner, or comes from one.
+type PartnerReferral struct {
+	Outgoing, Accepted bool
+	Sent, Answered     Day
+}
+
+// A NewHouse is a dormitory that opens during the year.
+type NewHouse struct {
+	Opened Day
+	Beds   int
 }
 
 // A Complaint is answered so many hours after it came.

@@ -7,6 +7,9 @@ func (t *tally) countRegisters() {
 	for _, beds := range b.Beds {
 		t.figures["beds"] += float64(beds)
 	}
+	if b.NewHouse.Opened <= t.Last {
+		t.figures["beds"] += float64(b.NewHouse.Beds)
+	}
 	t.figures["occupancy"] = percent(t.figures["occupied"], t.figures["beds"])
 	for _, e := range b.Staff {
 		employed := t.endsBetween(e.From, e.Until+1)
@@ -14,13 +17,23 @@ func (t *tally) countRegisters() {
 		t.addIf(employed && e.CertifiedUntil >= t.Last, "staff.certified")
 	}
 	for _, p := range b.Partners {
-		t.addIf(p.Institution, "partners")
-		t.addIf(p.Institution && p.AccreditedUntil >= t.Last, "accredited")
+		t.addIf(p.Institution && p.Entered <= t.Last, "partners")
+		t.addIf(p.Institution && t.endsBetween(p.Accredited, p.AccreditedUntil+1), "accredited")
 		t.addIf(t.endsBetween(p.From, p.Until+1), "agreements")
 		t.addIf(t.Has(p.Until), "agreements.ended")
 	}
 	for _, day := range b.Breaches {
 		t.addIf(t.Has(day), "breaches")
+	}
+	for _, r := range b.Referrals {
+		code, field := "partner.got", "asked.rehabilitasi"
+		if r.Outgoing {
+			code, field = "partner.sent", "referred.rehabilitasi"
+		}
+		t.addIf(t.Has(r.Sent), code, field)
+		t.addIf(t.endsBetween(r.Sent, r.Answered), code+".waiting")
+		t.addIf(t.Has(r.Answered) && r.Accepted, code+".accepted")
+		t.addIf(t.Has(r.Answered) && !r.Accepted, code+".declined")
 	}
 }
 

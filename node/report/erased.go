@@ -1,0 +1,258 @@
+package report
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/follow"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/partner"
+	"serasi/node/room"
+)
+
+// An erased person was served, and their aid was paid. They stay in the figures under a placeholder, which is only
+// counted up within each report and leads to no case.
+
+const placeholderPrefix = "ffffffffffffffffffffffff"
+
+func isPlaceholder(id casework.CaseID) bool { return strings.HasPrefix(string(id), placeholderPrefix) }
+
+// An erasedPart is lists in which erased people stand: those of a signed report, or a row of ErasedCounts.
+type erasedPart struct {
+	peopleLists
+	Movers []beneficiary `json:"movers"`
+}
+
+func (e erasedPart) eachID(f func(*casework.CaseID)) {
+	for _, ids := range e.Cases {
+		for i := range ids {
+			f(&ids[i])
+		}
+	}
+	for i := range e.Movers {
+		f(&e.Movers[i].Case)
+	}
+}
+
+// anonymise gives the cases of one person a new placeholder, and reports whether any was there.
+func (e erasedPart) anonymise(cases []casework.CaseID) (found bool) {
+	used := map[casework.CaseID]bool{}
+	e.eachID(func(id *casework.CaseID) {
+		if isPlaceholder(*id) {
+			used[*id] = true
+		}
+	})
+	var placeholder casework.CaseID
+	for n := 1; placeholder == "" || used[placeholder]; n++ {
+		placeholder = casework.CaseID(fmt.Sprintf("%s%08x", placeholderPrefix, n))
+	}
+	e.eachID(func(id *casework.CaseID) {
+		if slices.Contains(cases, *id) {
+			*id, found = placeholder, true
+		}
+	})
+	return found
+}
+
+// countErased adds the erased people to a count whose medians and shares are not concluded yet.
+func (s *session) countErased(month Period, t tallies, was *snapshot) (movers []beneficiary, err error) {
+	var part erasedPart
+	if was != nil {
+		part = erasedPart{was.peopleLists, was.Movers}
+	} else if part, err = stored.Row[erasedPart](s.tx, table.ErasedCounts, casework.NodeOwner, month); err != nil {
+		return nil, err
+	}
+	for _, indicator := range indicators() {
+		if indicator.Source != "handoffs" { // their rows outlast an erasure
+			t.addErased(indicator.Code, part.Cases[indicator.Code], part.Values[indicator.Code])
+		}
+	}
+	for _, m := range part.Movers {
+		if isPlaceholder(m.Case) {
+			movers = append(movers, m)
+		}
+	}
+	return movers, nil
+}
+
+func (t tallies) addErased(code string, ids []casework.CaseID, values []float64) {
+	for i, id := range ids {
+		switch {
+		case !isPlaceholder(id):
+		case i < len(values):
+			t.weigh(code, id, values[i])
+			t.of(code).value += values[i] // right for a sum, and replaced in any other figure
+		default:
+			t.of(code).meet(&digest{person: casework.PersonID(id)})
+			t.add(code, id)
+		}
+	}
+}
+
+// keepCountsOf runs before the keys of the cases are destroyed. It may be called again.
+func (svc *Service) keepCountsOf(ctx context.Context, erased room.Who, _ []room.Row) error {
+	if len(erased.Cases) == 0 {
+		return nil
+	}
+	began, _, err := svc.Beginning(ctx) // not known just after a start; then more periods are kept than are ever read
+	if err != nil {
+		return err
+	}
+	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		m, err := svc.takeOutOfCount(tx, erased.Cases)
+		if err != nil {
+			return err
+		}
+		if err := svc.keepUnsigned(tx, m, erased.Cases, began); err != nil {
+			return err
+		}
+		return anonymiseSigned(tx, erased.Cases)
+	})
+	if errors.Is(err, follow.ErrDamaged) { // damage must not hold up an erasure; the report then shows a correction
+		return nil
+	}
+	return err
+}
+
+// takeOutOfCount returns a memory of just these cases, which no other memory counts from then on.
+func (svc *Service) takeOutOfCount(tx casework.Tx, cases []casework.CaseID) (*memory, error) {
+	loader := svc.NewLoader(tx)
+	if loader.err != nil {
+		return nil, loader.err
+	}
+	m := loader.loaded
+	m.horizon = numberOfMonth(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC))
+	for _, t := range careTables {
+		m.keeps[t] = true
+	}
+	for _, id := range cases {
+		c, err := casework.CaseOf(tx, id)
+		if errors.Is(err, casework.NotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		d, err := m.digestOf(tx, c)
+		if err != nil {
+			return nil, err
+		}
+		m.replace(id, d)
+		if err := tx.Put(table.CountedAsErased, string(id), string(id), true); err != nil {
+			return nil, err
+		}
+		if err := partner.EndReferralsOf(tx, id, svc.now()); err != nil {
+			return nil, err
+		}
+	}
+	return m, nil
+}
+
+// keepUnsigned writes what the cases of m add to each month, quarter and year up to today that is not signed.
+func (svc *Service) keepUnsigned(tx casework.Tx, m *memory, cases []casework.CaseID, began casework.Day) error {
+	now := numberOfMonth(svc.cfg.Now())
+	first := now
+	for _, d := range m.cases {
+		d.marks = slices.DeleteFunc(d.marks, func(k mark) bool { return k.first > now })
+		for i, k := range d.marks {
+			first, d.marks[i].last = min(first, k.first), min(k.last, now)
+		}
+		if d.served != nil {
+			first = min(first, max(d.served.first, m.horizon))
+		}
+	}
+	first = max(first, monthOfDay(began))
+	s := &session{memory: m, svc: svc}
+	for _, length := range []monthNumber{OneMonth, OneQuarter, OneYear} {
+		for month := first - first%length; month <= now; month += length {
+			begins := time.Date(0, time.Month(month+1), 1, 0, 0, 0, 0, time.UTC)
+			p := s.period(PeriodOf(begins, int(length)))
+			if err := s.keepIn(tx, p.since(began), cases); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *session) keepIn(tx casework.Tx, p period, cases []casework.CaseID) error {
+	signedIn, row := revisionRow(p.month, 1)
+	if isSigned, err := tx.Get(signedIn, casework.NodeOwner, row, new(struct{})); err != nil || isSigned {
+		return err
+	}
+	t, movers := p.countPeople(s.beneficiaries())
+	p.countMarks(t, s.cases)
+	part := erasedPart{peopleLists: newLists()}
+	if _, err := tx.Get(table.ErasedCounts, casework.NodeOwner, string(p.month), &part); err != nil {
+		return err
+	}
+	part.Movers = append(part.Movers, movers...)
+	for _, indicator := range indicators() {
+		if f := t[indicator.Code]; f != nil && len(f.cases) > 0 {
+			part.Cases[indicator.Code] = append(part.Cases[indicator.Code], f.cases...)
+			part.Values[indicator.Code] = append(part.Values[indicator.Code], f.values...)
+		}
+	}
+	if !part.anonymise(cases) {
+		return nil
+	}
+	return tx.Put(table.ErasedCounts, casework.NodeOwner, string(p.month), part)
+}
+
+// anonymiseSigned changes no figure, and so no hash.
+func anonymiseSigned(tx casework.Tx, people ...[]casework.CaseID) error {
+	for _, t := range []table.Name{table.Reports, table.ReportRevisions} {
+		changed := map[string]snapshot{}
+		err := stored.Each(tx, t, casework.NodeOwner, "", func(id string, s snapshot) error {
+			for _, cases := range people {
+				if (erasedPart{s.peopleLists, s.Movers}).anonymise(cases) {
+					changed[id] = s
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		for id, s := range changed {
+			if err := tx.Put(t, casework.NodeOwner, id, s); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+const earlierErasuresRow = "erased out of reports"
+
+// anonymiseEarlierErasures is for those of 0.7 and earlier, which left their cases in signed reports as corrections.
+func (svc *Service) anonymiseEarlierErasures(ctx context.Context) error {
+	var people [][]casework.CaseID
+	err := svc.cfg.Store.View(func(tx casework.Tx) error {
+		if isDone, err := stored.Row[bool](tx, table.Settings, casework.NodeOwner, earlierErasuresRow); err != nil || isDone {
+			return err
+		}
+		return stored.Each(tx, table.Erasures, casework.NodeOwner, "", func(_ string, e access.Erasure) error {
+			if !e.Done.IsZero() {
+				people = append(people, e.Cases)
+			}
+			return nil
+		})
+	})
+	if err != nil || len(people) == 0 {
+		return err
+	}
+	return svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
+		if err := anonymiseSigned(tx, people...); err != nil {
+			return err
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, earlierErasuresRow, true)
+	})
+}
