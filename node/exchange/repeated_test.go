@@ -181,6 +181,42 @@ func TestAPlainRowOfAHiddenCaseIsUnknownOnce(t *testing.T) {
 	w.equal("asked after the verdict", strings.Contains(w.textOf(hidden, table.Tasks), "dua kali"), false)
 }
 
+func TestAConfidentialReadmissionIsImportedOnceWithoutTheGrant(t *testing.T) {
+	const headings, person = "Nama;Tgl Lahir;Jenis PPKS;Tgl Masuk;Tgl Keluar\n", "Bagas Wicaksana;1995-06-17;Korban NAPZA;"
+	const old, present = person + "2022-03-20;2023-04-21\n", person + "2026-05-22;\n"
+	for _, files := range [][]string{{old + present}, {present + old}, {old, old + present}, {old, present, old + present}} {
+		w, granted := newPilot(t)
+		i := importer{w, chief}
+		var uploads []exchange.Upload
+		for _, file := range files {
+			uploads = append(uploads, i.enter(headings+file))
+		}
+		before := w.written()
+		i.enter(headings + old + present)
+		importer{w, granted}.enter(headings + present + old)
+		w.equal(fmt.Sprint("cases, notes and tasks of ", files), w.written(), [3]int{2, before[1], before[2]})
+		if len(files) == 1 {
+			i.undo(uploads[0])
+			w.equal("cases after the undo", w.count(table.Cases), 0)
+		}
+	}
+}
+
+func TestARunThatIsInterruptedDoublesNobody(t *testing.T) {
+	w, granted := newPilot(t)
+	lines := []string{"Nama;L/P;Tempat Ditemukan;Jenis PPKS"}
+	for row := range 240 { // pairs that nothing tells apart
+		lines = append(lines, fmt.Sprint("Mr. X;L;Terminal ", row%120, []string{";Gelandangan", ";Korban NAPZA"}[row%2]))
+	}
+	importer{w, granted}.enter(strings.Join(lines[:61], "\n"))
+	u := importer{w, chief}.check(strings.Join(lines, "\n"))
+	u, err := w.desk.Start(t.Context(), chief, u.ID, u.Version, exchange.RunChoice{})
+	w.must(err)
+	stops := 0
+	u = w.interrupted(u, &stops)
+	w.equal("stopped, imported, unchanged, cases", []any{stops > 2, u.Opened, u.Unchanged, w.count(table.Cases)}, "[true 210 30 240]")
+}
+
 func TestWhoseARowIs(t *testing.T) {
 	const headings = "No. Induk;Nama;NIK;Tgl Lahir;Alamat;Tgl Masuk;Tgl Keluar\n"
 	const register = headings + `011/A;Soetedjo;3372012203480002;;;2025-02-14;

@@ -109,6 +109,9 @@ func (p peopleRun) lineAbout(id casework.CaseID) casework.Line {
 
 func (p peopleRun) enter(read *rowReader, r *ImportRow) (err error) {
 	if r.Ungranted {
+		if r.FirstRow != 0 { // the uploader knows from the file that the two stays are one person's
+			p.by.Grants = slices.Concat(p.by.Grants, read.legacy.Intake.Case().Groups())
+		}
 		if read.legacy.Unattributed, err = p.headSees(read.legacy.Intake.Case()); err != nil {
 			return err
 		}
@@ -193,17 +196,17 @@ func (p peopleRun) passOn(read *rowReader, id casework.CaseID, isExported bool) 
 // tellOthers gives the news to the further cases of the person, and has somebody who may see both look at each double.
 func (p peopleRun) tellOthers(read *rowReader, r ImportRow) error {
 	visible, hidden := p.visible[r.No], p.hidden[r.No]
+	if visible.Exported { // it says nothing of any other case
+		return nil
+	}
 	sure := slices.Concat(visible.Doubles, hidden.Doubles)
 	if hidden.Verdict == rowmatch.Known && hidden.Case != "" {
 		sure = append(sure, hidden.Case)
 	}
 	for _, id := range sure {
-		if _, err := p.passOn(read, id, visible.Exported || hidden.Exported); unlessRefused(err) != nil {
+		if _, err := p.passOn(read, id, hidden.Exported); unlessRefused(err) != nil {
 			return err
 		}
-	}
-	if visible.Exported {
-		return nil
 	}
 	if r.Case != "" {
 		sure = append(sure, casesAmong(append(hidden.Candidates, hidden.Target))...)

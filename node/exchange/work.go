@@ -341,6 +341,9 @@ func withKeptFirstRow(tx casework.Tx, id ImportID, r ImportRow, rows []ImportRow
 		return rows, nil
 	}
 	first, err := stored.Row[ImportRow](tx, table.ImportRows, id, rowID(r.FirstRow))
+	if first.Ungranted && first.Why != "" {
+		first.State, first.Case, first.For = RowKept, first.For, ""
+	}
 	if first.State == RowKept {
 		rows = slices.Insert(rows, 0, first)
 	}

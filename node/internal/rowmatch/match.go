@@ -143,6 +143,10 @@ func (m matcher) findByIdentifier(r *match) {
 	if len(sure) == 0 {
 		return
 	}
+	// The stays of one person may be records that nobody has joined yet.
+	hasOwnStay := slices.ContainsFunc(sure, func(c *Case) bool { return !c.Stay.isApartFrom(r.Stay) })
+	isOtherStay := func(c *Case) bool { return hasOwnStay && c.Stay.isApartFrom(r.Stay) }
+	sure = slices.DeleteFunc(sure, func(c *Case) bool { return isOtherStay(c) && !c.isExportedAs(r.Row) })
 	best := slices.MaxFunc(sure, func(a, b *Case) int {
 		return cmp.Or(cmp.Compare(a.evidenceFor(r.Row), b.evidenceFor(r.Row)), rank(a.InCare)-rank(b.InCare))
 	})
@@ -151,7 +155,8 @@ func (m matcher) findByIdentifier(r *match) {
 		hasItsNIK := proof&byNIK == 0 && c.shares(nikOf, r.Identity)
 		isNamesake := proof == byBirth && c.evidenceFor(r.Row) != 0
 		fitsToo := hasItsNIK || isNamesake || !proof.includes(c.evidenceFor(r.Row))
-		return c.Person != best.Person && fitsToo
+		isSomebodyElse := c.Person != best.Person && !isOtherStay(c)
+		return isSomebodyElse && fitsToo
 	}
 	if rivals := m.index.find(isRival, r.identifierKeys()...); len(rivals) > 0 {
 		r.rivals = append([]*Case{best}, rivals...)
@@ -160,7 +165,7 @@ func (m matcher) findByIdentifier(r *match) {
 	r.found, r.byIdentifier = best, true
 	for _, c := range sure {
 		isDouble := c.Person != best.Person && c.InCare && c.evidenceFor(r.Row) > byBirth
-		if isDouble && !best.isExportedAs(r.Row) {
+		if isDouble && hasOwnStay {
 			r.doubles = append(r.doubles, c.Case)
 		}
 	}
