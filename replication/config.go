@@ -29,7 +29,7 @@ type Timing struct {
 	Heartbeat    time.Duration // a follower that hears nothing this long stands for election
 	Election     time.Duration // a candidate that wins nothing this long tries again
 	Lease        time.Duration // a leader that reaches no majority this long steps down
-	Commit       time.Duration // a leader tells followers of commits at least this often; most idle traffic is this
+	Commit       time.Duration // a leader repeats its commit index this often; most idle traffic is this
 	RPC          time.Duration // dialling, and how long a call may stand still; on a poor line it lasts longer
 	Housekeeping time.Duration // how often the leader looks after members and the clock
 	PromoteAfter time.Duration // a member must be reachable and caught up this long before it votes
@@ -48,7 +48,7 @@ var profiles = map[Profile]Timing{
 	WAN: {
 		Heartbeat:    10 * time.Second,
 		Election:     10 * time.Second,
-		Lease:        5 * time.Second,
+		Lease:        10 * time.Second,
 		Commit:       time.Second,
 		RPC:          10 * time.Second,
 		Housekeeping: 5 * time.Second,
@@ -207,6 +207,9 @@ func (c Config) timing() Timing {
 		if f.by > 0 {
 			*f.to = f.by
 		}
+	}
+	if o.Lease == 0 {
+		t.Lease = min(t.Lease, t.Heartbeat)
 	}
 	return t
 }

@@ -43,8 +43,10 @@ type Log struct {
 	reachability reachability
 	latency      disk.Latencies
 	housekeeping housekeeping
-	stalled      atomic.Bool   // for Status: it gave up leading, and nothing was committed since
-	settled      atomic.Uint64 // term in which a barrier passed, at the leader
+	handingOver  atomic.Pointer[time.Time] // since when; see isHandingOver
+	committing   atomic.Int64              // proposals that this leader has taken and not answered
+	stalled      atomic.Bool               // for Status: it gave up leading, and nothing was committed since
+	settled      atomic.Uint64             // term in which a barrier passed, at the leader
 
 	// Of intake a proposal holds one share while it enters the log, and the leader all
 	// while it changes the raft configuration: nothing may come between the state it

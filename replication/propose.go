@@ -22,6 +22,7 @@ import (
 // The answer says what the ledger holds, not that Since shows it here already.
 func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
 	for {
+		leaderChanged := l.leadership.Load().over.Done()
 		r, err := l.attempt(ctx, p)
 		if none := (NotLeader{}); !errors.As(err, &none) {
 			return r, err
@@ -31,6 +32,7 @@ func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 			return ledger.Result{}, fmt.Errorf("%w: %w: %w", ErrUnknown, err, ctx.Err())
 		case <-l.ctx.Done():
 			return ledger.Result{}, ErrStopped
+		case <-leaderChanged:
 		case <-time.After(l.pollInterval()):
 		}
 	}
@@ -125,6 +127,12 @@ func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledge
 	}
 	if err := l.intake.Acquire(ctx, 1); err != nil {
 		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+	}
+	l.committing.Add(1)
+	defer l.committing.Add(-1)
+	if l.isHandingOver() {
+		l.intake.Release(1)
+		return ledger.Result{}, NotLeader{}
 	}
 	f := l.raft.Apply(entry, enqueueTimeout)
 	l.intake.Release(1)

@@ -19,6 +19,7 @@ var _ raft.BatchingFSM = raftFSM{}
 func (f raftFSM) Apply(e *raft.Log) any { return f.ApplyBatch([]*raft.Log{e})[0] }
 
 func (f raftFSM) ApplyBatch(entries []*raft.Log) []any {
+	f.log.transport.AnnounceCommit()
 	responses, err := f.log.fsm.ApplyBatch(entries)
 	switch {
 	case errors.Is(err, ledger.ErrNewer):

@@ -17,6 +17,7 @@ import (
 const (
 	flushShare = 16
 	flushLimit = 250 * time.Millisecond
+	flushBurst = 4 * flushLimit // of pauses are left out after a quiet time: a step of a handoff is a few commands in a row
 )
 
 // During a stream of commands the multiple is larger, and during a flood the limit too: each flush
@@ -30,6 +31,8 @@ const (
 
 // RunFlusher flushes whenever there is something, until ctx ends.
 func (sm *FSM) RunFlusher(ctx context.Context) {
+	var owed time.Duration // pauses that were left out
+	last := time.Now()
 	for {
 		select {
 		case <-ctx.Done():
@@ -38,10 +41,16 @@ func (sm *FSM) RunFlusher(ctx context.Context) {
 		}
 		start, rows := time.Now(), sm.PendingRows()
 		sm.Flush()
+		pause := pauseAfterFlush(rows, time.Since(start))
+		owed = max(0, owed-start.Sub(last)) + pause
+		last = time.Now()
+		if rows < streamRows && owed <= flushBurst {
+			continue
+		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(pauseAfterFlush(rows, time.Since(start))):
+		case <-time.After(pause):
 		}
 	}
 }

@@ -33,10 +33,13 @@ func (t *Transport) delayIdleCall(id raft.ServerID, peer string, req *raft.Appen
 	}
 	look := time.NewTicker(every)
 	defer look.Stop()
+	wake := t.announcer.nextNews()
 	for end := time.Now().Add(limit); t.checks.leads() && !t.unreachable.gone(peer) && !news() && time.Now().Before(end); {
 		select {
 		case <-t.ctx.Done():
 			return
+		case <-wake:
+			wake = t.announcer.nextNews()
 		case <-look.C:
 		}
 	}

@@ -21,6 +21,9 @@ var errMayNotLead = errors.New("replication: this node neither leads nor stands 
 func (t *Transport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
 ) error {
+	if len(req.Entries) > 0 {
+		t.announcer.signalNews()
+	}
 	t.delayIdleCall(id, string(to), req)
 	if !t.checks.mayLead() {
 		return errMayNotLead
@@ -67,6 +70,7 @@ func (t *Transport) append(
 			t.Peers.took(string(to))
 		}
 		t.Peers.noteCommit(string(to), min(match, req.LeaderCommitIndex))
+		t.noteAppended(id, to, req)
 	case !heartbeat:
 		t.Peers.hasAtMost(string(to), resp.LastLog)
 	default:

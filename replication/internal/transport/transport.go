@@ -23,6 +23,7 @@ type Transport struct {
 	checks                 outboundChecks
 	Peers                  Contacts
 	unreachable            unreachablePeers
+	announcer              announcer
 	loads                  loads
 	hold                   snapshotHold
 	noBatches              sync.Map // addresses of peers whose program is older
@@ -49,6 +50,7 @@ type outboundChecks interface {
 	mayLead() bool
 	leads() bool
 	hello() preamble
+	commitToAnnounce(term, last uint64) uint64
 	isRaftVoter(id, peer string) bool
 	checkedCall(id raft.ServerID, term uint64, answer raft.WithRPCHeader, call func() error) error
 	notePromise(id raft.ServerID, peer string, term, last uint64)
@@ -110,6 +112,7 @@ func (t *Transport) SetHeartbeatHandler(func(raft.RPC)) {}
 func (t *Transport) Close() (err error) {
 	t.once.Do(func() {
 		t.stop()
+		t.announcer.close()
 		err = t.conf.Listener.Close()
 		t.mu.Lock()
 		for c := range t.open {

@@ -163,3 +163,5 @@ func (uncheckedAnswers) notePromise(raft.ServerID, string, uint64, uint64) {}
 func (uncheckedAnswers) checkedCall(_ raft.ServerID, _ uint64, _ raft.WithRPCHeader, call func() error) error {
 	return call()
 }
+
+func (uncheckedAnswers) commitToAnnounce(uint64, uint64) uint64 { return 0 }
