@@ -53,6 +53,7 @@ type call struct {
 	from, to string
 	origin   string // for whom from, itself a relay, says that it calls; or empty
 	guest    bool
+	bulk     bool
 	end      context.CancelFunc
 }
 
@@ -102,7 +103,7 @@ func (p *Port) servePlea(c *Conn) {
 			p.take(c.bare(), c.peer)
 		}
 	case asked.want == wantCall:
-		err = p.serveCall(c, &call{from: c.peer, to: asked.to, origin: p.originOf(asked)}, asked.onward)
+		err = p.serveCall(c, &call{from: c.peer, to: asked.to, origin: p.originOf(asked), bulk: asked.ticket&bulkFlag != 0}, asked.onward)
 	default:
 		err = ErrNotCarrying
 	}
@@ -239,6 +240,9 @@ func (p *Port) serveCall(c *Conn, one *call, onward bool) error {
 	ctx, cancel := context.WithCancel(p.ctx)
 	defer cancel()
 	one.end = cancel
+	if one.bulk {
+		ctx = WithBulk(ctx) // for the next relay
+	}
 	if err := p.carrier.begin(one); err != nil {
 		return err
 	}
@@ -307,6 +311,10 @@ func (p *Port) reach(ctx context.Context, one *call, onward bool) (net.Conn, err
 // pass copies one direction of a call, as long as the caller's limit allows.
 func (p *Port) pass(one *call, to, from net.Conn) {
 	counted := p.counters.bytes[Carry]
+	var out io.Writer = to
+	if one.bulk {
+		out = newBulkWriter(to)
+	}
 	for b := make([]byte, 16<<10); ; {
 		n, err := from.Read(b)
 		if n > 0 {
@@ -314,7 +322,7 @@ func (p *Port) pass(one *call, to, from net.Conn) {
 			if !p.carrier.accounts.charge(one, uint64(n)) {
 				return
 			}
-			if _, err := to.Write(b[:n]); err != nil {
+			if _, err := out.Write(b[:n]); err != nil {
 				return
 			}
 			counted.out.Add(uint64(n))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/tls"
 	"errors"
+	"io"
 	"net"
 	"sync/atomic"
 	"time"
@@ -17,6 +18,7 @@ type Conn struct {
 	port    *Port // nil if the connection belongs to no port
 	inbound bool
 	via     string      // the carrier next to this end, or empty
+	dialled string      // the address, if this end has dialled directly
 	taken   atomic.Bool // the other end has answered, and so takes our key
 
 	standInFor string // the member whose stand-in answered the handshake, or empty
@@ -64,7 +66,7 @@ func (c *Conn) Read(b []byte) (int, error) {
 		c.taken.Store(true)
 		c.port.refusing.Delete(c.peer)
 	case errors.As(err, &told) && told.Op == "remote error": // what crypto/tls calls an alert
-		c.port.refusing.Store(c.peer, true)
+		c.port.refusing.Store(c.peer, c.dialled)
 	}
 	return n, err
 }
@@ -106,7 +108,8 @@ func (c *Conn) bare() net.Conn {
 // metered counts what goes over the wire, handshake and TLS overhead included.
 type metered struct {
 	net.Conn
-	on atomic.Pointer[traffic] // what is counted now
+	on   atomic.Pointer[traffic]   // what is counted now
+	bulk atomic.Pointer[io.Writer] // nil until Conn.SetBulk
 }
 
 // traffic is what one protocol moved, in bytes.
@@ -125,7 +128,11 @@ func (m *metered) Read(b []byte) (int, error) {
 }
 
 func (m *metered) Write(b []byte) (int, error) {
-	n, err := m.Conn.Write(b)
+	var to io.Writer = m.Conn
+	if bulk := m.bulk.Load(); bulk != nil {
+		to = *bulk
+	}
+	n, err := to.Write(b)
 	m.on.Load().out.Add(uint64(max(n, 0)))
 	return n, err
 }

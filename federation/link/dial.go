@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"net"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -62,6 +63,9 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	p.noteOutcome(ctx, id, won, len(carried) > 0, err)
 	if err == nil {
 		p.deserted.Delete(id)
+		if IsBulk(ctx) {
+			c.SetBulk()
+		}
 		return c, nil
 	}
 	if errors.Is(err, syscall.ECONNREFUSED) && !told.Closed { // the address of a carried member may be anybody's
@@ -123,16 +127,21 @@ func (p *Port) addresses(peer Peer) []string {
 			all = append(all, addr)
 		}
 	}
+	if addr := p.lookUp(p.extra, peer.ID); addr != "" && !slices.Contains(all, addr) {
+		all = append(all, addr)
+	}
 	return all
 }
 
-// override looks id up in the file. It logs and skips bad lines: a typo must not cut off
+func (p *Port) override(id string) string { return p.lookUp(p.overrides, id) }
+
+// lookUp finds id in a file of addresses. It logs and skips bad lines: a typo must not cut off
 // the other peers.
-func (p *Port) override(id string) string {
-	if p.overrides == "" {
+func (p *Port) lookUp(file, id string) string {
+	if file == "" {
 		return ""
 	}
-	f, err := os.Open(p.overrides)
+	f, err := os.Open(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return ""
 	}

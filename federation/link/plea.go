@@ -16,7 +16,7 @@ type plea struct {
 	want   byte
 	to     string // wantCall: the member that is wanted
 	onward bool   // wantCall: the carrier may ask the carriers of that member
-	ticket uint64 // wantAnswer: of the ring
+	ticket uint64 // wantAnswer: of the ring; wantCall: flags, which releases up to 0.7 ignore
 	port   uint16 // wantTrial: at which the newcomer listens
 	proof  []byte // of a newcomer: that it was invited; of a relay that passes a call on: the code of the caller
 }
@@ -33,6 +33,9 @@ const (
 	wantAnswer byte = 3 // you rang; there is no verdict
 	wantTrial  byte = 4 // dial me, and say where you found me
 )
+
+// bulkFlag asks the relay to let a call give way to other traffic. The number is on the wire.
+const bulkFlag = 1
 
 func (p plea) encode() []byte {
 	b := []byte{pleaVersion, p.want, 0, byte(len(p.to))}
@@ -122,6 +125,9 @@ func (p *Port) callThrough(ctx context.Context, carrier string, call plea, answe
 		return nil, errors.New("reach the carrier " + carrier + ": " + err.Error())
 	}
 	answered()
+	if IsBulk(ctx) {
+		call.ticket |= bulkFlag
+	}
 	if err := ask(ctx, c, call); err != nil {
 		return nil, fmt.Errorf("carrier %s: %w", carrier, err)
 	}

@@ -34,6 +34,9 @@ type Config struct {
 	// begin with # and a missing file mean nothing. It changes where bytes go,
 	// never who must be at the other end. Empty means none.
 	Overrides string
+	// ExtraAddresses is a file like Overrides, whose addresses are tried after the known ones. A line
+	// that is out of date therefore does no harm.
+	ExtraAddresses string
 
 	Proxy   Proxy   // nil means none
 	Network Network // nil means the operating system's
@@ -75,6 +78,7 @@ type Port struct {
 	advertise atomic.Pointer[string]
 	registry  *Registry
 	overrides string
+	extra     string
 	proxy     Proxy
 	network   Network
 	shut      bool
@@ -91,7 +95,7 @@ type Port struct {
 	counters  *counters
 	protos    map[string]*protocolListener // never written after Listen
 	knock     chan struct{}                // holds at most one token
-	refusing  sync.Map                     // ids of peers that did not take our key when last dialled
+	refusing  sync.Map                     // ids of peers that did not take our key when last dialled, with the address
 	deserted  sync.Map                     // ids of peers on whose machine nobody listened when last dialled
 
 	federation [32]byte
@@ -112,7 +116,7 @@ func Listen(c Config) (*Port, error) {
 	if err := c.Check(); err != nil {
 		return nil, fmt.Errorf("port between balai: %w", err)
 	}
-	ln, err := OrSystem(c.Network).Listen("tcp", c.Listen)
+	ln, err := ForMembers(c.Network).Listen("tcp", c.Listen)
 	if err != nil {
 		return nil, fmt.Errorf("port between balai: %w", err)
 	}
@@ -121,7 +125,7 @@ func Listen(c Config) (*Port, error) {
 		counters: newCounters(), protos: map[string]*protocolListener{}, knock: make(chan struct{}, 1),
 		handshakesBySource: map[netip.Addr]int{},
 	}
-	p.federation = c.Federation
+	p.federation, p.extra = c.Federation, c.ExtraAddresses
 	if c.StandIn {
 		standIn, err := standInIdentity(c.Federation, c.Identity.id)
 		if err != nil {

@@ -3,11 +3,13 @@ package link
 import (
 	"context"
 	"errors"
+	"io"
 	"net"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -55,6 +57,7 @@ func (p *Port) guided() Guide { return *p.guide.Load() }
 // A way leads to a member as a bare TCP connection, on which the handshake is still to come.
 type way struct {
 	name   string
+	addr   string // empty if it leads through a carrier
 	via    string // the carrier, or empty
 	proxy  bool
 	atOnce bool // it is tried beside the first way
@@ -72,13 +75,14 @@ func (p *Port) directWays(addrs ...string) []way {
 // addressWays tries each address by itself, and through the proxy if there is one for it.
 func addressWays(network Network, proxy Proxy, proxyAtOnce bool, addrs []string) (all []way) {
 	for _, addr := range addrs {
-		all = append(all, way{name: addr, open: func(ctx context.Context, _ func()) (net.Conn, error) {
-			return OrSystem(network).DialContext(ctx, "tcp", addr)
+		all = append(all, way{name: addr, addr: addr, open: func(ctx context.Context, _ func()) (net.Conn, error) {
+			return ForMembers(network).DialContext(ctx, "tcp", addr)
 		}})
 		if at := proxy.forAddr(addr); at != nil {
-			all = append(all, way{name: "proxy " + addr, proxy: true, atOnce: proxyAtOnce, open: func(ctx context.Context, _ func()) (net.Conn, error) {
-				return tunnel(ctx, network, at, addr)
-			}})
+			open := func(ctx context.Context, _ func()) (net.Conn, error) {
+				return tunnel(ctx, ForMembers(network), at, addr)
+			}
+			all = append(all, way{name: "proxy " + addr, addr: addr, proxy: true, atOnce: proxyAtOnce, open: open})
 		}
 	}
 	return all
@@ -150,6 +154,12 @@ func preferring(ways []way, last string) []way {
 // That is a full line or a busy machine, and no sign that the way is closed.
 var errSlow = errors.New("the other end is slow")
 
+// hasHung reports whether a handshake ran out of time at either end. The end that was dialled just hangs up.
+func hasHung(err error, took time.Duration) bool {
+	hungUp := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.ECONNRESET)
+	return errors.Is(err, context.DeadlineExceeded) || hungUp && took > handshakeTimeout-nextWay
+}
+
 // race tries ways to one member, the next as soon as the last has failed or is slow: at the
 // old address of a node that moved, nobody may ever answer. No further carrier is troubled
 // while somebody has answered, for on a poor line a handshake takes seconds.
@@ -180,10 +190,12 @@ func race(
 			raw, err := w.open(ctx, answered)
 			answered()
 			if t.err = err; err == nil {
-				if t.c, t.err = prove(ctx, raw, w.via); errors.Is(t.err, context.DeadlineExceeded) {
+				connected := time.Now()
+				if t.c, t.err = prove(ctx, raw, w.via); hasHung(t.err, time.Since(connected)) {
 					t.err = errors.Join(errSlow, t.err)
 				}
 			}
+			t.err = w.withAttempt(t.err, err == nil)
 			talking.Add(-1)
 			tries <- t
 		}()
@@ -218,6 +230,7 @@ func race(
 		}
 	}
 	if won != nil {
+		won.dialled = by.addr
 		return won, by, nil
 	}
 	return nil, by, errors.Join(errs...)
@@ -232,9 +245,10 @@ type routes struct {
 }
 
 type route struct {
-	last      string // name of the way that worked
-	direct    bool   // it needed no carrier
-	failures  int    // in a row, of dials that asked carriers
+	last      string    // name of the way that worked
+	direct    bool      // it needed no carrier
+	failures  int       // in a row, of dials that asked carriers
+	attempts  []Attempt // of the last dial, if it failed
 	restUntil time.Time
 	lost      time.Time // the first of the dials that failed in a row
 	tried     time.Time // the last of them
@@ -273,6 +287,7 @@ func (p *Port) noteOutcome(ctx context.Context, id string, won way, askedCarrier
 		return
 	}
 	p.routes.update(id, func(r *route) {
+		r.attempts = AttemptsIn(err)
 		if r.direct {
 			r.relayFrom = time.Now().Add(briefOutage)
 		}

@@ -30,6 +30,7 @@ type Caller struct {
 const (
 	fromHeader = "serasi-from" // the caller's incarnation
 	toHeader   = "serasi-to"   // the incarnation that it expects to reach
+	bulkHeader = "serasi-bulk" // present if the connection is for bulk data
 )
 
 // unlisted is the raft id of a member that has no incarnation in the ledger.
@@ -68,7 +69,11 @@ func (s *Server) admit(ctx context.Context, r rule) (Caller, error) {
 		return Caller{}, err
 	}
 	caller := Caller{Member: conn.Peer(), Incarnation: header(ctx, fromHeader)}
-	standing := s.standingOf(caller, conn)
+	isBulk := header(ctx, bulkHeader) != ""
+	if isBulk {
+		conn.SetBulk()
+	}
+	standing := s.standingOf(caller, conn, isBulk)
 	if standing == Current && s.meansSuccessor(header(ctx, toHeader)) {
 		standing = Pending
 	}
@@ -83,7 +88,7 @@ func (s *Server) admit(ctx context.Context, r rule) (Caller, error) {
 	return caller, Unavailable.Because("the ledger here does not list both incarnations of this call yet")
 }
 
-func (s *Server) standingOf(caller Caller, conn *link.Conn) Standing {
+func (s *Server) standingOf(caller Caller, conn *link.Conn, isBulk bool) Standing {
 	if s.cfg.Incarnations == nil {
 		return Current
 	}
@@ -91,7 +96,7 @@ func (s *Server) standingOf(caller Caller, conn *link.Conn) Standing {
 		return s.standingOfEarlierRelease(caller.Member)
 	}
 	standing := s.cfg.Incarnations.Standing(caller.Member, caller.Incarnation)
-	if standing == Current {
+	if standing == Current && !isBulk { // a bulk connection closes soon
 		s.current.Store(caller.Member, conn)
 	}
 	return standing

@@ -24,6 +24,8 @@ import (
 // Client asks other nodes. It keeps one connection a peer, opened at the first
 // call, and closes it when the peer stops being a member. Every call ends with
 // its ctx, which should have a deadline. Use it from any goroutine.
+//
+// Calls with a ctx from link.WithBulk share a second connection, so that no other call waits behind their data.
 type Client struct {
 	port        *link.Port
 	incarnation string
@@ -33,7 +35,7 @@ type Client struct {
 	wg          sync.WaitGroup
 
 	mu     sync.Mutex // guards conns and closed
-	conns  map[string]peerConn
+	conns  map[channel]peerConn
 	closed bool
 }
 
@@ -47,7 +49,7 @@ func NewClient(port *link.Port, incarnation string) *Client {
 		incarnation: cmp.Or(incarnation, unlisted),
 		replaced:    make(chan struct{}, 1),
 		stop:        stop,
-		conns:       map[string]peerConn{},
+		conns:       map[channel]peerConn{},
 	}
 	c.wg.Go(func() { c.follow(ctx) })
 	return c
@@ -89,12 +91,26 @@ func (c *Client) dropStrangers(registry *link.Registry) (dropped []*grpc.ClientC
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for id, k := range c.conns {
-		if _, ok := registry.Find(id); !ok {
+		if _, ok := registry.Find(id.node); !ok {
 			dropped = append(dropped, k.cc)
 			delete(c.conns, id)
 		}
 	}
 	return dropped
+}
+
+// A channel names one of the two connections to a peer.
+type channel struct {
+	node string
+	bulk bool
+}
+
+// idleTimeout is how long the connection outlasts its last call. Even an idle one costs keep-alive packets.
+func (ch channel) idleTimeout() time.Duration {
+	if ch.bulk {
+		return time.Minute
+	}
+	return 30 * time.Minute // gRPC's default
 }
 
 // peerConn is the connection to one peer, and whether it found nobody when it last dialled.
@@ -107,46 +123,51 @@ type peerConn struct {
 // conn returns the kept connection to node. One that found nobody a moment ago is
 // given up for a new one, because gRPC answers from it with the old error until
 // its timer lets it try again; and a call is a better reason than a timer.
-func (c *Client) conn(node string) (*grpc.ClientConn, error) {
+func (c *Client) conn(ctx context.Context, node string) (*grpc.ClientConn, error) {
 	if _, ok := c.port.Registry().Find(node); !ok {
 		return nil, fmt.Errorf("call %s: %w", node, link.ErrStranger)
 	}
-	cc, dead, err := c.keep(node)
+	cc, dead, err := c.keep(channel{node, link.IsBulk(ctx)})
 	if dead != nil {
 		_ = dead.Close() // fails only if it is closed already
 	}
 	return cc, err
 }
 
-func (c *Client) keep(node string) (cc, dead *grpc.ClientConn, err error) {
+func (c *Client) keep(ch channel) (cc, dead *grpc.ClientConn, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
 		return nil, nil, Unavailable.Because("this node is stopping")
 	}
-	k := c.conns[node]
+	k := c.conns[ch]
 	if k.cc != nil && !k.lost.Load() && k.cc.GetState() != connectivity.TransientFailure {
 		return k.cc, nil, nil
 	}
 	dead, k.lost = k.cc, &atomic.Bool{}
-	if k.cc, err = c.open(node, k.lost); err != nil {
-		return nil, nil, fmt.Errorf("call %s: %w", node, err)
+	if k.cc, err = c.open(ch, k.lost); err != nil {
+		return nil, nil, fmt.Errorf("call %s: %w", ch.node, err)
 	}
-	c.conns[node] = k
+	c.conns[ch] = k
 	return k.cc, dead, nil
 }
 
-func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) {
+func (c *Client) open(ch channel, lost *atomic.Bool) (*grpc.ClientConn, error) {
+	node := ch.node
 	return grpc.NewClient("passthrough:///"+node,
 		grpc.WithTransportCredentials(portCredentials{}),
 		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) {
 			lost.Store(false)
 			c.earlier.Delete(node)
+			if ch.bulk {
+				ctx = link.WithBulk(ctx)
+			}
 			conn, err := c.port.Dial(ctx, node, link.GRPC)
 			lost.Store(err != nil)
 			return conn, err
 		}),
 		grpc.WithNoProxy(),
+		grpc.WithIdleTimeout(ch.idleTimeout()),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(MaxMessage), grpc.MaxCallSendMsgSize(MaxMessage)),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 30 * time.Second, Timeout: 20 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{
@@ -161,14 +182,24 @@ func (c *Client) open(node string, lost *atomic.Bool) (*grpc.ClientConn, error) 
 	)
 }
 
+// Connect begins to dial node for a call that will follow. It does not wait.
+func (c *Client) Connect(node string) {
+	if cc, err := c.conn(context.Background(), node); err == nil {
+		cc.Connect()
+	}
+}
+
 // introduce adds the incarnations of both ends to a call.
 func (c *Client) introduce(ctx context.Context, node string) context.Context {
+	if link.IsBulk(ctx) {
+		ctx = metadata.AppendToOutgoingContext(ctx, bulkHeader, "1")
+	}
 	expected, _ := c.port.Registry().Find(node)
 	return metadata.AppendToOutgoingContext(ctx, fromHeader, c.incarnation, toHeader, expected.RaftID)
 }
 
 func (c *Client) invoke(ctx context.Context, node string, call Name, request, answer proto.Message) error {
-	cc, err := c.conn(node)
+	cc, err := c.conn(ctx, node)
 	if err != nil {
 		return err
 	}
@@ -177,7 +208,7 @@ func (c *Client) invoke(ctx context.Context, node string, call Name, request, an
 }
 
 func (c *Client) stream(ctx context.Context, node string, call Name) (grpc.ClientStream, error) {
-	cc, err := c.conn(node)
+	cc, err := c.conn(ctx, node)
 	if err != nil {
 		return nil, err
 	}

@@ -51,7 +51,12 @@ func start(t *testing.T, codes ...string) []*node {
 
 func (n *node) listen(t *testing.T, overrides string) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)})
+	n.serve(t, link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)})
+}
+
+func (n *node) serve(t *testing.T, c link.Config) {
+	t.Helper()
+	port, err := link.Listen(c)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -181,8 +181,13 @@ type Office struct {
 // Office returns one whose router lets nobody in, lets out what the nftables rule says, and drops what
 // belongs to no connection.
 func (w *Internet) Office(rule string) *Office {
-	o := &Office{internet: w, hosts: 1}
-	o.Router, o.Outside = w.Server()
+	router, outside := w.Server()
+	return w.OfficeBehind(router, outside, rule)
+}
+
+// OfficeBehind is Office with a given machine as its router.
+func (w *Internet) OfficeBehind(router Namespace, outside, rule string) *Office {
+	o := &Office{Router: router, Outside: outside, internet: w, hosts: 1}
 	w.Run(o.Router, `ip link add name lan type bridge; ip address add 192.168.1.1/24 dev lan; ip link set lan up
 		echo 'table ip router {
 			chain ports { type nat hook prerouting priority -100; }
@@ -209,6 +214,7 @@ func (o *Office) Host() (ns Namespace, address string) {
 	// A browser drops its requests when the link comes up, or gets an IPv6 address, after it has started.
 	o.internet.Run(ns, `ip link set lo up; ip address add %s/24 dev eth0; ip link set eth0 addrgenmode none || true
 		ip link set eth0 up; ip route add default via 192.168.1.1
+		ip route change default via 192.168.1.1 congctl cubic || true
 		until ip link show eth0 | grep -q 'state UP'; do sleep 0.05; done`, address)
 	return ns, address
 }

@@ -1,0 +1,156 @@
+package link
+
+import (
+	"context"
+	"crypto/tls"
+	"io"
+	"net"
+	"syscall"
+	"time"
+)
+
+// Bulk data give way to all other traffic, in the manner of LEDBAT (RFC 6817). TCP alone fills the modem's buffer,
+// and every packet of the office waits behind that. A bulkWriter gives the kernel only as many bytes as keep the
+// round trip near that of an empty network. Linux has congestion controls that do so, but only root can allow them.
+const (
+	targetDelay = 100 * time.Millisecond // that bulk data may add to a round trip
+
+	firstWindow = 4 * maxSegment
+	minWindow   = 2 * maxSegment // a receiver delays the acknowledgement of a single segment
+	fairShare   = maxSegment / 8 // added in each round, so that the windows of several connections become equal
+
+	// On a network that others keep full, bulk data still move at minRate, as far as maxBusyWindow allows.
+	minRate       = 4 << 10 // bytes a second
+	maxBusyWindow = 16 << 10
+
+	// All writers that see a queue pause at the same time of day, so that the kernel measures an empty network again.
+	// Otherwise each new connection, and each old one after five minutes, would add its delay to the standing one.
+	drainEvery = 10 * time.Second
+	drainFor   = 2 * targetDelay
+
+	smallWrite = 256 // bytes; requests and acknowledgements of higher layers never wait
+)
+
+type bulkKey struct{}
+
+// WithBulk marks the dials and calls of a context as bulk data, which give way to other traffic, also at relays.
+func WithBulk(ctx context.Context) context.Context { return context.WithValue(ctx, bulkKey{}, true) }
+
+// IsBulk reports whether ctx comes from WithBulk.
+func IsBulk(ctx context.Context) bool { return ctx.Value(bulkKey{}) != nil }
+
+// SetBulk makes all that this end sends from now on give way to other traffic.
+func (c *Conn) SetBulk() {
+	if c.wire.bulk.Load() == nil {
+		c.wire.bulk.CompareAndSwap(nil, new(newBulkWriter(c.wire.Conn)))
+	}
+}
+
+// tcpState is what the kernel knows of a connection. Sizes are in bytes.
+type tcpState struct {
+	inFlight, unsent, segment int
+	rtt, minRTT               time.Duration
+}
+
+func (s tcpState) queueDelay() time.Duration { return s.rtt - s.minRTT }
+
+// target is larger on a satellite link, whose delay varies more.
+func (s tcpState) target() time.Duration { return max(targetDelay, s.minRTT/4) }
+
+// A bulkWindow limits the bytes that are written and not yet acknowledged.
+type bulkWindow struct {
+	size     int
+	used     bool // in this round at least half of it was in flight
+	adjusted time.Time
+}
+
+// room returns how many bytes may be written now, in whole segments.
+func (w *bulkWindow) room(s tcpState, now time.Time) int {
+	isDrainTime := now.Sub(now.Truncate(drainEvery)) < drainFor
+	if isDrainTime && s.queueDelay() > s.target()/2 {
+		return 0
+	}
+	w.used = w.used || 2*s.inFlight >= w.size
+	if now.Sub(w.adjusted) >= s.rtt {
+		w.size, w.used, w.adjusted = w.nextSize(s), false, now
+	}
+	free := max(w.size, 2*s.segment) - s.inFlight - s.unsent
+	return max(0, free-free%s.segment)
+}
+
+func (w *bulkWindow) nextSize(s tcpState) int {
+	next := 2 * w.size
+	if s.queueDelay() > s.target()/4 {
+		ideal := int(float64(w.size) * float64(s.minRTT+s.target()) / float64(s.rtt))
+		next = min(next, (w.size+ideal)/2+fairShare) // half the way, because the kernel's average lags
+	}
+	if !w.used {
+		next = min(next, w.size)
+	}
+	return max(next, minWindow, min(int(minRate*s.rtt.Seconds()), maxBusyWindow))
+}
+
+// A bulkWriter is used by one goroutine at a time.
+type bulkWriter struct {
+	conn   net.Conn
+	tcp    *net.TCPConn // below conn
+	socket syscall.RawConn
+	window bulkWindow
+}
+
+// newBulkWriter returns c itself if it is no socket of the operating system.
+func newBulkWriter(c net.Conn) io.Writer {
+	tcp := tcpBelow(c)
+	if tcp == nil {
+		return c
+	}
+	socket, err := tcp.SyscallConn()
+	if err != nil {
+		return c
+	}
+	return &bulkWriter{conn: c, tcp: tcp, socket: socket, window: bulkWindow{size: firstWindow}}
+}
+
+func tcpBelow(c net.Conn) *net.TCPConn {
+	switch c := c.(type) {
+	case *net.TCPConn:
+		return c
+	case *lineConn:
+		return tcpBelow(c.Conn)
+	case *tls.Conn: // to a web proxy
+		return tcpBelow(c.NetConn())
+	}
+	return nil
+}
+
+func (w *bulkWriter) Write(b []byte) (written int, _ error) {
+	for written < len(b) {
+		room, err := w.awaitRoom(len(b) - written)
+		if err != nil {
+			return written, err
+		}
+		n, err := w.conn.Write(b[written : written+room])
+		written += n
+		if err != nil {
+			return written, err
+		}
+	}
+	return written, nil
+}
+
+// awaitRoom polls, because the kernel wakes nobody for an acknowledgement.
+func (w *bulkWriter) awaitRoom(wanted int) (int, error) {
+	for {
+		state, known := readTCPState(w.socket)
+		if !known || wanted <= smallWrite {
+			return wanted, nil
+		}
+		if room := w.window.room(state, time.Now()); room > 0 {
+			return min(room, wanted), nil
+		}
+		<-time.After(min(max(state.rtt/8, time.Millisecond), targetDelay/4))
+		if _, err := w.tcp.Write(nil); err != nil { // closed, reset, or past its deadline
+			return 0, err
+		}
+	}
+}
