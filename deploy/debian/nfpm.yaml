@@ -66,6 +66,9 @@ contents:
   - src: ./deploy/monitoring/prometheus.yml
     dst: /usr/share/doc/serasi/monitoring/prometheus.yml
     file_info: {mode: 0644}
+  - src: ./deploy/monitoring/alertmanager.yml
+    dst: /usr/share/doc/serasi/monitoring/alertmanager.yml
+    file_info: {mode: 0644}
   - src: ./deploy/monitoring/dashboard.json
     dst: /usr/share/doc/serasi/monitoring/dashboard.json
     file_info: {mode: 0644}

@@ -5,6 +5,10 @@ global:
   scrape_interval: 30s
 rule_files:
   - serasi.rules.yml
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ['127.0.0.1:9093']
 scrape_configs:
   - job_name: serasi
     scheme: https

@@ -391,25 +391,26 @@ groups:
   # About every balai, as any one node knows it. Where several nodes are scraped, a fault is still one alert.
   - name: serasi-federation
     rules:
-      # One cause is one alert. Its label balai is a code, or "several"; the summary then lists them.
+      # One alert for each member and code. Its labels never change, so it lasts as long as its fault.
+      # alertmanager.yml makes one message of the alerts with the same code.
       - alert: SerasiBalaiIll
-        expr: 'max by (balai, code) (serasi_incident_member{severity="critical"}) == 1'
+        expr: 'max by (balai, code) (label_replace(serasi_incident_member{severity="critical"}, "balai", "$1", "member", "(.+)")) == 1'
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: 'A critical fault, {{ $labels.code }}, at {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}{{ range printf "max by (shared) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
-          ringkasan: 'Gangguan kritis, {{ $labels.code }}, di {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"critical\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}'
+          summary: 'A critical fault, {{ $labels.code }}, at {{ $labels.balai }}{{ range printf "max by (shared) (serasi_incident_member{member=%q,code=%q,severity=\"critical\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
+          ringkasan: 'Gangguan kritis, {{ $labels.code }}, di {{ $labels.balai }}'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiToMend
-        expr: 'max by (balai, code) (serasi_incident_member{severity="warning"}) == 1'
+        expr: 'max by (balai, code) (label_replace(serasi_incident_member{severity="warning"}, "balai", "$1", "member", "(.+)")) == 1'
         for: 30m
         labels:
           severity: warning
         annotations:
-          summary: 'Something to fix, {{ $labels.code }}, at {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}{{ range printf "max by (shared) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
-          ringkasan: 'Ada yang perlu perhatian, {{ $labels.code }}, di {{ range $i, $s := printf "max by (member) (serasi_incident_member{balai=%q,code=%q,severity=\"warning\"})" $labels.balai $labels.code | query | sortByLabel "member" }}{{ if $i }}, {{ end }}{{ $s.Labels.member }}{{ end }}'
+          summary: 'Something to fix, {{ $labels.code }}, at {{ $labels.balai }}{{ range printf "max by (shared) (serasi_incident_member{member=%q,code=%q,severity=\"warning\",shared!=\"\"})" $labels.balai $labels.code | query | sortByLabel "shared" }} ({{ .Labels.shared }}){{ end }}'
+          ringkasan: 'Ada yang perlu perhatian, {{ $labels.code }}, di {{ $labels.balai }}'
           langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
           runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
       - alert: SerasiBalaiHandoffsLate

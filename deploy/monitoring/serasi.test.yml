@@ -1000,7 +1000,7 @@ tests:
       - eval_time: 2m
         alertname: SerasiBalaiToMend
         exp_alerts: []
-  - name: 'SerasiBalaiIll is one alert for a regional outage'
+  - name: 'SerasiBalaiIll names each member of a regional outage'
     interval: 1m
     input_series:
       - series: 'serasi_incident_member{instance="a",balai="several",member="PLU",code="peer.silent",severity="critical",shared="all on Sulawesi"}'
@@ -1016,12 +1016,74 @@ tests:
         alertname: SerasiBalaiIll
         exp_alerts:
           - exp_labels:
-              balai: 'several'
+              balai: 'GWA'
               code: 'peer.silent'
               severity: 'critical'
             exp_annotations:
-              summary: 'A critical fault, peer.silent, at GWA, MND, PLU (all on Sulawesi)'
-              ringkasan: 'Gangguan kritis, peer.silent, di GWA, MND, PLU'
+              summary: 'A critical fault, peer.silent, at GWA (all on Sulawesi)'
+              ringkasan: 'Gangguan kritis, peer.silent, di GWA'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+          - exp_labels:
+              balai: 'MND'
+              code: 'peer.silent'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'A critical fault, peer.silent, at MND (all on Sulawesi)'
+              ringkasan: 'Gangguan kritis, peer.silent, di MND'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+          - exp_labels:
+              balai: 'PLU'
+              code: 'peer.silent'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'A critical fault, peer.silent, at PLU (all on Sulawesi)'
+              ringkasan: 'Gangguan kritis, peer.silent, di PLU'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+  - name: 'SerasiBalaiIll lasts while the fault spreads'
+    interval: 1m
+    input_series:
+      - series: 'serasi_incident_member{instance="a",balai="GWA",member="GWA",code="disk.low",severity="critical"}'
+        values: '1+0x39 stale'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="GWA",code="disk.low",severity="critical"}'
+        values: '_x40 1+0x20'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="BTR",code="disk.low",severity="critical"}'
+        values: '_x40 1+0x20'
+    alert_rule_test:
+      - eval_time: 42m
+        alertname: SerasiBalaiIll
+        exp_alerts:
+          - exp_labels:
+              balai: 'GWA'
+              code: 'disk.low'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'A critical fault, disk.low, at GWA'
+              ringkasan: 'Gangguan kritis, disk.low, di GWA'
+              langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
+              runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
+  - name: 'SerasiBalaiToMend lasts while the fault spreads'
+    interval: 1m
+    input_series:
+      - series: 'serasi_incident_member{instance="a",balai="GWA",member="GWA",code="disk.low",severity="warning"}'
+        values: '1+0x39 stale'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="GWA",code="disk.low",severity="warning"}'
+        values: '_x40 1+0x20'
+      - series: 'serasi_incident_member{instance="a",balai="several",member="BTR",code="disk.low",severity="warning"}'
+        values: '_x40 1+0x20'
+    alert_rule_test:
+      - eval_time: 42m
+        alertname: SerasiBalaiToMend
+        exp_alerts:
+          - exp_labels:
+              balai: 'GWA'
+              code: 'disk.low'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'Something to fix, disk.low, at GWA'
+              ringkasan: 'Ada yang perlu perhatian, disk.low, di GWA'
               langkah: 'Buka /pantau, atau jalankan serasi watch: di sana ada langkah pertama dan nomor teleponnya.'
               runbook: 'Open /pantau, or run serasi watch: it has the first step and whom to telephone.'
   - name: 'SerasiBalaiHandoffsLate fires'

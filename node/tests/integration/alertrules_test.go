@@ -43,8 +43,7 @@ func checkAlertRules(t *testing.T, b *nodetest.Balai, want ...string) {
 		t.Fatal(err)
 	}
 	own := fmt.Sprintf(`ALERTS{alertstate="firing", balai=~"|%s", alertname!~%q}`, b.Code, loadAlerts)
-	shared := fmt.Sprintf(`ALERTS{alertstate="firing", balai="several"} and on (balai, code) serasi_incident_member{member=%q}`, b.Code)
-	query := fmt.Sprintf(`group by (alertname) (%s or (%s))`, own, shared)
+	query := fmt.Sprintf(`group by (alertname) (%s)`, own)
 	text, err := json.Marshal(object{ // JSON is YAML
 		"rule_files":          []string{rules},
 		"evaluation_interval": "30m",
