@@ -272,6 +272,7 @@ func (n *Node) openHandoffs() (err error) {
 		Incarnation:       f.ID.Raft,
 		ReadsRecords:      n.member.ReadsRecords,
 		FollowsTakingBack: n.member.FollowsTakingBack,
+		Preconnect:        n.member.Preconnect,
 		Relayed:           n.member.IsRelayed,
 	})
 	return inRoom("handoffs", err)

@@ -20,7 +20,6 @@ import (
 	"serasi/node/web/custodies"
 	"serasi/node/web/onward"
 	"serasi/node/wishes"
-	"serasi/replication"
 )
 
 // The wiring of the rooms that all balai run together.
@@ -109,7 +108,6 @@ func (n *Node) openReleases() error {
 		Node:    n.folder,
 		Spare:   n.folder.Spare,
 		Every:   cfg.Tuning.GossipInterval,
-		Hurry:   cfg.Profile == replication.LAN,
 		Log:     n.folder.Log,
 
 		Sittings: n.member.Sittings,

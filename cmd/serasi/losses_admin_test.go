@@ -144,7 +144,7 @@ func (k *desk) follow(words string) {
 		k.isLost = false
 		k.d.Heal(k.Code)
 		virtual.Sleep(time.Minute)
-	case strings.Contains(words, "There is no majority"):
+	case strings.Contains(words, "There is no majority"), missingVoters.MatchString(words):
 		k.d.Heal(k.Code) // "Check the internet connection here first"
 		k.d.phone()
 		if k.d.majorityIsLost(words) {

@@ -162,20 +162,21 @@ type AidVersion struct {
 
 // Ailment is the schema Ailment of the OpenAPI document.
 type Ailment struct {
-	Code     string    `json:"code"` // Fixed name of the check, for programs
-	Severity string    `json:"severity"`
-	Balai    string    `json:"balai,omitempty"` // Whom it is about, if not this node
-	Title    string    `json:"title"`
-	Impact   string    `json:"impact"`             // What caseworkers notice
-	Evidence string    `json:"evidence"`           // What was measured
-	By       string    `json:"by"`                 // Who measured it
-	At       time.Time `json:"at"`                 // When it was measured
-	Since    time.Time `json:"since"`              // Since when it has been so
-	Step     string    `json:"step"`               // What to do first
-	Command  string    `json:"command,omitempty"`  // The first step as a command line
-	Page     string    `json:"page,omitempty"`     // The page on which the first step is one press away
-	Explains []string  `json:"explains,omitempty"` // Codes of what follows from it and is not told apart
-	Silent   []Silent  `json:"silent,omitempty"`   // Balai to telephone about it
+	Code     string       `json:"code"` // Fixed name of the check, for programs
+	Severity string       `json:"severity"`
+	Balai    string       `json:"balai,omitempty"` // Whom it is about, if not this node
+	Title    string       `json:"title"`
+	Impact   string       `json:"impact"`             // What caseworkers notice
+	Evidence string       `json:"evidence"`           // What was measured
+	By       string       `json:"by"`                 // Who measured it
+	At       time.Time    `json:"at"`                 // When it was measured
+	Since    time.Time    `json:"since"`              // Since when it has been so
+	Step     string       `json:"step"`               // What to do first
+	Command  string       `json:"command,omitempty"`  // The first step as a command line
+	Page     string       `json:"page,omitempty"`     // The page on which the first step is one press away
+	Explains []string     `json:"explains,omitempty"` // Codes of what follows from it and is not told apart
+	Silent   []Silent     `json:"silent,omitempty"`   // Balai to telephone about it
+	Dials    []FailedDial `json:"dials,omitempty"`    // What the last dial of each balai met; those with the same step follow each other
 }
 
 // AlertAddress is the schema AlertAddress of the OpenAPI document.
@@ -2534,6 +2535,16 @@ type Exposure struct {
 // FactorPolicy is the schema FactorPolicy of the OpenAPI document.
 type FactorPolicy struct {
 	Roles []string `json:"roles"`
+}
+
+// FailedDial is the schema FailedDial of the OpenAPI document.
+type FailedDial struct {
+	Balai   string `json:"balai"`
+	Address string `json:"address,omitempty"` // Absent if it was dialled through a relay
+	Outcome string `json:"outcome"`           // silence, refused, no-route, unknown-name, proxy-failed, handshake-hung, not-the-member, unknown-key or key-refused
+	Words   string `json:"words"`             // The outcome for people
+	Phone   string `json:"phone,omitempty"`   // By the directory
+	Step    string `json:"step"`              // What to do next
 }
 
 // FamilyMember is the schema FamilyMember of the OpenAPI document.

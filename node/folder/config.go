@@ -39,6 +39,8 @@ type Config struct {
 	Peers     string // file of lines "CODE host:port": dial these peers elsewhere; empty for none
 	Clock     string // file with a duration, re-read while running, added to the wall clock; empty for none
 
+	FixedAddress bool // the admin declares that the advertised IP address never changes
+
 	DialProxy   string // URL of a web proxy through which other balai, webhooks, ACME and calls are dialled; empty: HTTPS_PROXY, if any
 	RefuseDials bool   // hang up on whoever dials Listen, as a router does that lets nothing in
 	NoCarry     bool   // pass nothing on between other balai

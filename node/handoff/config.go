@@ -124,6 +124,8 @@ type Config struct {
 	// FollowsTakingBack reports whether a member's release knows the notes that take a departure or an arrival back, and
 	// whether that is known; nil means that all do.
 	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
+	// Preconnect begins to dial a member, and does not wait. It may be nil.
+	Preconnect func(casework.BalaiCode)
 	// Relayed reports whether calls to a member go through a relay; nil means that none do.
 	Relayed func(casework.BalaiCode) bool
 	// Outage says why nothing reaches a balai now, and BalaiName what it is called. Neither waits; both may be nil.
@@ -210,6 +212,9 @@ func (c Config) withDefaults() Config {
 	}
 	if c.DutyPhone == nil {
 		c.DutyPhone = func(casework.BalaiCode) string { return "" }
+	}
+	if c.Preconnect == nil {
+		c.Preconnect = func(casework.BalaiCode) {}
 	}
 	if c.Relayed == nil {
 		c.Relayed = func(casework.BalaiCode) bool { return false }

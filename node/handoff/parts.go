@@ -53,7 +53,7 @@ func (svc *Service) connect() {
 		Base: cfg.Base, Ledger: cfg.Ledger, Cases: cfg.Cases, Realign: realign, OfferToSeal: offerToSeal,
 		MessageToSeal: messageToSeal, Sign: cfg.Sign, NewTimedID: cfg.NewTimedID, Letters: cfg.Letters, Tell: cfg.Tell,
 		Point: cfg.Point, Step: cfg.Step, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
-		AnswerWithin: cfg.AnswerWithin, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+		AnswerWithin: cfg.AnswerWithin, Preconnect: cfg.Preconnect, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
 	})
 	svc.sealKeys = sealkeys.New(sealkeys.Config{
 		Base: cfg.Base, Incarnation: cfg.Incarnation, RotateEvery: cfg.RotateEvery, Records: svc.records, Replica: svc.replica,

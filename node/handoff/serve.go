@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/standing"
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
 
@@ -90,7 +92,28 @@ func plainAnswer(text []byte, err error) (io.ReadSeekCloser, int64, [32]byte, er
 	return inMemory{bytes.NewReader(text)}, int64(len(text)), sha256.Sum256(text), nil
 }
 
+// awaitAcceptance holds the call of a destination that has learned of its own acceptance a moment before this node.
+// A refusal would cost it a backoff and a second call. It decides nothing: MayFetch reads the ledger afterwards.
+func (svc *Service) awaitAcceptance(ctx context.Context, caller casework.BalaiCode, id ledger.ID) {
+	const atMost = 500 * time.Millisecond
+	ctx, cancel := context.WithTimeout(ctx, atMost)
+	defer cancel()
+	news, unsubscribe := svc.cfg.Ledger.Subscribe()
+	defer unsubscribe()
+	for {
+		h, _, err := svc.replica.Handoff(id)
+		isUnanswered := h.Stage == ledger.Offered || h.Stage == ledger.Asked || h.Stage == ledger.Waitlisted
+		mayFollow := err == nil && isUnanswered && h.To == ledger.NodeID(caller)
+		if !mayFollow || !loop.Pause(ctx, atMost, news) {
+			return
+		}
+	}
+}
+
 func (svc *Service) readyPart(ctx context.Context, caller casework.BalaiCode, id ledger.ID, part string) (packet.SealedFile, error) {
+	if part == packet.PartPacket {
+		svc.awaitAcceptance(ctx, caller, id)
+	}
 	key, err := svc.recipients.MayFetch(caller, id, part)
 	if err != nil {
 		return packet.SealedFile{}, err

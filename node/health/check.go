@@ -260,6 +260,7 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 	if slices.Contains(needMajority, k.code) {
 		a.Step = cmp.Or(f.noMajority(), a.Step)
 	}
+	a.addDials(f, x.about)
 	if k.call {
 		a.Silent = silentOnes(f, x.about)
 	}

@@ -103,6 +103,13 @@ var groupChecks = []check{
 			if f.Group.Keyless {
 				return findingIf(true, title, "it has another signing key of this balai, newer than this disk")
 			}
+			if 2*refuse <= len(f.Peers) && f.missedNewKeys() {
+				return []finding{{
+					title:    "This node does not know the present keys of the other balai",
+					evidence: fmt.Sprintf("the last event here is %s old", span(f.Group.Applied)),
+					step:     "They replaced their keys while it was off. Ask one of them for a new invitation.",
+				}}
+			}
 			return findingIf(2*refuse > len(f.Peers), title, fmt.Sprintf("%d of %d balai end every connection from here", refuse, len(f.Peers)))
 		},
 	},
@@ -132,11 +139,7 @@ var groupChecks = []check{
 		step:     "Check the internet connection: router, credit, provider. If it works, the other nodes are off: phone them.",
 		page:     "/pantau",
 		find: func(f Facts, _ *History) []finding {
-			title := "No other balai can be reached from here"
-			if f.majorityLost() { // whether the line or the others are down, only people can find out
-				title = "The majority of the voters is lost: no other balai can be reached from here"
-			}
-			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), title,
+			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), "No other balai can be reached from here",
 				fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
 		},
 	},
@@ -251,7 +254,7 @@ var groupChecks = []check{
 		causes:   append([]string{"disk.stalled", "disk.slow", "voter.silent", "clock.off"}, connectionFaults...),
 		known:    grouped,
 		impact:   "Handoffs may take some seconds longer.",
-		step:     "Check the connections and disks of the voters. An unstable connection needs the profile wan.",
+		step:     "Check the connections and disks of the voters.",
 		page:     "/pantau",
 		find: func(_ Facts, h *History) []finding {
 			n := h.Elections()

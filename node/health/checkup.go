@@ -45,6 +45,7 @@ type Ailment struct {
 	Page     string             `json:"page,omitempty" doc:"The page on which the first step is one press away"`
 	Explains []string           `json:"explains,omitempty" doc:"Codes of what follows from it and is not told apart"`
 	Silent   []Silent           `json:"silent,omitempty" doc:"Balai to telephone about it"`
+	Dials    []FailedDial       `json:"dials,omitempty" doc:"What the last dial of each balai met; those with the same step follow each other"`
 }
 
 // Silent is a balai whose node does not answer, and how to reach its staff.
@@ -57,6 +58,7 @@ type Silent struct {
 // In returns a with its texts in l.
 func (a Ailment) In(l casework.Language) Ailment {
 	a.Title, a.Impact, a.Evidence, a.Step = l.Words(a.Title), l.Words(a.Impact), l.Words(a.Evidence), l.Words(a.Step)
+	a.Dials = dialsIn(l, a.Dials)
 	return a
 }
 
@@ -246,6 +248,9 @@ func (c Checkup) Report(l casework.Language, zone *time.Location) string {
 		line("  ", a.Impact)
 		line("  ", a.Evidence, " · ", string(a.By), " ", when(a.At))
 		line("  ", l.Words("since"), " ", when(a.Since))
+		for _, d := range a.Dials {
+			line("  ", string(d.Balai), " ", d.Address, ": ", d.Words)
+		}
 		line("  → ", a.Step)
 		if a.Command != "" {
 			line("    ", a.Command)

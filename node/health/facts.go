@@ -125,6 +125,9 @@ type Address struct {
 	Declined []casework.BalaiCode // that were asked to, and said no
 	Carries  bool                 // it can be dialled, and offers to carry
 	Carried  []Carried
+
+	Fixed     bool   // its admin has declared that At never changes
+	PeersFile string // in which the admin can enter the address of another balai
 }
 
 // Peer is another active member as this node knows it.
@@ -154,6 +157,7 @@ type Peer struct {
 
 	Straying  time.Duration // how long it has not followed the ledger; known to the leader only
 	Unreached time.Duration // how long every dial from here has failed
+	Attempts  []DialAttempt // of the last dial, if it failed
 	Said      *Statement    // nil: nothing
 	Closed    bool          // nobody can dial it
 	Carriers  []casework.BalaiCode

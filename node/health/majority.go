@@ -48,7 +48,8 @@ func (f Facts) noMajority() string {
 	case missing == "":
 		return ""
 	case deaf(f):
-		return fmt.Sprintf("Check the internet connection here first. %s", NoMajority(missing))
+		return fmt.Sprintf("Check the internet connection here first, because the other balai may be working. Seen from here, these voters are missing: %s. Phone them. Only if their servers are lost for good, run serasi restore on a server that is left.",
+			missing)
 	}
 	return NoMajority(missing)
 }

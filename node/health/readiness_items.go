@@ -69,6 +69,8 @@ func judgeAddress(f Facts, e *Evidence) ReadinessItem {
 		return todo(fmt.Sprintf("nobody reaches this node at %s, and no balai relays for it", a.At), forward)
 	case !e.Reached.proves(a):
 		return pending("no other balai has reached this node yet")
+	case !f.Rehearsal && !f.hasStableMember():
+		return lacksStableMember(a)
 	case a.Closed:
 		return proven(fmt.Sprintf("another balai has reached this node through a relay (%s)", casework.Joined(a.Carriers)))
 	}

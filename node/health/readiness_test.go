@@ -23,6 +23,7 @@ func ready() health.Facts {
 	f.Machine.Links = []health.Link{{Host: "srk.example", Fit: health.LinkFits}}
 	f.Backup.Keyed = true
 	f.Backup.Keeping = keptBy(health.Keeper{Balai: "MGL", Until: noon}, health.Keeper{Balai: "GWA", Until: noon})
+	f.Peers[0].Address = "mgl.example:7400"
 	f.Peers[4].Said = &health.Statement{At: noon, Watches: watchesSRK}
 	f.Setup = health.SetupFacts{
 		KeyTypedBack: new(noon.Add(-time.Hour)),

@@ -111,6 +111,9 @@ func (p Peer) well(f Facts) bool {
 
 // MayBeCalled reports whether a finding may tell people to telephone p, so that its number is needed.
 func (p Peer) MayBeCalled(f Facts) bool {
+	if p.failsDials(f) {
+		return true
+	}
 	return !p.well(f) || len(p.grave(f)) > 0 || p.Older || p.Leads && f.Group.Unanswered || f.Work != nil && f.Work.Messages[p.Code] > 0
 }
 

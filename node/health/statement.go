@@ -38,6 +38,7 @@ type Statement struct {
 	// Missed are those of Astray that do not answer the leader at all, each with the time when it was last heard.
 	Missed map[casework.BalaiCode]time.Time `json:"missed,omitempty" hidden:"true"`
 
+	FixedAddress bool `json:"fixedAddress,omitempty" hidden:"true"` // its admin has declared that its IP address never changes
 	ScoresVoters bool `json:"scoresVoters,omitempty" hidden:"true"` // as leader it uses the score, and never reduces the voters
 }
 
@@ -70,6 +71,7 @@ var checkCode = regexp.MustCompile(`^[a-z][a-z0-9.-]{0,39}$`)
 func (h *History) Statement(f Facts, c Checkup) Statement {
 	s := Statement{Format: statementFormat, At: stamp(f.Now), Vitals: vitalsOf(f), Ready: new(len(c.Unready()) == 0)}
 	s.Plan = f.Plan
+	s.FixedAddress = f.Address != nil && f.Address.Fixed
 	if a := f.Setup.Alerting; a != nil {
 		s.Watches = a.Watches.bounded()
 		s.Admins = a.Admins[:min(len(a.Admins), MaxAdminMails)]

@@ -33,7 +33,7 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 	switch {
 	case t.last.At.IsZero() || rested >= statedEvery || s.worse(t.last):
 		return true
-	case !s.Watches.equal(t.last.Watches): // another balai's readiness rests on it
+	case !s.Watches.equal(t.last.Watches), s.FixedAddress != t.last.FixedAddress: // another balai's readiness rests on it
 		return true
 	case !reflect.DeepEqual(s.Plan, t.last.Plan), !slices.Equal(s.Admins, t.last.Admins):
 		return true

@@ -64,7 +64,7 @@ func (m *Member) Fetch(ctx context.Context, from casework.BalaiCode, call peer.C
 	if c == nil {
 		return nil, errNotAdmitted
 	}
-	answer, err := c.client.Fetch(ctx, string(from), rpc.Name(call), name, offset)
+	answer, err := c.client.Fetch(withPriority(ctx), string(from), rpc.Name(call), name, offset)
 	return answer, fromPeer(err)
 }
 

@@ -127,7 +127,8 @@ func portConfig(f *folder.Folder, id folder.Identity, registry *link.Registry) (
 		Shut:      f.Config.RefuseDials,
 		Log:       f.Log,
 
-		Federation: id.Federation,
+		Federation:     id.Federation,
+		ExtraAddresses: extraAddressesFile(f.Config),
 	}, err
 }
 

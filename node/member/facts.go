@@ -47,6 +47,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	}
 	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, max(time.Since(c.since), 1), c.address.facts(c.port.Advertised())
 	c.addCarrying(f.Address)
+	f.Address.PeersFile = cmp.Or(c.cfg.Peers, extraAddressesFile(c.cfg))
+	f.Address.Fixed = c.cfg.FixedAddress && cmp.Or(c.cfg.Advertise, f.Address.At) == f.Address.At
 	said := c.healthOfOthers()
 	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
 	if self, _ := c.port.Registry().Find(string(c.id.Code)); isNew {
@@ -88,6 +90,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		if !p.LastHeard.IsZero() {
 			x.Gossip = p.Quiet
 		}
+		x.Attempts = dialAttempts(c.port.LastAttempts(p.ID))
 		x.Incarnation = p.Incarnation
 		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)

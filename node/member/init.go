@@ -294,6 +294,9 @@ func unanswered(inv rpc.Invitation, cause error) error {
 		return casework.Unavailable.Because("the balai that relay for %s did not connect to it; try again, or ask for a new invitation", inv.Inviter)
 	case errors.As(cause, &proxy):
 		return casework.Unavailable.Because("the proxy %s refused to connect to %s (status %d); many allow port 443 only: ask for an invitation from a balai that listens there", proxy.Proxy, tried, proxy.Status)
+	case hungAddress(cause) != "":
+		return casework.Unavailable.Because("the port at %s is open, but the handshake hung. Try again. If it stays so, check at both routers that the MTU is at least 1280, and that no firewall inspects TLS",
+			hungAddress(cause))
 	case !slices.ContainsFunc(addrs, func(addr string) bool { return !health.IsPrivateAddress(addr) }):
 		return casework.Unavailable.Because(
 			"no node of the invitation answered at %s, a private address. Unless you share a network with %s, "+

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"serasi/federation/link"
 	"serasi/node/casework"
 	"serasi/replication/ledger"
 )
@@ -11,11 +12,18 @@ import (
 // keepingTopic is the topic under which members state whose copies they keep.
 const keepingTopic = "keeping"
 
+// smallBackup is the size in bytes up to which a request to a backup peer does not give way. A revocation or a few
+// saves fill no buffer, and are not worth a second connection.
+const smallBackup = 8 << 10
+
 // AskKeeper carries a request to a balai that keeps this one.
 func (m *Member) AskKeeper(ctx context.Context, keeper casework.BalaiCode, request []byte) ([]byte, error) {
 	c := m.Connection()
 	if c == nil {
 		return nil, errNotAdmitted
+	}
+	if len(request) > smallBackup {
+		ctx = link.WithBulk(ctx)
 	}
 	answer, err := c.client.AskKeeper(ctx, string(keeper), request)
 	return answer, fromPeer(err)

@@ -10,6 +10,7 @@ import (
 	"serasi/federation/rpc"
 	"serasi/node/casework"
 	"serasi/node/handoff"
+	"serasi/node/peer"
 	"serasi/node/trace"
 	"serasi/replication"
 	"serasi/replication/ledger"
@@ -26,13 +27,28 @@ func (m *Member) FetchPacket(
 	if c == nil {
 		return 0, errNotAdmitted
 	}
-	n, err := c.client.FetchPacket(ctx, string(from), name, offset, w, func(i rpc.PacketInfo) error {
+	n, err := c.client.FetchPacket(withPriority(ctx), string(from), name, offset, w, func(i rpc.PacketInfo) error {
 		return accept(i.Size, i.Digest)
 	})
 	if errors.Is(err, rpc.Lost) {
 		err = errors.Join(handoff.ErrLost, err)
 	}
 	return n, fromPeer(err)
+}
+
+// withPriority passes the mark of peer.WithBulk on to the network, which features may not import.
+func withPriority(ctx context.Context) context.Context {
+	if peer.IsBulk(ctx) {
+		return link.WithBulk(ctx)
+	}
+	return ctx
+}
+
+// Preconnect begins to dial a member for a call that will follow.
+func (m *Member) Preconnect(to casework.BalaiCode) {
+	if c := m.Connection(); c != nil {
+		c.client.Connect(string(to))
+	}
 }
 
 // Tell sends a message to another node.

@@ -26,6 +26,7 @@ type Settings struct {
 	UnitName                    string // balai or sentra
 	PasswordDays                int
 	InsecureHTTP, HSTS          bool
+	FixedAddress                bool
 	Rehearsal                   bool
 	LogLevel, LogFormat, Traces string
 	PerSecond, Burst            int    // proposals of one member at the leader
@@ -101,6 +102,12 @@ var keys = []Key{
 		at: func(s *Settings) value { return text{&s.Listen} }},
 	{Name: "advertise", ID: "alamat yang dihubungi balai lain", EN: "address that other balai dial",
 		at: func(s *Settings) value { return text{&s.Advertise} }},
+	{
+		Name: "fixed-address",
+		ID:   "penyedia internet menjamin alamat IP itu tidak berubah",
+		EN:   "the internet provider guarantees that this IP address never changes",
+		at:   func(s *Settings) value { return boolValue{&s.FixedAddress} },
+	},
 	{Name: "people", ID: "alamat untuk petugas (halaman dan REST)", EN: "address for staff (pages and REST)",
 		at: func(s *Settings) value { return text{&s.People} }},
 	{

@@ -29,8 +29,9 @@ type Config struct {
 	Node    Node
 	Spare   func() uint64 // bytes that the disk can spare
 	Every   time.Duration // between two looks at what the others have; 0: ten seconds
-	Hurry   bool          // all members are on one site, so no line needs to be spared
-	Log     *slog.Logger
+	// Deprecated: Hurry has no effect. The network makes downloads give way.
+	Hurry bool
+	Log   *slog.Logger
 
 	Sittings func() (council.Sittings, error) // nil: only signatures of today's sitting count
 }

@@ -14,7 +14,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/council"
-	"serasi/node/loop"
 	"serasi/node/peer"
 	"serasi/node/spread"
 )
@@ -27,9 +26,8 @@ const (
 )
 
 const (
-	pieceRest    = 2 * time.Second // at least, so that no line gives more than 64 KiB a second to one member
-	servedAtOnce = 2               // the others wait until those can give it too
-	servedFor    = time.Minute     // so long a member keeps its place after a piece
+	servedAtOnce = 2           // the others wait until those can give it too
+	servedFor    = time.Minute // so long a member keeps its place after a piece
 )
 
 // A stock is what a member states: short enough for gossip to pass on. Nothing is stated before
@@ -88,12 +86,7 @@ func (s *Service) download(ctx context.Context, view spread.View) (bool, error) 
 	}
 	stocks := spread.Notices[stock](view)
 	holders := slices.DeleteFunc(view.Heard, func(code casework.BalaiCode) bool { return !stocks[code].holds(b) })
-	began := time.Now()
-	got, err := s.fetchPiece(ctx, b, holders)
-	if got && !s.cfg.Hurry { // as long as the piece took: half of a slow line stays free
-		loop.Pause(ctx, max(pieceRest, time.Since(began)), nil)
-	}
-	return got, err
+	return s.fetchPiece(peer.WithBulk(ctx), b, holders)
 }
 
 func (s *Service) takeList(_ context.Context, _ casework.BalaiCode, text []byte) error {

@@ -92,7 +92,7 @@ func (f *federation) start(code casework.BalaiCode, change ...func(*upgrade.Conf
 	b := &balai{f: f}
 	b.cfg = upgrade.Config{
 		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Members: b, Node: b, Sittings: f.sittings,
-		Spare: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Hurry: true, Log: slog.New(slog.DiscardHandler),
+		Spare: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Log: slog.New(slog.DiscardHandler),
 	}
 	for _, do := range change {
 		do(&b.cfg)
@@ -148,6 +148,9 @@ func (b *balai) Fetch(ctx context.Context, from casework.BalaiCode, _ peer.Call,
 	rest := slices.Clone(content[offset:])
 	b.f.with(func() {
 		if upgrade.Checksum(content) != name { // no list
+			if !peer.IsBulk(ctx) {
+				b.f.t.Error("a piece of a release does not give way")
+			}
 			if b.f.line != nil {
 				rest = b.f.line(from, rest)
 			}
@@ -472,13 +475,7 @@ func TestAReleaseSparesTheLine(t *testing.T) {
 	f := newFederation(t)
 	srk, v1 := f.start("SRK"), f.build(1)
 	srk.release(v1, 1, 2)
-	began := time.Now()
-	mgl := f.start("MGL", func(c *upgrade.Config) { c.Hurry = false })
-	f.until("two pieces have come", func() bool { return mgl.of(v1).Here[upgrade.Platform] >= 256<<10 })
-	if took := time.Since(began); took < 2*time.Second {
-		t.Errorf("no rest between two pieces: %s", took)
-	}
-	if !srk.gives("GWA", v1) || srk.gives("BTR", v1) || !srk.gives("GWA", v1) {
+	if !srk.gives("MGL", v1) || !srk.gives("GWA", v1) || srk.gives("BTR", v1) || !srk.gives("GWA", v1) {
 		t.Error("it is not given to two members at once")
 	}
 }

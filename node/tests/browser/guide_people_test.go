@@ -110,6 +110,7 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"Do both have their link?", "no"},
 		{"Public key files", ""},
 		{"Outside name or address", b.office.Outside},
+		{"Does your provider guarantee", "yes"},
 		{"Fixed address that staff open", ""},
 		{"Code of the balai", b.code},
 		{"Time zone", "WIB"},

@@ -16,6 +16,7 @@ import (
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/nodeconfig"
 	"serasi/cmd/serasi/internal/restorecmd"
+	"serasi/cmd/serasi/internal/restoreplan"
 	"serasi/cmd/serasi/internal/systemd"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node"
@@ -110,7 +111,12 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 
 // tellWayBack names the case that serasi restore would find. running is nil for a node that does not run.
 func (a Commands) tellWayBack(running *node.Checkup) {
-	if words := restorecmd.CaseWords(a.App, restorecmd.Outlook(a.App, running).Case); words != "" {
+	found := restorecmd.Outlook(a.App, running).Case
+	hearsNobody := running != nil && running.Has("wan.cut")
+	if hearsNobody && found == restoreplan.LostMajority { // the others may well have one
+		return
+	}
+	if words := restorecmd.CaseWords(a.App, found); words != "" {
 		a.Tell("%s %s %s", words, a.T("Jalan kembalinya:", "The way back:"), a.CommandLine("restore"))
 	}
 }
@@ -127,6 +133,7 @@ func foldAlike(all []node.Ailment) (folded []node.Ailment) {
 		}
 		folded[i].Title += "; " + x.Title
 		folded[i].Silent = slices.Concat(folded[i].Silent, x.Silent)
+		folded[i].Dials = slices.Concat(folded[i].Dials, x.Dials)
 	}
 	return folded
 }
@@ -162,6 +169,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		if x.Command != "" {
 			line("    %s", x.Command)
 		}
+		b.WriteString(a.dialsText(x))
 		if len(x.Explains) > 0 {
 			line("  %s %s", a.T("Akibatnya:", "What follows:"), strings.Join(x.Explains, ", "))
 		}

@@ -178,6 +178,7 @@ func (c Settings) NodeConfig(a *cli.App) (node.Config, error) {
 		Key:          c.Key,
 		Listen:       c.Listen,
 		Advertise:    c.Advertise,
+		FixedAddress: c.FixedAddress,
 		Peers:        c.Peers,
 		Clock:        c.Clock,
 		DialProxy:    c.DialProxy,

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -68,16 +69,37 @@ func (s *setup) askOutsideAddress() error {
 	_, port, _ := net.SplitHostPort(now.Listen)
 	s.Tell(s.T("Balai lain menghubungi balai ini dari internet. Teruskan port %s/tcp di router ke server ini.",
 		"Other balai dial this one from the internet. Forward port %s/tcp at the router to this server."), port)
+	s.Tell("%s", s.T("Satu anggota harus punya nama DNS atau alamat IP tetap, supaya balai yang sempat mati menemukan federasi lagi.",
+		"One member needs a DNS name or a fixed IP address, so that a balai that was off finds the federation again."))
 	question := s.T("Nama atau alamat router dari luar", "Outside name or address of the router")
 	return s.untilValid("", "advertise", question, now.Advertise, func(address string) error {
-		return s.propose(map[string]string{"advertise": nodeconfig.WithPort(address, now.Listen)})
+		address = nodeconfig.WithPort(address, now.Listen)
+		if err := s.propose(map[string]string{"advertise": address}); err != nil {
+			return err
+		}
+		return s.askIfFixed(address)
 	})
+}
+
+// askIfFixed asks about an IP address. Without an answer the matter stays on the readiness list.
+func (s *setup) askIfFixed(address string) error {
+	host, _, _ := net.SplitHostPort(address)
+	isOpen := net.ParseIP(host) != nil && s.given("fixed-address") == ""
+	if !isOpen || !s.atTerminal() {
+		return nil
+	}
+	isFixed, err := s.askYes(s.T("Apakah penyedia internet menjamin alamat IP itu tetap?", "Does your provider guarantee that IP address?"))
+	if err != nil {
+		return err
+	}
+	return s.propose(map[string]string{"fixed-address": strconv.FormatBool(isFixed)})
 }
 
 // ensureOutsideAddress asks only where the address is at fault, and not where no other balai has tried it yet.
 func (s *setup) ensureOutsideAddress(ctx context.Context) error {
 	item, err := s.item(ctx, node.ItemAddress)
-	if err != nil || !strings.HasPrefix(item.Command, "serasi address") {
+	isAtFault := strings.HasPrefix(item.Command, "serasi address") || item.Command == "serasi setup" && s.atTerminal()
+	if err != nil || !isAtFault {
 		return err
 	}
 	s.heading(format.Plain(item.Title + ": " + item.Evidence))

@@ -19,6 +19,7 @@ import (
 	"serasi/node/handoff/internal/fetch"
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/peer"
 	"serasi/replication/ledger"
 )
 
@@ -163,7 +164,7 @@ func (svc *Service) fetchDocument(ctx context.Context, a fetch.Request, d casewo
 	}
 	file, task := fetch.AskedFile(a.ID()), a.FetchID()
 	before := svc.cfg.Fetches.FetchedOf(task).Moved
-	sealed, err := svc.cfg.Fetches.Download(ctx, fetch.IncomingPart{
+	sealed, err := svc.cfg.Fetches.Download(peer.WithBulk(ctx), fetch.IncomingPart{
 		ID: task, From: a.From, File: file, Name: string(a.Handoff) + packet.Suffixes[packet.PartDocument] + string(d.ID),
 	})
 	if relayed {

@@ -32,6 +32,7 @@ type Config struct {
 	NewTimedID    func() ledger.ID
 	Letters       func() Letters
 	Tell          func(tx casework.Tx, n access.Notice, to ...casework.UserID) error
+	Preconnect    func(casework.BalaiCode)
 	Point         func(name string)
 	Step          func(handoff casework.HandoffID, name string) (end func(error))
 	Poll          time.Duration

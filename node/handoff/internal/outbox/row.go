@@ -152,7 +152,10 @@ func (svc *Queue) Close(tx casework.Tx, r Row, state, reason string, event uint6
 		}
 	}
 	r.HasWord, r.Bytes, r.Payload, r.Sig = false, nil, nil, [64]byte{}
-	tx.After(func() { svc.forget(r.ID) })
+	tx.After(func() {
+		svc.forget(r.ID)
+		svc.Kick() // the next in line may go
+	})
 	if err := tx.Put(table.Outbox, sentOwner, r.ID, r); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
 	}

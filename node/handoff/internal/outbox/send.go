@@ -178,6 +178,9 @@ func (s *Queue) try(ctx context.Context, r Row) {
 		s.hold(r, waits)
 		return
 	}
+	if r.LedgerAct() == ledger.Accept {
+		s.cfg.Preconnect(r.To) // the handshakes for the file pass while the ledger commits
+	}
 	s.cfg.Point("outbox.before-send")
 	p := r.Proposal()
 	within, cancel := context.WithTimeout(ctx, s.cfg.AnswerWithin+replication.Carrying(len(p.Bytes)+len(p.Payload)))
