@@ -125,9 +125,17 @@ type internet struct {
 type site struct {
 	host, router   hosts.Namespace // no router: it can be dialled
 	address, proxy string
+	modem          *hosts.Modem // nil: its connection is perfect
 }
 
 func newInternet(t *testing.T, port int, tools ...string) *internet {
+	t.Helper()
+	w := emptyInternet(t, tools...)
+	w.found(w.server(), port)
+	return w
+}
+
+func emptyInternet(t *testing.T, tools ...string) *internet {
 	t.Helper()
 	long.Test(t)
 	hosts.Need(t, tools...)
@@ -137,12 +145,17 @@ func newInternet(t *testing.T, port int, tools ...string) *internet {
 	w := &internet{Load: &bench.Load{Fleet: &bench.Fleet{Cluster: d, Seats: 5}}, t: t, sites: map[string]site{}}
 	w.network = hosts.NewInternet(t)
 	t.Cleanup(w.end)
+	return w
+}
 
+// found starts SRK at a site.
+func (w *internet) found(s site, port int) {
+	t := w.t
 	officers, kept, err := w.NewOfficers()
 	w.must(err)
 	w.must(kept())
 	w.officer = officers[0]
-	srk := w.place("SRK", w.server())
+	srk := w.place("SRK", s)
 	srk.Listen = fmt.Sprintf("%s:%d", w.sites["SRK"].address, port)
 	cfg, err := w.Prepare(srk)
 	w.must(err)
@@ -153,7 +166,6 @@ func newInternet(t *testing.T, port int, tools ...string) *internet {
 		}
 		return w.StartWithAdmin(t.Context(), srk, made)
 	}))
-	return w
 }
 
 // end stops the nodes, and shows the end of their logs if the test has failed.

@@ -140,23 +140,23 @@ func (f *Fleet) federate(ctx context.Context) error {
 	if err := f.StartWithAdmin(ctx, first, made); err != nil {
 		return err
 	}
-	if err := f.waiveSecondFactor(ctx, first); err != nil {
+	if err := f.WaiveSecondFactor(ctx, first); err != nil {
 		return err
 	}
 	for _, n := range f.State.Nodes[1:] {
 		if err := f.Admit(ctx, first, n, officers[:1]); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
-		if err := f.waiveSecondFactor(ctx, n); err != nil {
+		if err := f.WaiveSecondFactor(ctx, n); err != nil {
 			return fmt.Errorf("%s: %w", n.Code, err)
 		}
 	}
 	return nil
 }
 
-// waiveSecondFactor lets the accounts of a node work without a second factor when it no
+// WaiveSecondFactor lets the accounts of a node work without a second factor when it no
 // longer rehearses: nobody is there to read codes.
-func (f *Fleet) waiveSecondFactor(ctx context.Context, n *demo.Node) error {
+func (f *Fleet) WaiveSecondFactor(ctx context.Context, n *demo.Node) error {
 	c := f.As(n.Code, "")
 	scopes := []string{"read", "node", "stepup"}
 	t, err := c.CreateToken(ctx, client.CreateTokenInput{

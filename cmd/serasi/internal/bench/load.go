@@ -123,15 +123,18 @@ func sendAll[T any](ctx context.Context, l *Load, n, atOnce int, send func(conte
 	return results, context.Cause(ctx)
 }
 
-func (l *Load) SendOne(ctx context.Context, s Sending) (client.Handoff, error) {
-	terms := client.Terms{
+func (s Sending) terms() client.Terms {
+	return client.Terms{
 		To:       s.to,
 		Reason:   "pengukuran",
 		Wanted:   "rehabilitasi",
 		Basis:    "vital interest",
 		BasisWhy: "darurat",
 	}
-	h, err := l.As(s.from, demo.Head).OfferTransfer(ctx, s.id, terms)
+}
+
+func (l *Load) SendOne(ctx context.Context, s Sending) (client.Handoff, error) {
+	h, err := l.As(s.from, demo.Head).OfferTransfer(ctx, s.id, s.terms())
 	if err != nil {
 		return h, fmt.Errorf("%s offers to %s: %w", s.from, s.to, err)
 	}

@@ -32,6 +32,7 @@ type transferRun struct {
 
 func (a Commands) benchTransfer() *cobra.Command {
 	var in string
+	var steps stepsRun
 	r := transferRun{line: cable.Poor{Whole: time.Hour}} // it is never cut
 	cmd := &cobra.Command{
 		Use: "transfer",
@@ -46,12 +47,20 @@ func (a Commands) benchTransfer() *cobra.Command {
 	cmd.Flags().BoolVar(&r.direct, "direct", false, a.T("pengirim tidak memakai perantara", "the sender needs no relay"))
 	cmd.Flags().IntVar(&r.line.Rate, "kbit", 2000, a.T("kecepatan saluran tiap arah, kbit/s", "bandwidth of a connection each way, kbit/s"))
 	cmd.Flags().DurationVar(&r.line.Delay, "delay", 20*time.Millisecond, a.T("jeda tiap arah", "delay each way"))
+	cmd.Flags().IntVar(&steps.transfers, "steps", 0, a.T("hanya ukur tiga langkah dari sekian pemindahan kecil, di lima server inti",
+		"only time the three steps of so many small transfers, among five voters"))
+	cmd.Flags().StringVar(&steps.beside, "beside", "",
+		a.T("berkas program serasi lain, untuk --steps", "file of another serasi program, for --steps"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) (_ []finding, err error) {
 		r.line, err = a.checkLine(r.line)
 		err = cmp.Or(err, a.checkProfile(r.profile), exit.CheckRange("--days", r.days, 1, 10_000),
 			exit.CheckRange("--photos", r.photos, 1, 10_000), exit.CheckRange("--photo-kb", r.photoKB, 1, 25_000))
 		if err != nil {
 			return nil, err
+		}
+		if steps.transfers != 0 || steps.beside != "" {
+			steps.line, steps.profile = r.line, r.profile
+			return a.measureSteps(ctx, in, steps)
 		}
 		if !r.direct && r.photos*r.photoKB > 1_000_000 {
 			return nil, exit.Usagef("--direct", "%s", a.T("diperlukan untuk foto lebih dari 1 GB", "is needed for more than 1 GB of photos"))
