@@ -232,6 +232,9 @@ func TestBulkDataBesidePlainTCP(t *testing.T) {
 		bulk, plain := w.fetch(link.WithBulk(t.Context()), receiver, sender, c.size), w.fetch(t.Context(), plainReceiver, plainSender, c.size)
 		t.Logf("%+v: %v beside %v, ratio %.2f", c.quality, bulk, plain, bulk.Seconds()/plain.Seconds())
 	}
+	plainSender.Set(thin)
+	trips := w.RoundTrips(plainSender.Host, func() { w.fetch(t.Context(), plainReceiver, plainSender, 2<<20) })
+	t.Logf("another round trip beside plain TCP at 512 kbit/s: median %v", trips[len(trips)/2])
 }
 
 func TestBulkDataCrossASatellite(t *testing.T) {

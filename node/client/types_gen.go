@@ -7579,6 +7579,7 @@ type Statement struct {
 	Events       []HealthEvent        `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
 	Admins       []AdminMail          `json:"admins,omitempty"`
 	Missed       map[string]time.Time `json:"missed,omitempty"`
+	FixedAddress bool                 `json:"fixedAddress,omitempty"`
 	ScoresVoters bool                 `json:"scoresVoters,omitempty"`
 }
 

@@ -126,6 +126,7 @@ func (m *Modem) enqueue(from *os.File, queue chan<- delayedFrame, isUp bool) {
 
 // RoundTrips pings another server from a machine while work runs, and returns the times in ascending order.
 func (w *Internet) RoundTrips(from Namespace, work func()) (all []time.Duration) {
+	const every = 200 * time.Millisecond
 	_, address := w.Server()
 	var c net.Conn
 	must(w.t, from.Inside(func() (err error) {
@@ -135,14 +136,15 @@ func (w *Internet) RoundTrips(from Namespace, work func()) (all []time.Duration)
 	var pinging sync.WaitGroup
 	pinging.Go(func() {
 		echoRequest := []byte{8, 0, 0xf7, 0xff, 0, 0, 0, 0}
-		for range time.Tick(200 * time.Millisecond) {
+		for range time.Tick(every) {
 			sent := time.Now()
 			_ = c.SetDeadline(sent.Add(5 * time.Second))
 			if _, err := c.Write(echoRequest); err != nil {
 				return
 			}
 			_, _ = c.Read(make([]byte, 64)) // a lost ping counts as a slow one
-			all = append(all, time.Since(sent))
+			took := time.Since(sent)
+			all = append(all, slices.Repeat([]time.Duration{took}, max(1, int(took/every)))...) // also for the pings that it held up
 		}
 	})
 	w.t.Cleanup(func() { _ = c.Close() }) // if work ends the test
