@@ -324,7 +324,7 @@ func (l *learner) tryOut(s ledger.KV, entry []byte) (news bool, err error) {
 		return false, errFalseLesson
 	}
 	if listed && !l.isListedIn(state.View) {
-		l.endedAt.Store(&n.Stamp)
+		noteInstanceEnded(l, state.View, entry, n.Stamp)
 	}
 	return r.Event > before, nil
 }

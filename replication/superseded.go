@@ -159,3 +159,16 @@ func Superseded(dir string) (base uint64, yes bool, err error) {
 	at, err := parseWitness(string(b))
 	return at.Event, err == nil, err
 }
+
+// noteInstanceEnded follows an entry of a lesson after which v no longer lists this machine.
+//
+// A leader that has just lost its majority may still append the request of a new instance. A recovery keeps that entry
+// and ends the instance, whose id the ledger never takes again. Its own ledger is empty, so stopIfSuperseded cannot tell.
+func noteInstanceEnded(l *learner, v ledger.View, entry []byte, at ledger.Time) {
+	l.endedAt.Store(&at)
+	_, recovery := recoveryIn(entry)
+	endedBeforeItFollowed := recovery != nil && v.HadIncarnation(l.conf.Raft) && !l.fsm.Roster().Founded
+	if endedBeforeItFollowed {
+		l.halt(participation.Superseded, ErrSuperseded)
+	}
+}
