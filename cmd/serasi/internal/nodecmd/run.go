@@ -43,6 +43,10 @@ func (a Commands) RunCommand() *cobra.Command {
 
 // Serve runs the node in the data folder until ctx ends.
 func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
+	var reloads <-chan os.Signal
+	if !a.IsStep { // there SIGHUP means that the terminal was closed
+		reloads = cli.CatchServerSignals()
+	}
 	now, err := nodeconfig.Load(a.App, cmd)
 	if err != nil {
 		return err
@@ -59,7 +63,7 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 		return err
 	}
 	r := a.newRunner(cmd, now)
-	cfg.Log = r.log
+	cfg.Log, r.reloads = r.log, reloads
 	return r.run(ctx, cfg)
 }
 
@@ -78,7 +82,8 @@ type runner struct {
 	level *slog.LevelVar
 	log   *slog.Logger
 
-	trials *installer.Supervisor
+	trials  *installer.Supervisor
+	reloads <-chan os.Signal
 }
 
 func (a Commands) newRunner(cmd *cobra.Command, now nodeconfig.Settings) *runner {
@@ -138,10 +143,7 @@ func (r *runner) openAndRun(ctx context.Context, cfg *node.Config) error {
 	}
 	r.Tell(r.T("Server %s berjalan di %s; Ctrl-C untuk berhenti.", "Node %s runs at %s; Ctrl-C to stop."), n.Code(), n.URL())
 	r.greet(ctx, n)
-	stop := func() {}
-	if !r.IsStep { // there the signal means that the terminal was closed
-		stop = cli.OnSIGHUP(func() { r.reload(n, cfg) })
-	}
+	stop := cli.OnSignal(r.reloads, func() { r.reload(n, cfg) })
 	err = r.trials.RunUntilTrial(ctx, n)
 	stop()
 	return errors.Join(err, n.Close())
