@@ -121,13 +121,21 @@ func (a auth) Seconds(ctx context.Context, by casework.Actor) ([]access.Second, 
 
 var errNotFolderToken = casework.Forbidden.Because("this is not the token in the data folder of the node")
 
+// noteReverted skips numbers too, because a balai without backup peers learns of a revert in no other way.
+func (a auth) noteReverted(ctx context.Context) error {
+	if err := a.folder.SkipNumbers(ctx); err != nil {
+		return err
+	}
+	return a.courier.NoteReverted(ctx, a.folder.Clock())
+}
+
 func (a auth) ReviewLinks(ctx context.Context, token string, putBack bool) ([]string, error) {
 	if !a.folder.IsToken(token) {
 		return nil, errNotFolderToken
 	}
 	links, err := a.Accounts.ReviewLinks(ctx, putBack)
 	if err == nil && putBack {
-		err = a.courier.NoteReverted(ctx, a.folder.Clock())
+		err = a.noteReverted(ctx)
 	}
 	for i, code := range links {
 		l, _ := a.people.Addressed(access.AccountLink{Code: code}, nil) // it only passes an error on

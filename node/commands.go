@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"io"
+	"time"
 
 	"serasi/node/backup"
 	"serasi/node/bench"
@@ -208,3 +209,17 @@ type Inspected = repair.Inspected
 func InspectBackup(ctx context.Context, cfg Config, path, recovery string) (Inspected, error) {
 	return repair.Inspect(ctx, cfg, path, recovery)
 }
+
+// RepairFillsGaps reports whether a Repair in dir keeps the undamaged rows. Otherwise the whole database goes back.
+func RepairFillsGaps(dir string) bool { return folder.RepairFillsGaps(dir) }
+
+// RepairSource is how far the newest source for a Repair in dir reaches, or zero if there is none.
+func RepairSource(dir string) time.Time { return repair.NewestSource(dir).Until }
+
+// AskIfBehind reports whether a backup peer has work that a stopped node lacks. The node remembers a yes.
+func AskIfBehind(ctx context.Context, cfg Config) (bool, error) {
+	return folder.Use(cfg, func(f *folder.Folder) (bool, error) { return keeping.AskIfBehind(ctx, f) })
+}
+
+// FormerFolder is where to move the data folder dir, so that RestoreNewest lists the work that only it has.
+func FormerFolder(dir string, now time.Time) string { return folder.FormerName(dir, now) }

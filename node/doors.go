@@ -148,6 +148,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Training:    n.training,
 		Practice:    n.ground != nil,
 		Demo:        f.Config.IsDemo(),
+		Behind:      n.keeping.IsBehind,
 		Replaced:    n.member.IsReplaced,
 		Damaged:     f.DamagedCases,
 		NoMajority:  monitor.NoMajority(n.monitor),

@@ -8,6 +8,7 @@ import (
 	"serasi/node/internal/fieldwork"
 	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
+	"serasi/node/internal/setaside"
 	"serasi/node/internal/shift"
 	"serasi/node/room"
 	"serasi/node/web"
@@ -34,6 +35,7 @@ func (n *Node) openFeatures() error {
 	n.medicines = new(medicines.Over(n.cases))
 	n.doors.add(api.TravelSheetCalls(n.cases, &n.folder.Names))
 	n.carers = carers.New(n.folder.Base(), n.cases, n.courier, n.member.CustodianOf, 2*n.folder.Config.Tuning.GossipInterval)
+	n.setAside = setaside.New(n.folder.Base())
 	n.changes = web.NewChanges()
 	n.folder.DB.Watch(n.changes.Wrote)
 	n.shifts = shift.New(n.folder.Base(), n.cases, n.handoffs.DisputeArrival)

@@ -77,7 +77,8 @@ func (n *Node) openMonitor() error {
 	n.house.Copies, n.house.CopyBegun = []housekeeping.DocumentSource{n.backups, atPeers}, atPeers.Begun
 	n.keeping.OnGiveUp = n.courier.NoteReverted
 	n.doors.add(api.KeeperCalls(n.keeping), keepers.Pages(n.keeping))
-	n.doors.add(api.ReplacedCalls(n.privacy), replaced.Pages(n.privacy))
+	n.doors.add(api.ReplacedCalls(n.privacy))
+	n.doors.add(api.MissingWorkCalls(n.setAside, n.keeping.GoOn), replaced.PagesWith(n.privacy, n.setAside, n.keeping.GoOn))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,
 		Member:   n.member,

@@ -30,6 +30,7 @@ import (
 	"serasi/node/internal/formedit"
 	"serasi/node/internal/medicines"
 	"serasi/node/internal/merger"
+	"serasi/node/internal/setaside"
 	"serasi/node/internal/shift"
 	"serasi/node/letter"
 	"serasi/node/national"
@@ -87,6 +88,7 @@ type rooms struct {
 	shifts    *shift.Service
 	medicines *medicines.Service
 	carers    *carers.Service
+	setAside  *setaside.Service
 	changes   *web.Changes
 	fieldwork *fieldwork.Service
 	once      *once.Book
@@ -103,7 +105,7 @@ func (r *rooms) all() []room.Answerer {
 	return []room.Answerer{
 		r.cases, r.courier, r.handoffs, r.letters, r.proposals, r.outreach, r.reports, r.national, r.exchange, r.directory, r.tracing,
 		r.workshop, r.partners, r.district, r.apps, r.webhooks, r.requests, r.counter, r.custody, r.circulars, r.batches, r.once, r.wishes,
-		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork, r.medicines, r.carers,
+		r.mergers, r.editor, r.lists, r.shifts, r.fieldwork, r.medicines, r.carers, r.setAside,
 	}
 }
 
@@ -160,17 +162,12 @@ func (n *Node) checkRooms() error {
 
 func (n *Node) openCourier() (err error) {
 	f := n.folder
-	birthmark := f.Config.Tuning.System.Disk
-	if birthmark == nil {
-		birthmark = f.DB.Birthmark
-	}
-	disk, _ := birthmark() // NoticeCopy has warned if the disk does not say
 	n.courier, err = courier.New(courier.Config{
 		Self:         f.ID.Balai(),
 		Store:        f.DB,
 		Members:      n.member.Codes,
 		Incarnations: n.member.Incarnations,
-		Life:         courier.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: disk},
+		Life:         courier.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: f.DiskID()},
 		Returned:     f.ID.Incarnation > 1,
 		Tell:         n.member.Tell,
 		NewID:        folder.NewID,

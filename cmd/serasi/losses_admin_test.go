@@ -23,6 +23,7 @@ import (
 // A desk is the IT admin of one balai. They know what has happened, and nothing of the program but what it prints.
 type desk struct {
 	nodetest.Admin
+	diary
 	d              *disaster
 	home           string // their current folder
 	earlier, later casework.CaseID
@@ -32,6 +33,7 @@ type desk struct {
 	isLost, isOff         bool
 	isReverted            bool
 	needsNewInvitation    bool
+	snapshotAt            time.Time // as the host of the virtual machine shows it
 
 	screen    string // since the last answer
 	line      string // that is being printed
@@ -44,6 +46,10 @@ type desk struct {
 
 func (d *disaster) newDesk(b *nodetest.Balai) *desk {
 	k := &desk{d: d, home: d.t.TempDir(), hasFile: d.hasFile, earlier: b.Open("Sebelum Cadangan", nil).ID}
+	var medicine struct{ ID string }
+	order := map[string]string{"name": "Parasetamol", "dose": "1 tablet", "prescriber": "dokter"}
+	b.Must("worker", http.MethodPost, "/cases/"+string(k.earlier)+"/medicines", order, &medicine)
+	k.medicine = medicine.ID
 	k.Admin = nodetest.Admin{Balai: b, Sheet: b.Backup()}
 	key, err := k.Officer().Lock([]byte("tiga perahu di teluk"))
 	d.must(err)
@@ -60,8 +66,18 @@ func (k *desk) write(name string, content []byte) string {
 	return path
 }
 
+// workLastSeconds saves what may reach no backup peer before the loss.
+func (k *desk) workLastSeconds() {
+	kept := len(k.saves)
+	k.work()
+	k.struck = len(k.saves)
+	k.moveTo(maybeNowhere, kept, k.struck)
+}
+
 func (k *desk) lose() {
+	k.workLastSeconds()
 	k.LoseDisk()
+	k.d.must(os.Mkdir(filepath.Join(k.Dir, "lost+found"), 0o700)) // of the new file system
 	k.needsRestore, k.isLost, k.mayLackLater = true, true, !k.d.hasPeers
 }
 
@@ -95,7 +111,6 @@ func (k *desk) restore() {
 	k.isBusy = true
 	defer func() { k.isBusy = false }()
 	if k.isLost && k.d.scripted {
-		k.mayLackLater = true
 		k.run(false, "restore", filepath.Join(k.home, "backup.age"), k.settings(), "--recovery="+k.write("sheet", []byte(k.Sheet.RecoveryKey())))
 	}
 	for range 8 {
@@ -104,6 +119,7 @@ func (k *desk) restore() {
 		if strings.Contains(ending, "Start it: serasi") {
 			k.Start()
 		}
+		k.work()
 		if code == exit.OK {
 			k.needsRestore, k.isLost = false, false
 			k.d.tellOthers(ending)
@@ -144,6 +160,11 @@ func (k *desk) follow(words string) {
 		k.isLost = false
 		k.d.Heal(k.Code)
 		virtual.Sleep(time.Minute)
+	case strings.Contains(words, "or give that copy up"):
+		k.mayLackLater = true
+		if err := k.signIn("head").GiveUpNewerCopy(k.d.t.Context()); err != nil { // the review comes first
+			k.d.t.Log(err)
+		}
 	case strings.Contains(words, "There is no majority"):
 		k.d.Heal(k.Code) // "Check the internet connection here first"
 		k.d.phone()
@@ -224,7 +245,8 @@ func (k *desk) react(line string) {
 	case strings.Contains(line, "Stop the node in the terminal"):
 		k.Stop()
 	case strings.Contains(line, "The former folder is"):
-		k.isLost = true
+		k.isLost, k.isReverted = true, false
+		k.moveTo(inFormerFolder, k.struck, len(k.saves))
 	case strings.Contains(line, "Its network must be connected"):
 		k.d.Heal(k.Code)
 	case fingerprint.MatchString(line) && k.inviter != nil:
@@ -232,8 +254,9 @@ func (k *desk) react(line string) {
 	case strings.HasPrefix(line, "Link of the first person"):
 		k.firstLink, k.isReverted = words[len(words)-1], false
 	case strings.HasPrefix(line, "Link of the second person"):
-		if k.FollowReviewLink(k.firstLink, "head") == nil { // else the node has stopped meanwhile
-			_ = k.FollowReviewLink(words[len(words)-1], "admin")
+		k.work()
+		if k.FollowReviewLink(k.firstLink, "head") == nil && k.FollowReviewLink(words[len(words)-1], "admin") == nil {
+			k.reviews++ // else the node has stopped meanwhile
 		}
 	}
 }
@@ -259,6 +282,7 @@ func (k *desk) approve(read string) {
 func (k *desk) Read(into []byte) (int, error) {
 	question, screen := k.line, k.screen
 	k.line = ""
+	k.work()
 	answer := k.answer(question, screen)
 	k.d.t.Logf("%s %s| %s%.60s", time.Now().Format("15:04:05"), k.Code, question, answer)
 	return copy(into, answer+"\n"), nil
@@ -269,6 +293,12 @@ var wordToType = regexp.MustCompile(`Type (\S+) to go on`)
 func (k *desk) answer(question, screen string) string {
 	d := k.d
 	asks := func(words string) bool { return strings.Contains(question, words) }
+	if d.members == 1 && asks("those servers are lost") {
+		d.t.Errorf("a lone balai is asked about others")
+	}
+	if asks("Go on?") && strings.Contains(screen, "The damaged records come") {
+		d.t.Errorf("the question does not say that the whole database goes back")
+	}
 	switch {
 	case asks("Newest backup file") && k.hasFile:
 		return filepath.Join(k.home, "backup.age")
@@ -284,7 +314,7 @@ func (k *desk) answer(question, screen string) string {
 	nobodyIsLeft := !slices.ContainsFunc(d.desks, func(other *desk) bool { return !other.isLost })
 	for words, yes := range map[string]bool{
 		"Go on?":                      true,
-		"Fetch that copy?":            true,
+		"Fetch that copy?":            !d.headGivesUp,
 		"Do both have their link?":    false,
 		"Has that happened to this":   k.isReverted,
 		"no balai has joined since":   d.members == 1,

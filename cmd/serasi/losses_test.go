@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -35,6 +36,11 @@ type loss struct {
 	othersOff   bool // the others have no power, until the second phone call
 	scripted    bool // somebody has given the file to a script first
 	interruptAt int  // the line of output at which the admin presses Ctrl-C; 0: never
+
+	connected   bool          // a reverted machine has its network, against the advice of the guide
+	unnoticed   time.Duration // for so long staff work on it, if it has started
+	headGoesOn  bool          // and allows all work, when a registration is refused
+	headGivesUp bool          // what the backup peers have
 }
 
 var lossKinds = []struct {
@@ -50,6 +56,8 @@ var lossKinds = []struct {
 	{"joined since", []int{3}, (*disaster).loseDisk},
 	{"lost majority", []int{3, 5}, (*disaster).loseMajority},
 	{"all lost", []int{2, 3}, (*disaster).loseAll},
+	{"unnoticed revert", []int{3, 3, 5}, (*disaster).revert},
+	{"damaged ledger", []int{1}, (*disaster).damageLedger},
 }
 
 func drawLoss(seed int) (loss, func(*disaster)) {
@@ -66,10 +74,20 @@ func drawLoss(seed int) (loss, func(*disaster)) {
 	if l.kind == "joined since" {
 		l.victim, l.hasFile = 0, true
 	}
+	l.connected = l.members > 2 && dice.IntN(2) == 0
+	l.unnoticed = time.Duration(1+dice.IntN(10)) * time.Minute
+	l.headGoesOn, l.headGivesUp = dice.IntN(2) == 0, dice.IntN(6) == 0
+	if l.kind == "unnoticed revert" {
+		l.hasPeers, l.scripted = true, true
+	}
+	if seed%50 >= 40 && l.members <= 3 { // days cost minutes of processor time, so the first seeds have none
+		l.unnoticed = 26 * time.Hour
+	}
 	return l, kind.strike
 }
 
 // Whatever is lost, an admin without the guide types serasi restore, does what it prints, and staff work again.
+// They also work between any two steps. losses_rule_test.go says what must become of those saves.
 func TestDrawnLosses(t *testing.T) {
 	long.Test(t)
 	turns := make(chan struct{}, 3) // each holds up to five nodes
@@ -84,6 +102,7 @@ func TestDrawnLosses(t *testing.T) {
 				d := prepareDisaster(t, l)
 				strike(d)
 				d.bringAllBack()
+				d.checkSaves()
 				d.checkStaffWork()
 			})
 		})
@@ -145,6 +164,10 @@ func prepareDisaster(t *testing.T, l loss) *disaster {
 	}
 	for _, desk := range d.desks {
 		desk.later = desk.Open("Sesudah Cadangan", nil).ID
+		desk.work()
+		if len(desk.saves) != 3 {
+			t.Fatalf("%s refuses work before the loss", desk.Code)
+		}
 		if l.hasPeers {
 			desk.WaitKept()
 		}
@@ -173,6 +196,7 @@ func (d *disaster) damageFile() {
 		kept, _ := filepath.Glob(filepath.Join(desk.Dir, "backups", desk.Code+"-*.age"))
 		return len(kept) > 0
 	})
+	desk.workLastSeconds()
 	d.Kill(desk.Code)
 	d.must(os.WriteFile(filepath.Join(desk.Dir, "node.db"), make([]byte, 64<<10), 0o600))
 	desk.needsRestore, desk.mayLackLater = true, !d.hasPeers
@@ -191,20 +215,39 @@ func (d *disaster) revert() {
 	desk := d.desks[d.victim]
 	desk.Stop()
 	snapshot := desk.Image()
+	inSnapshot := len(desk.saves)
+	desk.snapshotAt = time.Now()
 	desk.Start()
 	desk.WaitLevel()
-	desk.Open("Sesudah Snapshot", nil)
+	desk.work()
 	if d.hasPeers {
 		desk.WaitKept()
+	} else {
+		desk.moveTo(maybeNowhere, inSnapshot, len(desk.saves))
 	}
+	desk.workLastSeconds()
 	d.Kill(desk.Code)
 	desk.PutBack(snapshot)
-	d.Cut(desk.Code)
+	desk.needsRestore, desk.isReverted = true, true
+	if !d.connected {
+		d.Cut(desk.Code)
+	}
 	if d.scripted { // as the package does at boot
 		desk.Start()
+		desk.workFor(d.unnoticed)
 	}
-	desk.needsRestore, desk.isReverted = true, true
 	d.cutOthers()
+}
+
+func (d *disaster) damageLedger() {
+	desk := d.desks[d.victim]
+	desk.Stop()
+	segments, _ := filepath.Glob(filepath.Join(desk.Dir, "raft", "*", "*.wal"))
+	if len(segments) == 0 {
+		d.t.Fatal("the Raft log is elsewhere")
+	}
+	d.must(os.WriteFile(segments[0], bytes.Repeat([]byte("rusak"), 1000), 0o600))
+	desk.needsRestore = true
 }
 
 func (d *disaster) loseMajority() {
@@ -231,6 +274,27 @@ func (d *disaster) bringAllBack() {
 		}
 	}
 	d.powerOn()
+	virtual.Sleep(2 * time.Minute)
+	for _, desk := range d.desks {
+		d.Revive()
+		if !desk.Checkup().Has("keeper.newer") {
+			continue
+		}
+		if desk.struck == 0 {
+			d.t.Errorf("%s has lost nothing, and thinks that it is behind", desk.Code)
+		}
+		desk.restore() // its backup peers were off, and doctor now advises this
+	}
+}
+
+func (d *disaster) checkSaves() {
+	for _, desk := range d.desks {
+		desk.checkSaves()
+		canFetchAtOnce := d.members > 2 && !d.othersOff && d.interruptAt == 0
+		if !desk.snapshotAt.IsZero() && canFetchAtOnce && desk.reviews != 1 {
+			d.t.Errorf("a revert took %d reviews of access", desk.reviews)
+		}
+	}
 }
 
 // checkStaffWork edits a case from before the loss at each balai, and offers it to the next.

@@ -24,7 +24,7 @@ type Gate struct {
 // The error is Unknown if nobody is asking, else Forbidden with words for the person. NeedsStepUp
 // tells the refusals that a fresh sign-in would lift. A casework.Guard records a refusal.
 func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
-	c, err := obeyPending(tx, by, act, c)
+	c, err := asJudged(tx, by, act, c)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (g Gate) Check(tx casework.Tx, by casework.Actor, act casework.Action, c *c
 // workshop: a token needs the scope "read" for it, and nobody needs a fresh proof.
 func (g Gate) CheckRead(tx casework.Tx, by casework.Actor, act casework.Action, c *casework.Case) error {
 	by.StepUp = true
-	c, err := obeyPending(tx, by, act, c)
+	c, err := asJudged(tx, by, act, c)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/revocation"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 	"serasi/node/room"
 )
 
@@ -70,6 +71,9 @@ func (t Trail) Suspend(tx casework.Tx, cause string, known time.Time) (codes []s
 	s := suspension{Suspension: Suspension{Cause: cause, Known: known.UTC(), Since: t.now().UTC()}}
 	if s.Since.Before(known) { // a new machine may not know the time yet, and nothing old may pass for new
 		s.Since = s.Known
+	}
+	if err := restorestate.AddGap(tx, restorestate.Gap{From: s.Known, To: s.Since}); err != nil {
+		return nil, err
 	}
 	if again && before.Known.Before(s.Known) {
 		s.Known = before.Known
@@ -191,6 +195,7 @@ var goesOn = map[casework.Action]bool{
 	casework.ReadCase: true, casework.FollowUp: true, casework.AddToCase: true, casework.WriteCase: true, Assist: true,
 	casework.Assign: true, casework.Entrust: true, casework.PrepareAnswer: true, casework.Arrive: true,
 	casework.ReadStatus: true, casework.ManageNode: true, casework.ReadAudit: true, Watch: true,
+	ChooseKeepers: true, // only to allow all work on a node that is behind; the other use cases ask NotSuspended
 }
 
 // checkSuspension narrows what the gate would allow. byException says that only a place in a team,

@@ -27,6 +27,7 @@ type copyJob struct {
 	mu      sync.Mutex // guards what follows
 	trouble health.CopyTrouble
 	newest  time.Time // of the backups in the copy; until one is seen, when the node started
+	unknown bool      // whether its disk is that of the data
 	tested  time.Time // by the marker of the disk that is there
 }
 
@@ -65,8 +66,11 @@ func (j *copyJob) update(ctx context.Context, clockConfirmed bool) error {
 	if !trouble.IsAbsence() {
 		copies, _ = j.copy.list() // if it fails, so did the update
 	}
+	cfg := j.copy.source.Config
+	unknown := !trouble.IsAbsence() && !cfg.IsRehearsal() && thisMachine.isUnknown(j.copy.dir, cfg.Dir)
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	j.unknown = unknown
 	j.trouble, j.tested = trouble, j.copy.marker.Tested
 	if trouble.IsAbsence() {
 		j.tested = time.Time{}
@@ -105,5 +109,7 @@ func troubleOf(err error) health.CopyTrouble {
 func (j *copyJob) facts(now time.Time) *health.SecondCopy {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	return &health.SecondCopy{Folder: j.copy.dir, Trouble: j.trouble, Age: casework.Since(now, j.newest), Verified: j.tested}
+	return &health.SecondCopy{
+		Folder: j.copy.dir, Trouble: j.trouble, Age: casework.Since(now, j.newest), Verified: j.tested, DiskUnknown: j.unknown,
+	}
 }

@@ -42,13 +42,48 @@ func (m machine) devicesOf(path string, depth int) []string {
 	if depth > deepestStack || unix.Stat(path, &stat) != nil {
 		return nil
 	}
-	number := stat.Dev
-	devices := []string{fmt.Sprint("file system ", number)}
-	if unix.Major(number) == 0 && unix.Stat(m.sourceOf(path), &stat) == nil { // Btrfs numbers its volumes by itself
-		number = stat.Rdev
+	return append(m.disksOf(path, stat.Dev, depth), fmt.Sprint("file system ", stat.Dev))
+}
+
+func (m machine) disksOf(path string, number uint64, depth int) []string {
+	if unix.Major(number) != 0 {
+		return m.disksBelow(filepath.Join(m.sys, "dev", "block", fmt.Sprintf("%d:%d", unix.Major(number), unix.Minor(number))), depth)
 	}
-	block := filepath.Join(m.sys, "dev", "block", fmt.Sprintf("%d:%d", unix.Major(number), unix.Minor(number)))
-	return append(devices, m.disksBelow(block, depth)...)
+	system, source := m.mountOf(path) // Btrfs and ZFS number their volumes by themselves
+	if system == "zfs" {
+		pool, _, _ := strings.Cut(source, "/")
+		return []string{"pool " + pool}
+	}
+	if !strings.HasPrefix(source, "/dev/") {
+		return nil
+	}
+	return m.disksBelow(m.blockNamed(source), depth)
+}
+
+// blockNamed finds a device in sysfs by its name, because the service's /dev has no disks.
+func (m machine) blockNamed(source string) string {
+	if target, err := filepath.EvalSymlinks(source); err == nil {
+		source = target
+	}
+	mapped, _ := filepath.Glob(filepath.Join(m.sys, "class", "block", "dm-*")) // the pattern is right
+	for _, block := range mapped {
+		name, _ := os.ReadFile(filepath.Join(block, "dm", "name")) // without one it does not match
+		if source == "/dev/mapper/"+strings.TrimSpace(string(name)) {
+			return block
+		}
+	}
+	return filepath.Join(m.sys, "class", "block", filepath.Base(source))
+}
+
+var networkSystems = []string{"nfs", "nfs4", "cifs", "smb3", "ceph", "fuse.sshfs", "fuse.rclone", "fuse.glusterfs"}
+
+// isUnknown reports whether two folders may share a disk although isApart finds none.
+func (m machine) isUnknown(dir, other string) bool {
+	if system, _ := m.mountOf(dir); slices.Contains(networkSystems, system) {
+		return false
+	}
+	isDisk := filepath.IsAbs // its folder in sysfs
+	return !slices.ContainsFunc(m.devicesOf(dir, 0), isDisk) || !slices.ContainsFunc(m.devicesOf(other, 0), isDisk)
 }
 
 // disksBelow follows a block device in sysfs through partitions, LVM, LUKS, RAID and loop files.
@@ -70,8 +105,8 @@ func (m machine) disksBelow(block string, depth int) (disks []string) {
 	return append(disks, block)
 }
 
-// sourceOf returns the device file that is mounted at path or above it, or "".
-func (m machine) sourceOf(path string) (source string) {
+// mountOf returns the type and the source of the file system that is mounted at path or above it.
+func (m machine) mountOf(path string) (kind, source string) {
 	path, _ = filepath.EvalSymlinks(path) // a failure leaves no mount point that fits
 	path, _ = filepath.Abs(path)
 	text, _ := os.ReadFile(m.mountInfo)
@@ -84,11 +119,8 @@ func (m machine) sourceOf(path string) (source string) {
 		}
 		point := strings.TrimSuffix(strings.ReplaceAll(mount[4], `\040`, " "), "/")
 		if strings.HasPrefix(path+"/", point+"/") && len(point) >= longest {
-			source, longest = system[1], len(point)
+			kind, source, longest = system[0], system[1], len(point)
 		}
 	}
-	if !strings.HasPrefix(source, "/dev/") {
-		return ""
-	}
-	return source
+	return kind, source
 }

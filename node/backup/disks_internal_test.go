@@ -37,13 +37,39 @@ func TestMemoryAndTheSameFileSystemAreNoOtherDisk(t *testing.T) {
 	}
 }
 
+// The two folders stand for volumes, because neither has a device number.
 func TestTheDeviceOfAVolumeWithoutANumberComesFromItsMount(t *testing.T) {
-	m, dir := machine{mountInfo: filepath.Join(t.TempDir(), "mountinfo")}, t.TempDir()
-	mounts := "1 0 0:30 / / rw - btrfs /dev/sda2 rw\n2 1 0:31 / " + dir + " rw shared:1 - cifs //server/share rw\n"
-	if err := os.WriteFile(m.mountInfo, []byte(mounts), 0o600); err != nil {
-		t.Fatal(err)
+	const data, second = "/dev/shm", "/proc"
+	m := machine{sys: t.TempDir(), mountInfo: filepath.Join(t.TempDir(), "mountinfo")}
+	must := func(err error) {
+		if err != nil {
+			t.Fatal(err)
+		}
 	}
-	if outside, share := m.sourceOf(filepath.Dir(dir)), m.sourceOf(dir); outside != "/dev/sda2" || share != "" {
-		t.Errorf("the sources are %q and %q", outside, share)
+	for _, block := range []string{"one", "two", "dm-0/dm", "dm-0/slaves"} {
+		must(os.MkdirAll(filepath.Join(m.sys, "class/block", block), 0o700))
+	}
+	must(os.WriteFile(filepath.Join(m.sys, "class/block/dm-0/dm/name"), []byte("invented\n"), 0o600))
+	must(os.Symlink("../../one", filepath.Join(m.sys, "class/block/dm-0/slaves/one")))
+	for _, tt := range []struct{ data, second, want string }{
+		{"btrfs /dev/one", "btrfs /dev/one", "same"},
+		{"btrfs /dev/one", "btrfs /dev/mapper/invented", "same"},
+		{"btrfs /dev/one", "btrfs /dev/two", "apart"},
+		{"btrfs /dev/one", "btrfs /dev/three", "unknown"},
+		{"zfs tank/data", "zfs tank/copy", "same"},
+		{"zfs tank/data", "zfs other/copy", "unknown"},
+		{"zfs tank/data", "cifs //server/share", "apart"},
+	} {
+		mounts := "1 0 0:30 / / rw - " + tt.data + " rw\n2 1 0:31 / " + second + " rw shared:1 - " + tt.second + " rw\n"
+		must(os.WriteFile(m.mountInfo, []byte(mounts), 0o600))
+		got := "apart"
+		if !m.isApart(second, data) {
+			got = "same"
+		} else if m.isUnknown(second, data) {
+			got = "unknown"
+		}
+		if got != tt.want {
+			t.Errorf("%+v: %s", tt, got)
+		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/noteindex"
+	"serasi/node/internal/restorestate"
 	"serasi/node/internal/writehook"
 )
 
@@ -182,7 +183,11 @@ func (a Assistance) identify(tx casework.Tx, by casework.Actor, c casework.Case)
 	if err != nil {
 		return who, p, err
 	}
-	who.Alert = Protection{Warnings: warnings}.Warning()
+	bans, err := bansAsWarnings(tx, a.gate(), by, file)
+	if err != nil {
+		return who, p, err
+	}
+	who.Alert = Protection{Warnings: append(warnings, bans...)}.Warning()
 	dangers, err := file.dangers(tx, c, a.cs.cfg.Balai)
 	if err != nil {
 		return who, p, err
@@ -265,9 +270,16 @@ func (b *Brief) addNotes(tx casework.Tx, by casework.Actor, cursor string) error
 	if err != nil {
 		return err
 	}
+	unchecked, err := restorestate.UncheckedOf(tx, b.Case)
+	if err != nil {
+		return err
+	}
 	authors := map[casework.UserID]casework.User{}
 	key := func(n *noteindex.Outline) listing.Key { return listing.By.Newest(n.At).Text(string(n.ID)) }
 	page, err := listing.CutCounted(index.Newest(), key, cursor, briefNotes, func(n *noteindex.Outline) (_ bool, err error) {
+		if unchecked.Closes(n.Written) && n.By != by.User {
+			return false, nil
+		}
 		if _, isKnown := authors[n.By]; !isKnown {
 			authors[n.By], err = accountOf(tx, n.By)
 		}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/danger"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 )
 
 // Workplaces returns the houses and courses to which by is assigned.
@@ -97,6 +98,12 @@ func (c *AssistedCase) MedicineAccess() MedicineAccess { return c.f.medicineAcce
 
 // ReadNote returns nil for a note that the user may not read.
 func (c *AssistedCase) ReadNote(n casework.Note) (*BriefNote, error) {
+	if !c.reads && n.By != c.by.User {
+		unchecked, err := restorestate.UncheckedOf(c.f.tx, c.f.c.ID)
+		if err != nil || unchecked.Closes(n.Written) {
+			return nil, err
+		}
+	}
 	author, err := accountOf(c.f.tx, n.By)
 	inFile := c.reads && (!n.Confidential || c.f.gate.MaySee(c.f.tx, c.by, c.f.c, casework.Secret, "") == nil)
 	if !inFile && !c.needs.reads(c.by, n, author) {

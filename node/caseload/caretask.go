@@ -175,7 +175,8 @@ func (cs *Cases) duesIn(tx casework.Tx, cal care.Calendar) func(casework.Case) (
 // another case exists, and so does the absence of an aftercare visit.
 func (cs *Cases) maySeeDue(tx casework.Tx, by casework.Actor, d care.Due) (bool, error) {
 	if !asksForDouble(d) && !isAftercare(d) {
-		return true, nil
+		isClosed, err := quotesClosedNote(tx, cs.gate, by, d)
+		return !isClosed, err
 	}
 	c, err := casework.CaseOf(tx, d.Case)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 )
 
 // ofSectionRequest is a word of the audit trail.
@@ -215,6 +216,9 @@ func (fs *Forms) askedOfHer(tx casework.Tx, by casework.Actor, c casework.Case, 
 	}
 	if as, err := fs.cs.Assistance().gate().ProfessionIn(tx, by, c.ID); as != a.As {
 		return a, cmp.Or(err, errNoRequest)
+	}
+	if err := restorestate.NotUnchecked(tx, c.ID); err != nil {
+		return a, err
 	}
 	if a.sheet, a.form, err = sheetOf(tx, c.ID, a.Sheet); err != nil {
 		return a, err

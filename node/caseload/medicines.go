@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/medchart"
+	"serasi/node/internal/restorestate"
 	"serasi/node/room"
 )
 
@@ -53,9 +54,11 @@ func (f *caseTx) medicineAccess(by casework.Actor, m access.TeamMember) Medicine
 	keeps := m.ProfessionFor(by) == access.Nurse && !m.Guest || by.User == f.c.Lead
 	gives := keeps || m.ProfessionFor(by) == access.Carer && m.GivesDoses
 	lacksGrant := func(g casework.Secrecy) bool { return f.gate.MaySee(f.tx, by, f.c, casework.Secret, g) != nil }
+	// The case itself may have needed the grant, before a repair lost its group.
+	seesAll := by.User == f.c.Lead || keeps && restorestate.NotUnchecked(f.tx, f.c.ID) == nil
 	return MedicineAccess{
-		Reads: gives, Gives: gives, Keeps: keeps, InPart: !keeps,
-		Closed: func(g casework.Secrecy) bool { return !keeps && lacksGrant(g) }, ClosedInForms: lacksGrant,
+		Reads: gives, Gives: gives, Keeps: keeps, InPart: !seesAll,
+		Closed: func(g casework.Secrecy) bool { return !seesAll && lacksGrant(g) }, ClosedInForms: lacksGrant,
 	}
 }
 

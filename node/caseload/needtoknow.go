@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 )
 
 // needToKnow is what a profession sees of a person, beyond name, age, sex, language, the alert
@@ -89,6 +90,10 @@ func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Lang
 	if err != nil {
 		return nil, err
 	}
+	unchecked, err := restorestate.UncheckedOf(tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, line := range n.answers {
 		names := strings.Fields(line)
 		sheet, err := (&caseTx{tx: tx, c: c}).lastSheet(names[0])
@@ -96,7 +101,7 @@ func (n needToKnow) findings(tx casework.Tx, c casework.Case, lang casework.Lang
 			return nil, err
 		}
 		answer, found := forms.Latest(answers, sheet.ID)[names[1]]
-		if !found {
+		if !found || unchecked.Closes(answer.At) {
 			continue
 		}
 		_, form, err := sheetOf(tx, c.ID, sheet.ID)

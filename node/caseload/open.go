@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/internal/restorestate"
 	"serasi/node/internal/writehook"
 	"serasi/node/room"
 )
@@ -295,6 +296,9 @@ func (f *caseTx) saveNew() error {
 	}
 	f.c.Clock = f.c.Opened.Equal(f.now) && f.clockIsWrong()
 	if err := f.checkNewLead(); err != nil {
+		return err
+	}
+	if err := restorestate.NotBehind(f.tx); err != nil {
 		return err
 	}
 	if err := f.numbers.Number(f.file()); err != nil {

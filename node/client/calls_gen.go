@@ -901,6 +901,12 @@ func (c *Client) ReopenCase(ctx context.Context, id string, version uint64, in O
 	return call[Case](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/reopen", IfMatch: ETag(version), Body: in})
 }
 
+// ConfirmRepairCheck calls POST /api/v1/cases/{id}/repair-check.
+// Say that a repaired case is as confidential and restricted as it must be, which opens it again.
+func (c *Client) ConfirmRepairCheck(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/repair-check"}, nil)
+}
+
 // AskRequest calls POST /api/v1/cases/{id}/requests.
 // Write down what a person asks of their data; 3x24 hours run from then.
 func (c *Client) AskRequest(ctx context.Context, id string, in NewSubjectRequest) (SubjectRequest, error) {
@@ -2071,6 +2077,12 @@ func (c *Client) GiveUpNewerCopy(ctx context.Context) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/keepers/give-up"}, nil)
 }
 
+// GoOnWhileBehind calls POST /api/v1/keepers/go-on.
+// Allow all work on a node that is behind its backup peers. They keep their copy.
+func (c *Client) GoOnWhileBehind(ctx context.Context) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/keepers/go-on"}, nil)
+}
+
 // LedgerEvents calls GET /api/v1/ledger/events.
 // The history all balai share, oldest first: ids, balai and digests.
 func (c *Client) LedgerEvents(ctx context.Context, q LedgerEventsQuery) (Events, error) {
@@ -2417,6 +2429,18 @@ func (c *Client) Footprint(ctx context.Context) (Footprint, error) {
 // The last lines of the log, JSON each, oldest first.
 func (c *Client) Log(ctx context.Context) (LogOut, error) {
 	return call[LogOut](ctx, c, Request{Method: "GET", Path: "/api/v1/node/log"})
+}
+
+// GetMissingWork calls GET /api/v1/node/missing-work.
+// The work that this node lacks after a restore, a revert or a repair.
+func (c *Client) GetMissingWork(ctx context.Context) (MissingWork, error) {
+	return call[MissingWork](ctx, c, Request{Method: "GET", Path: "/api/v1/node/missing-work"})
+}
+
+// FinishSetAside calls DELETE /api/v1/node/missing-work/{id}.
+// Say that work which was set aside is entered again.
+func (c *Client) FinishSetAside(ctx context.Context, id string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/node/missing-work/" + segment(id)}, nil)
 }
 
 // GetServerPlan calls GET /api/v1/node/plan.

@@ -1151,25 +1151,26 @@ type ChartRow struct {
 
 // Checkup is the schema Checkup of the OpenAPI document.
 type Checkup struct {
-	Balai      string               `json:"balai"`
-	Version    string               `json:"version"`
-	At         time.Time            `json:"at"`
-	Lamp       string               `json:"lamp"`
-	Title      string               `json:"title"`                // The state in one sentence
-	Ailments   []Ailment            `json:"ailments"`             // Causes, worst first; what follows from a cause is only named there
-	Reminders  []Ailment            `json:"reminders,omitempty"`  // What somebody should do within weeks; nothing is wrong yet
-	Balais     []Contact            `json:"balais"`               // All other members, by code
-	Alone      Alone                `json:"alone"`                // How long this node can work alone
-	Group      *Following           `json:"group,omitempty"`      // The node's part in the ledger; absent before admission
-	Checked    []string             `json:"checked"`              // Codes of all checks that were made
-	Data       *DataVersions        `json:"data,omitempty"`       // Versions of the ledger and of the store
-	WayIn      *WayIn               `json:"wayIn,omitempty"`      // How this node is reached; absent before admission
-	Carried    []Carried            `json:"carried,omitempty"`    // For whom this node carries, by code
-	Alerts     []AlertWay           `json:"alerts,omitempty"`     // The ways of mail and calls that are set up
-	NoMajority string               `json:"noMajority,omitempty"` // While there is none: which voters are missing, whom to phone and what to do
-	SecondCopy *CopyState           `json:"secondCopy,omitempty"` // Absent if no second folder is set
-	Readiness  []ReadinessItem      `json:"readiness,omitempty"`  // What must be proven before the balai relies on this node
-	RoundTrips map[string][]float64 `json:"roundTrips,omitempty"` // Seconds, one figure an hour for a day, oldest first; 0: not measured
+	Balai             string               `json:"balai"`
+	Version           string               `json:"version"`
+	At                time.Time            `json:"at"`
+	Lamp              string               `json:"lamp"`
+	Title             string               `json:"title"`                       // The state in one sentence
+	Ailments          []Ailment            `json:"ailments"`                    // Causes, worst first; what follows from a cause is only named there
+	Reminders         []Ailment            `json:"reminders,omitempty"`         // What somebody should do within weeks; nothing is wrong yet
+	Balais            []Contact            `json:"balais"`                      // All other members, by code
+	Alone             Alone                `json:"alone"`                       // How long this node can work alone
+	Group             *Following           `json:"group,omitempty"`             // The node's part in the ledger; absent before admission
+	Checked           []string             `json:"checked"`                     // Codes of all checks that were made
+	Data              *DataVersions        `json:"data,omitempty"`              // Versions of the ledger and of the store
+	WayIn             *WayIn               `json:"wayIn,omitempty"`             // How this node is reached; absent before admission
+	Carried           []Carried            `json:"carried,omitempty"`           // For whom this node carries, by code
+	Alerts            []AlertWay           `json:"alerts,omitempty"`            // The ways of mail and calls that are set up
+	NoMajority        string               `json:"noMajority,omitempty"`        // While there is none: which voters are missing, whom to phone and what to do
+	AwaitsBackupPeers bool                 `json:"awaitsBackupPeers,omitempty"` // One has not said since the start whether it has later work
+	SecondCopy        *CopyState           `json:"secondCopy,omitempty"`        // Absent if no second folder is set
+	Readiness         []ReadinessItem      `json:"readiness,omitempty"`         // What must be proven before the balai relies on this node
+	RoundTrips        map[string][]float64 `json:"roundTrips,omitempty"`        // Seconds, one figure an hour for a day, oldest first; 0: not measured
 }
 
 // Choice is the schema Choice of the OpenAPI document.
@@ -2949,6 +2950,13 @@ type FormSignature struct {
 	Version    uint64    `json:"version,omitempty"` // Of the answer to that section
 }
 
+// FormerFolder is the schema FormerFolder of the OpenAPI document.
+type FormerFolder struct {
+	Name       string `json:"name"`
+	Incomplete bool   `json:"incomplete,omitempty"` // Not all of it could be read, so it may have more work than is listed
+	Open       int    `json:"open,omitempty"`       // How many of its items wait, also those that you may not see
+}
+
 // FormerName is the schema FormerName of the OpenAPI document.
 type FormerName struct {
 	Name     string `json:"name"`
@@ -2970,6 +2978,12 @@ type FreePlaces struct {
 	Total int    `json:"total"`
 	Free  int    `json:"free"`
 	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
+}
+
+// Gap is the schema Gap of the OpenAPI document.
+type Gap struct {
+	From time.Time `json:"from,omitzero"` // Absent after a revert that no backup peer has seen: it is the time of the snapshot
+	To   time.Time `json:"to"`
 }
 
 // GetAttendanceQuery is the query of [Client.GetAttendance].
@@ -4850,6 +4864,16 @@ type Message struct {
 	Confidential bool   `json:"confidential,omitempty"` // The note is confidential
 	Text         string `json:"text,omitempty"`         // Becomes a note of the case, in the name of whoever sends it
 	Urgency      string `json:"urgency,omitempty"`      // 24h, 3d or normal: how the notice is marked. The case keeps its own urgency
+}
+
+// MissingWork is the schema MissingWork of the OpenAPI document.
+type MissingWork struct {
+	Behind    *Gap            `json:"behind,omitempty"` // Backup peers have the work of this time, and this node lacks it
+	WentOn    bool            `json:"wentOn,omitempty"` // The head allows all work meanwhile
+	Gaps      []Gap           `json:"gaps,omitempty"`   // Times whose work may be lost
+	Folders   []FormerFolder  `json:"folders,omitempty"`
+	SetAside  []SetAsideItem  `json:"setAside,omitempty"`  // Work that only a former data folder has. Care comes first
+	Unchecked []UncheckedCase `json:"unchecked,omitempty"` // Cases that are closed until somebody has checked them
 }
 
 // Moment is the schema Moment of the OpenAPI document.
@@ -7297,6 +7321,29 @@ type ServiceSession struct {
 	Remark   string `json:"remark,omitempty"` // How it went; all who read the case read this
 }
 
+// SetAsideEntry is the schema SetAsideEntry of the OpenAPI document.
+type SetAsideEntry struct {
+	Kind    string    `json:"kind"` // The table, such as notes, rounds or allergies. Outside the cases: the act of the audit trail
+	At      time.Time `json:"at,omitzero"`
+	By      string    `json:"by,omitempty"`
+	Text    string    `json:"text,omitempty"`    // Of a note, dose, medicine, allergy or warning, or a document's title
+	Code    string    `json:"code,omitempty"`    // The outcome of a dose, stopped for a medicine, or the kind of a danger
+	Care    bool      `json:"care,omitempty"`    // The person's safety may depend on it
+	Secrecy string    `json:"secrecy,omitempty"` // The group whose grant it needs
+}
+
+// SetAsideItem is the schema SetAsideItem of the OpenAPI document.
+type SetAsideItem struct {
+	ID        string          `json:"id"`
+	Case      string          `json:"case,omitempty"`
+	Number    string          `json:"number,omitempty"`
+	Name      string          `json:"name,omitempty"`
+	Absent    bool            `json:"absent,omitempty"`   // This node lacks the whole case. Another may have its number
+	OnlyCare  bool            `json:"onlyCare,omitempty"` // You see it as a nurse of the person
+	MayFinish bool            `json:"mayFinish,omitempty"`
+	Entries   []SetAsideEntry `json:"entries"`
+}
+
 // SetBackupKeyInput is the schema BackupKeyInBody of the OpenAPI document.
 type SetBackupKeyInput struct {
 	Recipient string `json:"recipient"` // The public half of a recovery key
@@ -8157,6 +8204,13 @@ type TripShare struct {
 	State   string `json:"state,omitempty"` // sending, stalled, refused, unsupported, expired, or gone if it is no member any more; empty: it knows all
 	Sent    uint64 `json:"sent"`            // Changes that were sent
 	Arrived uint64 `json:"arrived"`         // Changes that have arrived
+}
+
+// UncheckedCase is the schema UncheckedCase of the OpenAPI document.
+type UncheckedCase struct {
+	Case   string    `json:"case"`
+	Number string    `json:"number"`
+	Source time.Time `json:"source,omitzero"` // How far that copy reaches
 }
 
 // Understood is the schema Understood of the OpenAPI document.

@@ -14,7 +14,7 @@ import (
 
 // These files tell of a node whose database may not open, so they lie beside it, in the clear. They name nobody.
 const (
-	needsRepairFile = "needs-repair"      // empty
+	needsRepairFile = "needs-repair"      // onlyGaps, or empty
 	failureFile     = "last-failure.json" // a Failure
 	repairFile      = "last-repair.json"  // a SelfRepair
 )
@@ -32,11 +32,31 @@ func (f *Folder) markForRepair(needed bool) {
 	path := filepath.Join(f.Config.Dir, needsRepairFile)
 	err := os.RemoveAll(path)
 	if needed {
-		err = os.WriteFile(path, nil, 0o600)
+		err = os.WriteFile(path, []byte(f.extentOfDamage()), 0o600)
 	}
 	if err != nil {
 		f.Log.Warn("the data folder does not say whether it needs a repair", "err", err)
 	}
+}
+
+// onlyGaps says that the database opens, and knows where it has lost rows.
+const onlyGaps = "gaps\n"
+
+func (f *Folder) extentOfDamage() string {
+	db := f.opened.Load()
+	if db == nil {
+		return ""
+	}
+	if d := db.Damage(); d == nil || d.Unplaced {
+		return ""
+	}
+	return onlyGaps
+}
+
+// RepairFillsGaps reports whether a repair of dir keeps the undamaged rows. Otherwise the whole database goes back.
+func RepairFillsGaps(dir string) bool {
+	extent, _ := os.ReadFile(filepath.Join(dir, needsRepairFile)) // without it, the database has not opened
+	return string(extent) == onlyGaps && (store.InUse(dir) || !store.Damaged(dir))
 }
 
 // A Failure is why a node did not start, or ended by itself.

@@ -53,6 +53,8 @@ type Folder struct {
 	MissingDocuments int
 
 	repaired atomic.Pointer[SelfRepair]
+	opened   atomic.Pointer[store.DB] // DB, for the store's own goroutines
+	disk     string                   // see DiskID
 
 	starts []time.Time       // of the node, this one included
 	token  [sha256.Size]byte // hash of the status token; zero without one
@@ -106,7 +108,10 @@ func Use[T any](cfg Config, command func(*Folder) (T, error)) (out T, err error)
 }
 
 // Close closes the database.
-func (f *Folder) Close() error { return f.DB.Close() }
+func (f *Folder) Close() error {
+	f.renewMarker()
+	return f.DB.Close()
+}
 
 // unlock opens the vault, or makes one. An error of the vault begins with doing.
 func unlock(cfg Config, doing string) (*Folder, error) {
@@ -128,7 +133,9 @@ func unlock(cfg Config, doing string) (*Folder, error) {
 
 // open opens the database, and closes it again if the first step on it fails.
 func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err error) {
-	if f.DB, err = store.Open(f.storeConfig(fatal)); errors.Is(err, store.ErrDamaged) {
+	f.DB, err = store.Open(f.storeConfig(fatal))
+	f.opened.Store(f.DB)
+	if errors.Is(err, store.ErrDamaged) {
 		f.markForRepair(true)
 	}
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/handoff"
+	"serasi/node/internal/restorestate"
 	"serasi/node/store"
 )
 
@@ -90,12 +91,21 @@ func (r *Repair) LoadBackup(ctx context.Context, backup io.Reader, recovery stri
 
 // SourceIdentity returns whose the source is.
 func (r *Repair) SourceIdentity() (id Identity, err error) {
+	err = r.WithSource(func(source *Folder) error {
+		id, err = source.Identity()
+		return err
+	})
+	return id, err
+}
+
+// WithSource opens the source for use. What that writes takes effect together with the source's other rows.
+func (r *Repair) WithSource(use func(*Folder) error) (err error) {
 	source := Unopened(r.folder.Config)
 	if source.DB, err = store.Open(r.source()); err != nil {
-		return id, err
+		return err
 	}
-	id, err = source.Identity()
-	return id, errors.Join(err, source.Close())
+	err = use(source)
+	return errors.Join(err, source.Close())
 }
 
 // Apply fills the gaps from the source, or else replaces the database with it. It returns the folder, which is open
@@ -162,9 +172,12 @@ func (r *Repair) CatchUp(ctx context.Context, until time.Time, review bool) erro
 			return err
 		}
 		if review {
-			if f.ReviewCodes, err = f.Trail().Suspend(tx, access.AfterBackup, until); err != nil {
-				return err
-			}
+			f.ReviewCodes, err = f.Trail().Suspend(tx, access.AfterBackup, until)
+		} else {
+			err = restorestate.AddGap(tx, restorestate.Gap{From: until, To: f.Clock().UTC()})
+		}
+		if err != nil {
+			return err
 		}
 		return handoff.MarkCopied(tx)
 	})

@@ -85,6 +85,11 @@ func (f *Folder) skipNumbers(ctx context.Context) error {
 	if err := f.identify(); err != nil {
 		return err
 	}
+	return f.SkipNumbers(ctx)
+}
+
+// SkipNumbers leaves out the numbers of cases and letters that missing work may have used. The node may be running.
+func (f *Folder) SkipNumbers(ctx context.Context) error {
 	cases, err := caseload.New(f.CaseConfig(search.New()))
 	if err != nil {
 		return err

@@ -29,15 +29,13 @@ func (f *Folder) NoticeCopy() error {
 	if err := f.finishCutRestore(); err != nil {
 		return fmt.Errorf("finish a restore that was cut short: %w", err)
 	}
-	mark := f.Config.Tuning.System.Disk
-	if mark == nil {
-		mark = f.DB.Birthmark
-	}
-	now, err := mark()
+	now, err := f.readDiskID()
 	if err != nil {
 		f.Log.Warn("the disk does not say whether it is a copy", "err", err)
 		return nil
 	}
+	f.disk = now
+	f.renewMarker()
 	was := ""
 	if err := f.Setting(diskID, &was); err != nil || was == now {
 		return err

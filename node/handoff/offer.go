@@ -20,6 +20,7 @@ import (
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/permission"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/internal/restorestate"
 	"serasi/replication/ledger"
 )
 
@@ -240,6 +241,9 @@ func (svc *Service) dropDrafts(drafts []draft) {
 // queueOffer writes all of one offer: freeze, handoff, correspondence, outbox row.
 func (svc *Service) queueOffer(r casework.Tx, by casework.Actor, o referral.NewOffer, dr *draft) error {
 	rec := &dr.rec
+	if err := restorestate.MaySend(r, rec.Case); err != nil {
+		return err
+	}
 	if _, err := svc.disclosure.MayLeave(r, *rec); err != nil { // again: the person may have said "stop" while the file was packed
 		return err
 	}

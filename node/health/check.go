@@ -104,6 +104,8 @@ func (h *History) Examine(f Facts) Checkup {
 		Alone:    alone(f, h),
 
 		NoMajority: f.noMajority(),
+
+		AwaitsBackupPeers: hasKeeping(f) && f.Backup.Keeping.Unasked,
 	}
 	if f.Backup != nil && f.Backup.Copy != nil {
 		c.SecondCopy = f.Backup.Copy.State()

@@ -11,6 +11,8 @@ type SecondCopy struct {
 	Trouble CopyTrouble   // of the last update; empty: none
 	Age     time.Duration // of its newest backup
 
+	DiskUnknown bool // it may be on the disk of the data
+
 	Verified time.Time // when all of it was last read and found intact; zero: not known
 }
 
@@ -89,6 +91,17 @@ var copyChecks = []check{
 				CopyFailed:   "the log of the node has the cause",
 			}[f.Backup.Copy.Trouble]
 			return findingIf(failed, "The second copy of the backups failed", evidence)
+		},
+	},
+	{
+		code:     "backup.copy-unknown",
+		severity: Mild,
+		known:    hasSecondCopy,
+		impact:   "If both are on one disk, they are lost together. The copy is still made.",
+		step:     "Check with lsblk or zpool status that the disks differ, or use a network share.",
+		find: func(f Facts, _ *History) []finding {
+			evidence := fmt.Sprintf("the node cannot tell whether the folder %s shares a disk with the data", f.Backup.Copy.Folder)
+			return findingIf(f.Backup.Copy.DiskUnknown, "The disk of the second copy is unknown", evidence)
 		},
 	},
 	{

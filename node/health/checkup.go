@@ -165,8 +165,10 @@ type Checkup struct {
 	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
 	Alerts    []AlertWay    `json:"alerts,omitempty" doc:"The ways of mail and calls that are set up"`
 
-	NoMajority string     `json:"noMajority,omitempty" doc:"While there is none: which voters are missing, whom to phone and what to do"`
-	SecondCopy *CopyState `json:"secondCopy,omitempty" doc:"Absent if no second folder is set"`
+	NoMajority string `json:"noMajority,omitempty" doc:"While there is none: which voters are missing, whom to phone and what to do"`
+
+	AwaitsBackupPeers bool       `json:"awaitsBackupPeers,omitempty" doc:"One has not said since the start whether it has later work"`
+	SecondCopy        *CopyState `json:"secondCopy,omitempty" doc:"Absent if no second folder is set"`
 
 	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"What must be proven before the balai relies on this node"`
 

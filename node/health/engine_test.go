@@ -159,10 +159,11 @@ var faulty = map[string]func(*health.Facts){
 	"backup.copy-missing": func(f *health.Facts) {
 		f.Backup.Copy = &health.SecondCopy{Folder: "/mnt/cadangan/serasi-SRK", Trouble: health.CopyUnprepared, Age: 100 * time.Hour}
 	},
-	"backup.copy-failed": func(f *health.Facts) { f.Backup.Copy = &health.SecondCopy{Trouble: health.CopyTooLarge} },
-	"backup.copy-old":    func(f *health.Facts) { f.Backup.Copy = &health.SecondCopy{Age: 51 * time.Hour} },
-	"job.failing":        func(f *health.Facts) { f.FailingJobs = []string{"retention"} },
-	"backup.unproven":    func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
+	"backup.copy-failed":  func(f *health.Facts) { f.Backup.Copy = &health.SecondCopy{Trouble: health.CopyTooLarge} },
+	"backup.copy-unknown": func(f *health.Facts) { f.Backup.Copy = &health.SecondCopy{Folder: "/mnt/b", DiskUnknown: true} },
+	"backup.copy-old":     func(f *health.Facts) { f.Backup.Copy = &health.SecondCopy{Age: 51 * time.Hour} },
+	"job.failing":         func(f *health.Facts) { f.FailingJobs = []string{"retention"} },
+	"backup.unproven":     func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
 }
 
 func keptBy(keepers ...health.Keeper) *health.KeepingFacts {

@@ -65,6 +65,7 @@ type HandedOut struct {
 // KeepingFacts is what the checks know of keeping.
 type KeepingFacts struct {
 	Keyed, Failed  bool
+	Unasked        bool          // a backup peer has not yet said whether it has more than this node
 	SameIsland     bool          // see Keepers
 	Every, Running time.Duration // between batches; since the node started
 	Keepers        []Keeper
@@ -77,6 +78,8 @@ type KeepingFacts struct {
 const keeperPatience = 15
 
 func kept(f Facts) bool { return backedUp(f) && f.Backup.Keeping != nil && f.Backup.Keeping.Keyed }
+
+func hasKeeping(f Facts) bool { return f.Backup != nil && f.Backup.Keeping != nil }
 
 func (k KeepingFacts) settled() bool { return k.Running > keeperPatience*k.Every }
 
@@ -172,7 +175,7 @@ var keepingChecks = []check{
 	{
 		code:     "keeper.newer",
 		severity: Grave,
-		known:    kept,
+		known:    hasKeeping, // also on a disk from before the first backup
 		impact:   "This node was restored to an older state and lacks the later work. That backup peer gets no new work.",
 		step:     newerKeeperStep,
 		command:  "restore",

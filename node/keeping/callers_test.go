@@ -55,7 +55,7 @@ func TestAFormerKeyDoesNotTakeOverTheCopies(t *testing.T) {
 			w := newWorld(t, tick)
 			w.earlier.Store(earlierRelease)
 			old := staleCopy(w)
-			old.goOn.Store(true) // its head gives up the newer work
+			w.must(old.GiveUpNewer(t.Context(), head))
 			old.waitTrouble(health.KeeperSilent)
 			if back, got, err := w.burn(); err != nil || noteOf(back, "owner") != "baru" || got.Sources[0].False {
 				t.Errorf("restored %+v: %v", got, err)
@@ -71,7 +71,7 @@ func TestARestorePassesOverWhatAFormerKeyAdded(t *testing.T) {
 		w := newWorld(t, tick)
 		old := staleCopy(w)
 		w.takesAnyKey.Store(true)
-		old.goOn.Store(true)
+		w.must(old.GiveUpNewer(t.Context(), head))
 		old.waitTrouble("")
 		old.waitKeptAt("lain", "GWA", "SRK")
 		w.takesAnyKey.Store(false)

@@ -237,6 +237,9 @@ func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error
 			err = errors.Join(err, c.shelf.remove(fresh))
 		}
 	}()
+	if err := rememberHashes(ctx, c.folder, c.chain.position, c.shelf.links()); err != nil { // tidy drops those links
+		return err
+	}
 	reserve := c.folder.DB.Stats().MinFree
 	made, before := c.folder.Clock(), c.sealedParts()
 	l, pairs := list{parts: []name{next.Key}}, []name(nil)

@@ -221,7 +221,7 @@ func (s *Service) ChooseKeepers(ctx context.Context, by casework.Actor, choice h
 	c, candidates := s.settings(), s.candidates()
 	choice.Chosen = slices.DeleteFunc(slices.Clone(choice.Chosen), func(code casework.BalaiCode) bool { return code == "" })
 	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *casework.Reader) error {
-		if err := cmp.Or(r.May(access.ChooseKeepers, nil), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
+		if err := cmp.Or(access.NotSuspended(r), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
 			return err
 		}
 		c.KeeperChoice, r.Line.Why = choice, casework.Joined(choice.Chosen)
@@ -250,38 +250,6 @@ func checkChoice(c health.KeeperChoice, able []casework.BalaiCode) error {
 		faults = append(faults, casework.Fault{Field: "budgetMB", Words: "must be between 1 and 100000"})
 	}
 	return casework.Faulty(faults...)
-}
-
-// GiveUpNewer lets a node that came back from an old file go on from there. What its keepers have beyond
-// that file ends with its term. The error is Conflict if they have nothing newer.
-func (s *Service) GiveUpNewer(ctx context.Context, by casework.Actor) error {
-	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *casework.Reader) error {
-		if err := r.May(access.ChooseKeepers, nil); err != nil {
-			return err
-		}
-		if r.Line.Act = "give up newer copy"; !slices.ContainsFunc(s.allLanes(), func(l *lane) bool { return l.state().newer }) {
-			return casework.Conflict.Because("no backup peer has anything that this node lacks")
-		}
-		return nil
-	})
-	if err == nil && s.OnGiveUp != nil {
-		err = s.OnGiveUp(ctx, s.newerUntil())
-	}
-	if err == nil {
-		s.goOn.Store(true)
-		loop.Ring(s.bell)
-	}
-	return err
-}
-
-// newerUntil is the time of the newest work that a keeper has and this node lacks.
-func (s *Service) newerUntil() (until time.Time) {
-	for _, l := range s.allLanes() {
-		if state := l.state(); state.newer && state.whole.made().After(until) {
-			until = state.whole.made()
-		}
-	}
-	return until
 }
 
 // Keepers says who keeps this balai and how far, and whom it keeps.
@@ -348,6 +316,7 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
 	choice := s.settings()
 	b.Keeping.Keepers, b.Keeping.SameIsland = s.keepers(choice), placeOf(s).lacksFarPeer(choice.InForce)
+	b.Keeping.Unasked = s.awaitsPeers(choice.InForce)
 	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.Keepers)
 	for _, w := range s.allWards() {
 		if !w.released() {

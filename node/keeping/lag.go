@@ -68,6 +68,15 @@ func (s *Service) keepers(c settings) (all []health.Keeper) {
 			states[l.keeper] = state
 		}
 	}
+	var ahead map[casework.BalaiCode]time.Time // they may be silent now
+	if b := behindOf(s.folder); b.IsOpen() {
+		ahead = b.Peers
+	}
+	for code := range ahead {
+		state := states[code]
+		state.newer = true
+		states[code] = state
+	}
 	o, saved, now := s.offer.Load(), s.savedLags(), s.folder.Clock().UTC()
 	for _, code := range slices.Sorted(maps.Keys(states)) {
 		state := states[code]
@@ -77,7 +86,7 @@ func (s *Service) keepers(c settings) (all []health.Keeper) {
 			Until: behind.Until, LacksSince: behind.LacksSince, Documents: behind.Documents, DocumentsSince: behind.DocumentsSince,
 		}
 		if state.newer {
-			k.Trouble, k.LacksSince = health.KeeperNewer, time.Time{}
+			k.Trouble, k.LacksSince, k.Until = health.KeeperNewer, time.Time{}, cmp.Or(ahead[code], k.Until)
 		}
 		all = append(all, k)
 	}

@@ -48,6 +48,7 @@ type laneState struct {
 	heard     time.Time // when it first answered in this run
 	whole     link      // the last that a restore from there would reach
 	newer     bool      // that is more than this node has
+	compared  bool      // with this node, in this run
 	rank      uint64
 	documents int    // that wait for the budget or for room
 	trouble   string // one of health's words, or empty
@@ -117,11 +118,10 @@ func (l *lane) round(ctx context.Context) error {
 	o, former := l.service.offer.Load(), l.state().former
 	l.noes.full, l.done = false, l.done && former
 	switch {
-	case l.done, o == nil && l.noes.known:
+	case l.done, o == nil && l.noes.known && l.state().compared:
 		return nil
 	case o == nil:
-		_, _, _, err := l.askHolding(ctx)
-		return err
+		return l.learnWithoutOffer(ctx)
 	case !l.known || l.top.Chain != o.Chain:
 		if err := l.learn(ctx, o); err != nil {
 			return err
@@ -191,6 +191,16 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes, links[0])
 }
 
+func (l *lane) learnWithoutOffer(ctx context.Context) error {
+	_, whole, _, err := l.askHolding(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = l.service.compare(ctx, l.keeper, whole, nil)
+	l.note(func(s *laneState) { s.compared = err == nil })
+	return err
+}
+
 func (l *lane) learn(ctx context.Context, o *offer) error {
 	newest, whole, base, err := l.askHolding(ctx)
 	if err != nil {
@@ -201,12 +211,13 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 	}
 	l.known, l.top, l.base = true, newest.position(), base
 	l.countWaiting(o)
-	newer := whole.signed != nil && !o.has(whole.position())
+	newer, err := l.service.compare(ctx, l.keeper, whole, o)
 	l.note(func(s *laneState) {
 		s.heard, s.whole, s.newer, s.rank = cmp.Or(s.heard, time.Now()), whole, newer, newest.Rank
+		s.compared = true
 	})
 	if whole.signed != nil {
-		return nil
+		return err
 	}
 	if newest.Chain == o.Chain && !o.has(l.top) {
 		l.service.breakChain(o, o.Rank+1)

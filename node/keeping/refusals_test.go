@@ -229,7 +229,7 @@ func TestStaffRequestsAboutBackupPeersThatAreRefused(t *testing.T) {
 		_, err = mgl.ChooseKeepers(t.Context(), admin, health.KeeperChoice{LimitGB: 1})
 		mgl.wantError("a choice by the IT admin", err, casework.Forbidden)
 		mgl.wantError("giving up what no peer has", mgl.GiveUpNewer(t.Context(), head), casework.Conflict)
-		if mgl.goOn.Load() || mgl.settings().LimitGB != 0 {
+		if behindOf(mgl.folder).GivenUp || mgl.settings().LimitGB != 0 {
 			t.Error("a refused request took effect")
 		}
 	})

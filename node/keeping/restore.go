@@ -57,6 +57,9 @@ type Restored struct {
 	Members int       // the other members that it knows
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
 
+	// SetAside are the former data folders whose work is now listed for staff.
+	SetAside []folder.SetAside
+
 	// Lacks says which rows the node had lost when the file was made. The restored node lacks them too.
 	Lacks *store.Damage
 
@@ -116,11 +119,16 @@ func fromFile(ctx context.Context, cfg folder.Config, r Restoring, a *applicatio
 	if a != nil && err == nil {
 		err = a.CheckBalai(f.ID)
 	}
+	wantsMore := a != nil && !r.FileOnly && (mayBeMore || a.Filed || r.AskKeepers)
+	fetches := wantsMore || a != nil && (a.ID.Admitted || a.StandsIn())
+	if err == nil && !fetches {
+		out.SetAside, err = f.ListSetAside(ctx, r.Recovery)
+	}
 	switch {
 	case err != nil:
 	case a == nil:
 		out.Made, err = member.ComeBack(ctx, f)
-	case a.ID.Admitted || a.StandsIn() || !r.FileOnly && (mayBeMore || a.Filed || r.AskKeepers):
+	case fetches:
 		if err = noteNewer(filepath.Join(cfg.Dir, FetchedFolder), out.Newer); err == nil {
 			return fromKeepers(ctx, cfg, r, a, f)
 		}
@@ -170,15 +178,21 @@ func (out *Restored) compareWith(
 	ctx context.Context, line Line, holdings map[casework.BalaiCode]*holding, f *folder.Folder, was chain,
 ) (err error) {
 	out.Newer = newerThan(was, holdings, f)
+	if err := noteIfBehind(ctx, f, was, holdings); err != nil {
+		return err
+	}
 	out.Heard, err = hearKeepers(ctx, line, holdings, append(vouched(holdings, ""), f.ID.PublicKey()), f)
 	return err
 }
 
 // newerThan returns how far the keepers are beyond the chain of a restored folder, or zero.
 func newerThan(was chain, holdings map[casework.BalaiCode]*holding, f *folder.Folder) (newer time.Time) {
+	if b := behindOf(f); b.IsOpen() {
+		newer = b.Gap().To
+	}
 	keys := append(vouched(holdings, ""), f.ID.PublicKey())
 	for _, h := range holdings {
-		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.includes(l.position(), nil) && l.made().After(newer) {
+		if l, err := genuineLink(h.Whole, f.ID.Balai(), keys); err == nil && !was.storeHolds(f, l.position()) && l.made().After(newer) {
 			newer = l.made()
 		}
 	}
@@ -270,6 +284,9 @@ func fromKeepers(ctx context.Context, cfg folder.Config, r Restoring, a *applica
 	if out.Settings, err = node.SavedSettings(); err != nil {
 		return out, err
 	}
+	if out.SetAside, err = node.ListSetAside(ctx, r.Recovery); err != nil {
+		return out, err
+	}
 	out.Members = len(line.Members)
 	out.Made, err = a.ComeBack(ctx, node)
 	return out, err
@@ -291,7 +308,7 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 	}
 	links, givenUp := f.usable()
 	g, l, err := f.best(ctx, links)
-	fileHasAll := err == nil && out.Lacks == nil && was.includes(g.last().position(), nil)
+	fileHasAll := err == nil && hasAll(file, was, g)
 	if file != nil && (errors.Is(err, casework.NotFound) || fileHasAll) {
 		if newer := notedNewer(f.shelf.dir); newer.After(out.Until) {
 			return file, casework.Unavailable.Because(
@@ -327,9 +344,28 @@ func (f *fetch) newest(ctx context.Context, cfg folder.Config, recovery string, 
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
 		out.Sources = append(out.Sources, *f.sources[code])
 	}
+	return node, noteOrigin(ctx, node, g, givenUp)
+}
+
+// hasAll reports whether a restored file, which may be nil and stands at was, has all that g has.
+func hasAll(file *folder.Folder, was chain, g generation) bool {
+	if file == nil || file.DB.Damage() != nil {
+		return false
+	}
+	return !behindOf(file).IsOpen() && was.storeHolds(file, g.last().position())
+}
+
+// noteOrigin tells a store that it was made from g.
+func noteOrigin(ctx context.Context, f *folder.Folder, g generation, givenUp []position) (err error) {
 	now := g.chain()
 	if len(givenUp) > 0 { // they come last: the first tells which ranks are past
 		now.Past = slices.Concat(now.Past, []position{now.position}, givenUp)
+		err = f.SaveSetting(ctx, hashesRow, batchHashes{}) // they would contradict what was given up
+	} else {
+		err = rememberHashes(ctx, f, now.position, g.batches)
 	}
-	return node, node.SaveSetting(ctx, chainRow, now)
+	if err != nil {
+		return err
+	}
+	return f.SaveSetting(ctx, chainRow, now)
 }

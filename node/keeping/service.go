@@ -4,6 +4,7 @@
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch
 //	lane.go    one keeper gets them, and proves each week that it has them; urgent.go puts handoffs first
+//	behind.go  a keeper has work that this node lacks; hashes.go finds that out
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
 //	repair.go  a damaged document comes back; owncopy.go gives the rows for a damaged database
@@ -16,8 +17,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"os"
-	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -67,7 +66,6 @@ type Service struct {
 	offer   atomic.Pointer[offer]
 	sure    atomic.Bool   // the keepers have said that this node lacks nothing
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
-	goOn    atomic.Bool   // the head has given up what the keepers have beyond this node
 	failing atomic.Bool   // the last cut failed
 
 	cutter  *cutter           // used by Run, and then by Flush
@@ -83,6 +81,8 @@ type Service struct {
 
 	wardMu sync.Mutex // guards wards
 	wards  map[casework.BalaiCode]*ward
+
+	skipMu sync.Mutex // held while numbers are skipped
 
 	rowMu  sync.Mutex // held while a row is read and written again, and guards stated
 	stated []byte
@@ -187,7 +187,10 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 	if len(keepers) == 0 && err == nil && s.folder.DB.Damage() == nil { // a shelf that nobody renews would outlive erasures
 		s.offer.Store(nil)
 		s.openLanes(ctx, nil, all)
-		return nil, errors.Join(s.folder.DB.ForgetChanges(ctx), os.RemoveAll(filepath.Join(s.folder.Config.Dir, ownFolder)))
+		if err := removeOwnCopy(ctx, s.folder); err != nil {
+			return nil, err
+		}
+		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
 	if err == nil && c == nil {
 		s.openLanes(ctx, keepers, all) // the noes do not wait for a base
@@ -202,12 +205,11 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 }
 
 func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
-	before, rank, goOn := c.chain, s.rank.Swap(0), s.goOn.Swap(false)
+	before, rank, behind := c.chain, s.rank.Swap(0), behindOf(s.folder)
+	goOn := behind.GivenUp && c.chain.oldestRank() <= behind.Rank
 	if goOn { // all that ranks lower counts as past
 		c.chain.Past, c.chain.Chain, c.chain.Raft, c.named = nil, 0, s.folder.ID.Raft.String(), nil
-		for _, l := range s.allLanes() {
-			rank = max(rank, l.state().rank+1)
-		}
+		rank = max(rank, behind.Rank+1)
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
 	handoff := s.schedule.handoffWritten.Swap(false)

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 )
 
 // countersID is the row of Settings that says how far each register is. It is
@@ -108,6 +109,9 @@ func (svc *Service) number(f *file, s Settings) error {
 
 // nextNumber puts that number into f, and returns the counters to store with it.
 func (svc *Service) nextNumber(f *file, s Settings) (n counters, _ error) {
+	if err := restorestate.NotBehind(f.tx); err != nil {
+		return n, err
+	}
 	numbering, ok := s.NumberingOn(f.l.Kind, f.l.Date)
 	if !ok {
 		return n, casework.Conflict.Because("no numbering holds today for this kind of letter; enter one in the settings of letters")

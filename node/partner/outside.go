@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/copies"
+	"serasi/node/internal/restorestate"
 	"serasi/node/letter"
 )
 
@@ -79,6 +80,9 @@ func (r *Register) checked(in referral.NewOutside) (referral.NewOutside, error) 
 func (r *Register) send(tx casework.Tx, by casework.Actor, c casework.Case, in referral.NewOutside) (o referral.Outside, err error) {
 	if c.State != casework.Open {
 		return o, casework.Conflict.Because("case %s is %s", c.Number, c.State)
+	}
+	if err := restorestate.MaySend(tx, c.ID); err != nil {
+		return o, err
 	}
 	p, err := ForReferral(tx, in.Partner)
 	if err != nil {

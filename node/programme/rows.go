@@ -163,7 +163,7 @@ func (s *Service) release(tx casework.Tx, b Batch, n Nomination) (r standing.Rel
 	}
 	r, err = standing.MayLeave(tx, n.Case, standing.Office(s.cfg.Balai, b.Partner, b.Office, n.Basis), s.cfg.Clock())
 	switch standing.ObstacleIn(err) {
-	case standing.Restricted:
+	case standing.Restricted, standing.Unchecked:
 		_, words := casework.Explain(err)
 		return r, words, nil
 	case standing.Withdrawn:

@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +14,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/internal/durable"
+	"serasi/node/internal/restorestate"
 )
 
 // ErrIncomplete refuses a source that has lost rows itself.
@@ -21,13 +23,15 @@ var ErrIncomplete = casework.Invalid.Because("this backup was made after the dam
 // Filled says what FillGaps brought back.
 type Filled struct {
 	Rows         int
+	Unchecked    int // cases that it has marked
 	MissingCases int // that are lost whole, and that the source does not have
 }
 
 // FillGaps gives db the rows that it has lost, as source has them, and ends its Damage. Source is a store that was
 // restored from a backup or a copy of db. Every row that db has stays as it is, and no erased owner returns.
 // Nobody else may use db meanwhile, and it must be opened again afterwards.
-// If the source may be older than the lost rows, it also leaves the row RestoredID, as Restore does.
+// If the source may be older than the lost rows, it also leaves the row RestoredID, as Restore does, and marks
+// each damaged case as restorestate.Unchecked in the same transaction.
 func FillGaps(ctx context.Context, db, source *DB, mayBeOlder bool) (Filled, error) {
 	if source.Damage() != nil {
 		return Filled{}, ErrIncomplete
@@ -48,6 +52,8 @@ type filling struct {
 	claimed      map[uint64]bool // the keys of db that have an owner
 	tables       map[table.Name]bool
 	mayBeOlder   bool
+	nodeKey      dataKey
+	damaged      map[string]bool // owners that have lost rows
 }
 
 func collectLostRows(ctx context.Context, db, source *DB, mayBeOlder bool) (*filling, error) {
@@ -66,6 +72,10 @@ func collectLostRows(ctx context.Context, db, source *DB, mayBeOlder bool) (*fil
 		return f, nil
 	}
 	f.MissingCases, f.mayBeOlder = f.damage.Lost, mayBeOlder
+	f.damaged = map[string]bool{}
+	for _, gap := range f.damage.Gaps { // also where the source has nothing: the lost row may have been a restriction
+		f.damaged[gap.owner()] = true
+	}
 	if err := f.findClaimedKeys(); err != nil {
 		return nil, err
 	}
@@ -79,6 +89,11 @@ func collectLostRows(ctx context.Context, db, source *DB, mayBeOlder bool) (*fil
 		}
 	}
 	f.dropUnclaimedKeys()
+	if mayBeOlder {
+		if err := f.markDamagedCases(); err != nil {
+			return nil, err
+		}
+	}
 	return f, from.outcome(live.outcome(ctx.Err()))
 }
 
@@ -103,6 +118,10 @@ func (f *filling) fillOwner(owner string, sourceKey uint64) error {
 	if err != nil || key.no == 0 {
 		return err
 	}
+	f.damaged[owner] = true
+	if owner == casework.NodeOwner {
+		f.nodeKey = key
+	}
 	cur := f.source.file.cursor(f.source.rows)
 	prefix := ownerKey(owner)[:1+len(owner)]
 	for name, value := cur.Seek(keyAfter(ownerKey(owner))); bytes.HasPrefix(name, prefix); name, value = cur.Next() {
@@ -122,6 +141,33 @@ func (f *filling) fillOwner(owner string, sourceKey uint64) error {
 		}
 	}
 	return nil
+}
+
+func (f *filling) markDamagedCases() error {
+	var source Restored
+	if _, err := f.source.Get(table.Settings, casework.NodeOwner, RestoredID, &source); err != nil {
+		return err
+	}
+	db := f.live.db
+	for owner := range f.damaged {
+		name := rowKey(table.Settings, casework.NodeOwner, restorestate.UncheckedRow+owner)
+		if !f.willHave(owner, rowKey(table.Cases, owner, owner)) || f.willHave(casework.NodeOwner, name) {
+			continue
+		}
+		text, err := json.Marshal(restorestate.Unchecked{Case: casework.CaseID(owner), Source: source.Backup, Since: db.cfg.Now().UTC()})
+		if err != nil {
+			return err
+		}
+		sealed, _ := sealRow(db.pack, f.nodeKey.box, rowHead{db.cfg.schema(table.Settings), f.nodeKey.no}, name, text, nil)
+		f.add(inRows, name, sealed)
+		f.Unchecked++
+	}
+	return nil
+}
+
+// willHave reports whether a row is there once the gaps are filled.
+func (f *filling) willHave(owner string, name []byte) bool {
+	return f.live.stored(inRows, name) != nil || f.isLost(owner, name) && f.source.stored(inRows, name) != nil
 }
 
 func (f *filling) isLost(owner string, name []byte) bool {

@@ -3,6 +3,7 @@ package waits
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 	"serasi/node/letter"
 )
 
@@ -229,7 +231,8 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	_, byItself := standaloneTables[t]
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms ||
 		t == table.Settings && id == access.OneUnitRow
-	isQuietSetting := t == table.Settings && id != profileRow.id && id != suspensionRow.id && id != mergersRow.id
+	isQuietSetting := t == table.Settings && id != profileRow.id && id != suspensionRow.id && id != mergersRow.id &&
+		!strings.HasPrefix(id, restorestate.UncheckedRow)
 	if !concernsAll && (!byItself && !caseTables[t] || isQuietSetting) {
 		return
 	}

@@ -251,6 +251,11 @@ var kinds = map[string]Kind{
 	ToReadmit:         {Harm: HarmRights},
 	Suspended:         toChase,
 
+	// After a restore or a repair.
+	SetAsideCare:  toWarn,
+	ToEnterAgain:  {Harm: HarmCare},
+	ToCheckRepair: {Harm: HarmRights},
+
 	// What ends on a date. A token is replaced in another program, and a stand-in's time may simply be over.
 	string(expiry.Grant):       {Harm: HarmCare},
 	string(expiry.ProgramKey):  {Harm: HarmRoutine, LeadsOn: true},

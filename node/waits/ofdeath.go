@@ -18,7 +18,7 @@ const (
 var outliveADeath = []table.Name{table.TracingMatters, table.FieldCards,
 	table.Handoffs, table.Outsides, table.Nominees, table.LetterCards, table.PartnerReferralCards, table.RequestCards,
 	table.Requests, table.BreakGlass, table.Notices, table.Erasures, table.Drafts, table.Wishes, table.Retractions, table.Changes,
-	table.Reviews,
+	table.Reviews, table.SetAside,
 }
 
 // silenceIfDead keeps the entry, so that it is read again if the death is taken back.

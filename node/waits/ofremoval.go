@@ -28,15 +28,9 @@ func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []Wait, _ error) 
 	if c.State == casework.HandedOver {
 		return nil, nil
 	}
-	team, err := access.TeamOf(r.tx, id)
+	nurses, err := r.nursesOf(id)
 	if err != nil {
 		return nil, err
-	}
-	var nurses []casework.UserID
-	for _, m := range (caseTeam{members: team, staff: r.staff}).helping(access.Nurse) {
-		if !m.Guest {
-			nurses = append(nurses, m.User)
-		}
 	}
 	for _, notice := range notices {
 		// The task about a removal already asks to check what rests on it.
@@ -46,6 +40,16 @@ func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []Wait, _ error) 
 		}
 	}
 	return list, nil
+}
+
+func (r *reader) nursesOf(id casework.CaseID) (nurses []casework.UserID, _ error) {
+	team, err := access.TeamOf(r.tx, id)
+	for _, m := range (caseTeam{members: team, staff: r.staff}).helping(access.Nurse) {
+		if !m.Guest {
+			nurses = append(nurses, m.User)
+		}
+	}
+	return nurses, err
 }
 
 func (r *reader) ofRemoval(c casework.Case, notice caseload.RemovalNotice, nurses []casework.UserID) []Wait {

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
+	"serasi/node/internal/restorestate"
 	"serasi/node/letter"
 	"serasi/node/outreach"
 	"serasi/node/workshop"
@@ -41,7 +42,8 @@ var standaloneTables = map[table.Name]standalone{
 
 	table.FieldCards: {read: rowsBy((*reader).ofFieldCard)},
 
-	table.Wishes: {read: rowsBy((*reader).ofWish)},
+	table.SetAside: {read: rowsBy((*reader).ofSetAside)},
+	table.Wishes:   {read: rowsBy((*reader).ofWish)},
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
 	table.Changes:     {underCases: true, read: rowsBy((*reader).ofKeptChange)},
@@ -159,6 +161,9 @@ func (r *reader) ofDraft(t *entry, decode func(any) error) ([]Wait, error) {
 func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	if t.at == suspensionRow {
 		return rowsAlone(ofSuspension)(r, t, decode)
+	}
+	if strings.HasPrefix(t.at.id, restorestate.UncheckedRow) {
+		return rowsBy((*reader).ofUnchecked)(r, t, decode)
 	}
 	if t.at == mergersRow {
 		return ofMergers(decode)

@@ -36,6 +36,7 @@ type Config struct {
 	Practice bool           // these are the pages of its practice ground
 	Demo     bool           // all data is invented, and each page says so
 	Replaced func() bool    // reports whether this machine was replaced; nil: it never is
+	Behind   func() bool    // reports whether backup peers have work that this node lacks; nil: never
 	Damaged  func() int     // counts the cases that a damaged database may lack; nil: none
 
 	// NoMajority returns the sentence about missing voters, or "", and whether this node hears nobody. It may be nil.

@@ -236,7 +236,9 @@ var caseNumberInSubject = regexp.MustCompile(`(?:^| · )([A-Z0-9]+-\d{4}-\d+)(?:
 func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) error {
 	v.drawnAt, p.Practice, p.Demo = v.site.cfg.Clock(), v.practises(), v.site.cfg.Demo
 	p.Replaced = v.site.cfg.Replaced != nil && v.site.cfg.Replaced()
-	p.Damaged = p.User != "" && v.site.cfg.Damaged != nil && v.site.cfg.Damaged() > 0
+	isStaff := v.SignedIn() && !v.PublicPort
+	p.Behind = isStaff && !p.Replaced && v.site.cfg.Behind != nil && v.site.cfg.Behind()
+	p.Damaged = isStaff && v.site.cfg.Damaged != nil && v.site.cfg.Damaged() > 0
 	p.Public, p.Help = v.PublicPort, v.helpForPage()
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.SiteName, styleFile, scriptFile
 	if v.Request.Method == http.MethodGet {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/internal/restorestate"
 )
 
 // A Release lets something leave the balai. It holds for the moment at which it was made: nobody
@@ -62,6 +63,7 @@ const (
 	NoConsent
 	IsSecret
 	Died
+	Unchecked // after a repair
 )
 
 // IsStop reports whether the person has said "stop" or has died, which also ends what is under way.
@@ -92,6 +94,9 @@ func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (
 	if err != nil {
 		return Release{}, err
 	}
+	if err := checkRepaired(tx, id, to); err != nil {
+		return Release{}, err
+	}
 	switch to.kind {
 	case 0:
 		err = errors.New("standing: there is no recipient")
@@ -110,6 +115,18 @@ func MayLeave(tx casework.Tx, id casework.CaseID, to Recipient, now time.Time) (
 		return Release{}, err
 	}
 	return Release{true, s.Case, to}, nil
+}
+
+// checkRepaired lets a handoff that is under way go on, with its letters. Package handoff refuses a new one.
+func checkRepaired(tx casework.Tx, id casework.CaseID, to Recipient) error {
+	if slices.Contains([]kind{toCustodian, toBalai, toAddressee}, to.kind) {
+		return nil
+	}
+	unchecked, err := restorestate.UncheckedOf(tx, id)
+	if unchecked.IsSet() {
+		return refusal{restorestate.ErrUnchecked, Unchecked}
+	}
+	return err
 }
 
 var errSecret error = refusal{casework.Forbidden.Because("cases of confidentiality groups go to no register"), IsSecret}

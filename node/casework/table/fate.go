@@ -113,6 +113,7 @@ var _ = fates(
 		ReportRevisions, MonthCounts, BedNights, DeskMonths, Imports, ImportedArchives, Batches, BatchItems),
 	stay("the signed list stays, and its office moves as a recipient of the person's data", Proposals, Nominees),
 	stay("nobody has saved or approved them", Drafts, Prepared, PreparedIndex, ImportRows),
+	stay("they are not in a case file until staff enter them again", SetAside),
 	stay("they were entered in error", RetractedRows),
 	stay("only the balai that made a change takes it back", Changes),
 	stay("they belong to the reports of this balai, and its last backup keeps them", AidChanges),

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/forms"
 	"serasi/node/casework/revocation"
+	"serasi/node/internal/restorestate"
 )
 
 // A level says who may read a value. Each secrecy group is a level too.
@@ -153,7 +154,11 @@ func joinLevels(atLevel map[level][]*roaring.Bitmap, exceptions visibility) visi
 func exceptionalCases(tx casework.Tx, by casework.Actor, x *index) (*roaring.Bitmap, error) {
 	inTeam, teamErr := access.TeamCases(tx, by.User)
 	pending, pendingErr := revocation.PendingCases(tx)
-	return x.bitmapOf(slices.Concat(inTeam, pending)), errors.Join(teamErr, pendingErr)
+	unchecked, uncheckedErr := restorestate.AllUnchecked(tx)
+	for _, u := range unchecked {
+		pending = append(pending, u.Case)
+	}
+	return x.bitmapOf(slices.Concat(inTeam, pending)), errors.Join(teamErr, pendingErr, uncheckedErr)
 }
 
 // levelsIn asks the gate. Without a transaction, that judges by roles and grants alone.

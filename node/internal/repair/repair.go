@@ -43,6 +43,7 @@ type Repaired struct {
 	Whole        bool `json:"whole"`                  // nothing at all is lost
 	Replaced     bool `json:"replaced,omitempty"`     // all rows are as of Until; else only those that were damaged
 	Rows         int  `json:"rows,omitempty"`         // that filled gaps
+	Unchecked    int  `json:"unchecked,omitempty"`    // cases that wait for a check by their lead
 	MissingCases int  `json:"missingCases,omitempty"` // at most so many are in no source
 
 	Newer  time.Time `json:"newer,omitzero"`   // how far a backup peer is beyond the source
@@ -64,6 +65,9 @@ func Run(ctx context.Context, cfg folder.Config, recovery string, file io.Reader
 	f, err := r.apply(ctx, file)
 	if err != nil {
 		return out, err
+	}
+	if cfg.Point != nil {
+		cfg.Point("repair applied")
 	}
 	r.out.Code = string(f.ID.Code)
 	if !r.out.Whole {
@@ -103,7 +107,7 @@ func (r *run) apply(ctx context.Context, file io.Reader) (f *folder.Folder, err 
 		return nil, err
 	}
 	f, filled, err := r.Apply(ctx, r.out.Whole)
-	r.out.Rows = filled.Rows
+	r.out.Rows, r.out.Unchecked = filled.Rows, filled.Unchecked
 	if !r.out.Whole { // else they were no cases, but keys that no copy holds
 		r.out.MissingCases = filled.MissingCases
 	}
@@ -120,7 +124,11 @@ func (r *run) loadOwnCopy(ctx context.Context) error {
 	}
 	r.out.OwnCopy, r.out.Until = true, r.own.Until()
 	r.out.Whole = r.Damaged != nil && r.own.IsCurrent(ctx, r.Damaged)
-	return r.LoadCopy(ctx, rows, r.recovery)
+	if err := r.LoadCopy(ctx, rows, r.recovery); err != nil {
+		return err
+	}
+	// Else a repair that is killed after the swap leaves a node that seems to be behind its backup peers.
+	return r.WithSource(func(source *folder.Folder) error { return r.own.NoteAsOrigin(ctx, source) })
 }
 
 func (r *run) loadDailyBackup(ctx context.Context) error {
@@ -180,7 +188,7 @@ func (r *run) ownCode() string {
 
 // catchUp asks for a review of access unless the backup peers confirm that the source has all that they have.
 func (r *run) catchUp(ctx context.Context, f *folder.Folder) error {
-	if r.own != nil {
+	if r.own != nil && !r.out.Replaced { // a database that stays may have a later position
 		if err := r.own.NoteAsOrigin(ctx, f); err != nil {
 			return err
 		}

@@ -32,6 +32,7 @@ var caseworkParts = []string{
 	"node/internal/inputlimit",
 	"node/internal/namematch",
 	"node/internal/noteindex",
+	"node/internal/restorestate",
 	"node/internal/writehook",
 	"node/casework/auditbatch",
 	"node/casework/listing",

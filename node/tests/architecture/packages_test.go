@@ -32,7 +32,7 @@ var areas = []struct{ name, about, patterns string }{
 	{"Federation", "These manage the members, and the messages between them.", `council courier member/... membership
 		officer peer spread`},
 	{"Operations", "These configure, monitor, back up and upgrade a node.", `alert backup health housekeeping internal/docarchive
-		internal/releases keeping/... monitor/... recoverysheet settings trace trust upgrade`},
+		internal/releases internal/restorestate internal/setaside keeping/... monitor/... recoverysheet settings trace trust upgrade`},
 	{"Tests and benchmarks", "Other tests lie beside the code that they test.", `bench/... casework/caseworktest
 		internal/medchart/chartcheck internal/simyear/... nodetest/... room/roomtest tests/... upgrade/upgradetest web/internal/webtest`},
 }

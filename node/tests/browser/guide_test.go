@@ -16,7 +16,7 @@ import (
 
 // The operator's guide is typed as printed, on the Debian package under its systemd unit, with the shipped
 // time-outs. Three balai stand behind routers, and only the first has a forwarded port. The short form then
-// loses one server and one IT admin; with PROOF=1 it loses each server and each kind of person in turn.
+// loses one server, one database and one IT admin; with PROOF=1 it loses each server and each kind of person in turn.
 func TestTheGuideOnThePackage(t *testing.T) {
 	w := newPilot(t)
 	srk, mgl, gwa := w.newBalai("SRK"), w.newBalai("MGL"), w.newBalai("GWA")
@@ -39,6 +39,7 @@ func TestTheGuideOnThePackage(t *testing.T) {
 	}
 	survives(func() { mgl.handOver("Paimin Contoh", gwa) })
 	survives(func() { gwa.burn(srk) })
+	survives(gwa.damageDatabase)
 	survives(gwa.loseAdmin)
 	if !wait.Proof() {
 		return
@@ -180,7 +181,8 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 	b.awaitBackupPeers()
 	b.server.Destroy()
 	b.newServer()
-	if b.code == "SRK" { // a new machine takes longer to arrive than the others take to miss the old one
+	b.server.Run("mkdir -p /var/lib/serasi/lost+found") // as on a new disk that is mounted there
+	if b.code == "SRK" {                                // a new machine takes longer to arrive than the others take to miss the old one
 		b.until("the loss to be noticed", func() bool { return strings.Contains(inviter.doctor(), "\nX ") })
 	}
 	lines := b.block("A broken disk", 3, "KODE", b.code)
@@ -204,6 +206,20 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 	setup.Ends(0)
 	if said := invite.Ends(0); strings.Contains(said, "Warning") {
 		b.t.Errorf("the inviter was warned of an invitation that works:\n%s", said)
+	}
+}
+
+// damageDatabase zeroes the head of the file. The node's own copy repairs it, so nobody else is needed.
+func (b *pilotBalai) damageDatabase() {
+	b.awaitBackupPeers()
+	b.server.Run("systemctl stop serasi")
+	b.server.Run("dd if=/dev/zero of=/var/lib/serasi/node.db bs=64k count=1 conv=notrunc status=none")
+	repair := b.start(b.block("Start here", 1)[0])
+	if repair.Until("(Waiting for the review|Staff can work)") != "Staff can work" { // a backup peer did not answer in time
+		b.review(repair.Screen())
+	}
+	if said := repair.Ends(0); !strings.Contains(said, "The whole database goes back") {
+		b.t.Errorf("the question does not say what is lost:\n%s", said)
 	}
 }
 

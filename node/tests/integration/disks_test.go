@@ -293,12 +293,23 @@ func (d *dyingDisk) follow(state nodeState, long bool) (outcome string) {
 	}
 	if len(steps) > 0 {
 		d.srk.RenewTokens()
+		d.checkRepairedCases()
 	}
 	d.awaitWhole()
 	if len(steps) == 0 {
 		return "by itself"
 	}
 	return steps[0]
+}
+
+// checkRepairedCases is the lead's task after a repair from an older source.
+func (d *dyingDisk) checkRepairedCases() {
+	lead := d.srk.As("worker")
+	missing, err := lead.GetMissingWork(d.t.Context())
+	must(d.t, err)
+	for _, c := range missing.Unchecked {
+		must(d.t, lead.ConfirmRepairCheck(d.t.Context(), c.Case))
+	}
 }
 
 func (d *dyingDisk) takeAdvice() string {

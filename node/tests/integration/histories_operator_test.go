@@ -121,10 +121,20 @@ func (h *history) unrecovered() (left []string) {
 			s, err := b.Status()
 			heads[s.Ledger.Hash] = true
 			well := err == nil && s.Ready && s.Raft.Leader != "" && s.Outbox.Pending == 0 && !slices.Contains(s.Codes, "outbox.undecided")
+			left = append(left, unless(h.isLevelWithPeers(b), b.Code+" to lack nothing that its backup peers have")...)
 			left = append(left, unless(well, b.Code+" to be ready, with an empty outbox")...)
 		}
 	}
 	return append(left, unless(len(heads) == 1, "the same ledger everywhere")...)
+}
+
+// isLevelWithPeers is true during a fault, because the operator follows no advice then.
+func (h *history) isLevelWithPeers(b *nodetest.Balai) bool {
+	if len(h.open) > 0 {
+		return true
+	}
+	found := b.Checkup()
+	return !found.AwaitsBackupPeers && !found.Has("keeper.newer")
 }
 
 func (h *history) leader() (leader *nodetest.Balai) {

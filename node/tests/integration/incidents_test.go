@@ -552,6 +552,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "peer.ill", "peer.unreached", "group.unanswered", "carry.spent") // in well_test.go
 	covered = append(covered, "backup.expired", "job.failing")                                 // in periodic_test.go
 
+	covered = append(covered, "backup.copy-unknown")                                          // in package backup
 	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go
 
 	covered = append(covered, "documents.damaged", "disk.repaired") // in damaged_test.go

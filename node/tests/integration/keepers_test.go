@@ -155,7 +155,8 @@ func eraseCase(t *testing.T, b *nodetest.Balai, c casework.Case) {
 	var e access.Erasure
 	b.Must("head", http.MethodPost, "/cases/"+string(c.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 	w := &bench{t: t, b: b}
-	if status, text := w.once(w.enter("dpo", casework.DPO, access.SameBalai), "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
+	dpo := w.enter("dpo", casework.DPO, access.SameBalai)
+	if status, text := w.once(dpo, e.ID, http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
 }

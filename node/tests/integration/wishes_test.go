@@ -293,6 +293,7 @@ func testAWishOutlivesARestoreOfBothEnds(t *testing.T) {
 	if r.ok(err); limit.From != "MGL" {
 		t.Errorf("the restriction from afar: %+v", limit)
 	}
+	r.ok(gwa.As("head").GoOnWhileBehind(ctx))                             // its file is older than the backup peers' copy
 	r.ok(errOf(gwa.As("head").ReferOutside(ctx, string(id), toHospital))) // care goes on
 	c.Check()
 }

@@ -1,4 +1,4 @@
-// Package replaced serves the page that lists what was written on an old server after its balai was restored on another.
+// Package replaced serves the page that lists the work which a restore has left behind, on the old server or the restored one.
 package replaced
 
 import (
@@ -19,9 +19,11 @@ type Lister interface {
 	LeftBehind(ctx context.Context, by casework.Actor, since casework.Day) (access.LeftBehind, error)
 }
 
-// Pages returns the page.
+// Pages returns the page of a replaced server alone.
+//
+// Deprecated: use [PagesWith].
 func Pages(work Lister) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, work} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, work: work} })
 	r.Page("GET "+path, (*visit).show, "getLeftBehind", casework.Oversee)
 	return r.Section()
 }
@@ -29,7 +31,8 @@ func Pages(work Lister) web.Section {
 // visit is a request, with the service that the page uses.
 type visit struct {
 	*web.Visit
-	work Lister
+	work    Lister
+	missing MissingWork
 }
 
 func (v *visit) show() error {

@@ -43,6 +43,7 @@ type PageProps struct {
 
 	NoMajority string // which voters are missing, while some are
 
+	Behind   bool   // backup peers have work that this server lacks
 	Replaced bool   // the balai has another server now
 	Damaged  bool   // lists and reports may lack cases
 	Practice bool   // a page of the training mode

@@ -260,5 +260,27 @@ func (a Commands) RejoinCommand() *cobra.Command {
 	nodeconfig.AddFlags(a.App, cmd.Flags())
 	a.DryRunFlag(cmd, &dry)
 	invited = a.InvitationFlag(cmd)
+	return a.withAskPeers(cmd)
+}
+
+// withAskPeers adds the hidden flag by which serasi restore asks the backup peers before a rejoin. That needs the root key.
+func (a Commands) withAskPeers(cmd *cobra.Command) *cobra.Command {
+	rejoin, onlyAsks := cmd.RunE, cmd.Flags().Bool("ask-peers", false, "")
+	cmd.Flag("ask-peers").Hidden = true
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if !*onlyAsks {
+			return rejoin(cmd, args)
+		}
+		cfg, err := nodeconfig.Stored(a.App, cmd)
+		if err != nil {
+			return err
+		}
+		isBehind, err := node.AskIfBehind(cmd.Context(), cfg)
+		if err != nil || !isBehind {
+			return err
+		}
+		a.Tell("%s", a.T("Server cadangan punya pekerjaan yang tidak ada di server ini.", "A backup peer has work that this node lacks."))
+		return &exit.Error{Code: exit.Unhealthy}
+	}
 	return cmd
 }

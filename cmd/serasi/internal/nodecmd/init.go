@@ -205,7 +205,7 @@ func (a Commands) makeNode(cmd *cobra.Command, do func(node.Config) (node.Made, 
 	}
 	defer func() {
 		if err != nil {
-			left, _ := os.ReadDir(a.Dir) // the folder itself may have been there
+			left, _ := nodeconfig.Contents(a.App) // the folder itself may have been there
 			for _, e := range left {
 				if e.Name() == node.FetchedFolder { // the next restore goes on with it
 					a.CreatedFiles = slices.DeleteFunc(a.CreatedFiles, func(path string) bool { return path == a.Dir })

@@ -62,6 +62,10 @@ func (a Commands) tellRepaired(got node.Repaired) {
 			"The damaged records are back as they were at %s, and later work in those places is lost. All else is unchanged."),
 			a.Time(got.Until))
 	}
+	if got.Unchecked > 0 {
+		warn(a.T("Kasus yang dirahasiakan sampai diperiksa penanggung jawabnya di /server-lama: %d.",
+			"Cases that are confidential until their lead has checked them under /server-lama: %d."), got.Unchecked)
+	}
 	if got.MissingCases > 0 {
 		warn(a.T("Paling banyak %d kasus tidak ada di cadangan itu, dan hilang.",
 			"At most %d cases are not in that backup, and are lost."), got.MissingCases)

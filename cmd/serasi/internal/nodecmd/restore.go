@@ -112,6 +112,7 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 			return err
 		}
 		a.tellRestored(got)
+		a.tellOfSetAside(got)
 		a.tellOfKeys(got)
 		a.tellIfAlone(got)
 	}
@@ -121,7 +122,7 @@ func (a Commands) restore(cmd *cobra.Command, r node.Restoring) error {
 // clearCutRestore lets an interrupted restore go on. That of an earlier release left what it fetched, and no
 // settings. It removes only what a restore makes. Any other folder must be empty.
 func (a Commands) clearCutRestore() error {
-	entries, _ := os.ReadDir(a.Dir) // CheckEmptyFolder says what is wrong
+	entries, _ := nodeconfig.Contents(a.App) // CheckEmptyFolder says what is wrong
 	has := func(name string) bool {
 		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
 	}
@@ -202,8 +203,8 @@ func (a Commands) tellRestored(got node.Restored) {
 		return
 	}
 	if !got.Newer.IsZero() {
-		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, jalankan serasi restore di terminal sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up.",
-			"The backup peers have work until %s, which this file lacks. To get it, run serasi restore at a terminal before anybody works here. Otherwise the head gives it up: serasi keeper give-up."), a.Time(got.Newer))
+		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, jalankan serasi restore di terminal sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up. Sementara itu pendaftaran, surat, dan rujukan menunggu.",
+			"The backup peers have work until %s, which this file lacks. To get it, run serasi restore at a terminal before anybody works here. Otherwise the head gives it up: serasi keeper give-up. Registering, letters and offers wait meanwhile."), a.Time(got.Newer))
 	}
 	if !got.Heard {
 		accountcmd.New(a.App).RemindOfLostTime()
@@ -211,6 +212,18 @@ func (a Commands) tellRestored(got node.Restored) {
 	}
 	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat server dinyalakan.",
 		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
+}
+
+func (a Commands) tellOfSetAside(got node.Restored) {
+	for _, former := range got.SetAside {
+		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama. Simpan folder itu selama halaman itu memintanya.",
+			"Lists of work that only %s has: %d. Staff see them under /server-lama. Keep that folder for as long as that page says so."),
+			former.Name, former.Open)
+		if former.Incomplete {
+			a.Tell("%s", a.Paint(terminal.Amber, a.T("Tidak seluruh folder itu terbaca, jadi isinya mungkin lebih banyak.",
+				"Not all of that folder could be read, so it may have more.")))
+		}
+	}
 }
 
 // tellStandIn shows who has dialled the replacement of the only balai that can be dialled.

@@ -41,9 +41,15 @@ func Check(a *cli.App, cmd *cobra.Command) (node.Config, error) {
 	return cfg, settings.JoinFaults(form, meaning, c.Locate(node.CheckFiles(cfg)))
 }
 
+// Contents lists the data folder, without what a new file system brings if the folder is its mount point.
+func Contents(a *cli.App) ([]os.DirEntry, error) {
+	entries, err := os.ReadDir(a.Dir)
+	return slices.DeleteFunc(entries, func(e os.DirEntry) bool { return e.Name() == "lost+found" }), err
+}
+
 // CheckEmptyFolder refuses a folder that holds a node or anything else.
 func CheckEmptyFolder(a *cli.App) error {
-	entries, err := os.ReadDir(a.Dir)
+	entries, err := Contents(a)
 	if err != nil && !os.IsNotExist(err) {
 		return exit.Usagef("--dir", "%s", exit.Reason(err))
 	}

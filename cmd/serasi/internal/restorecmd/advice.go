@@ -36,7 +36,7 @@ type claim struct {
 }
 
 var claims = map[string]claim{
-	"recover": {cases: []restoreplan.Case{restoreplan.LostMajority}},
+	"recover": {cases: []restoreplan.Case{restoreplan.LostMajority, restoreplan.LoneLedger}},
 	"rejoin": {
 		said:  []restoreplan.Question{restoreplan.WasReverted},
 		cases: []restoreplan.Case{restoreplan.Reverted, restoreplan.Superseded, restoreplan.Replaced},

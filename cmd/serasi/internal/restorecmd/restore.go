@@ -165,6 +165,13 @@ func (g *guide) finish(isPartOfSetup bool) {
 		words = g.T("Balai sudah pulih. Petugas dapat bekerja.", "The balai is restored. Staff can work.")
 	}
 	g.Tell("\n%s", g.Paint(terminal.Green, words))
+	if hasRestored || g.facts.Done[restoreplan.Suspend] {
+		g.Tell("%s", g.T("Minta petugas membuka /server-lama, yang menyebut pekerjaan yang mungkin hilang.",
+			"Ask staff to open /server-lama, which names any work that may be missing."))
+	}
+	if g.checkup.AwaitsBackupPeers && !g.facts.Done[restoreplan.Fetch] {
+		g.Tell("%s", g.Paint(terminal.Amber, g.silentPeerWords()))
+	}
 	if len(g.checkup.Ailments)+len(g.checkup.Unready()) > 0 {
 		g.Tell("%s %s", g.T("Yang masih perlu dilihat:", "For what still needs a look:"), g.CommandLine("doctor"))
 	}

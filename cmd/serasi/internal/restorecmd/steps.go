@@ -3,6 +3,7 @@ package restorecmd
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"time"
@@ -26,6 +27,9 @@ var changing = []restoreplan.Action{
 	restoreplan.RejoinInvited, restoreplan.Found, restoreplan.Move, restoreplan.Request, restoreplan.Recover,
 }
 
+// dispensable are the steps whose failure leaves another way.
+var dispensable = []restoreplan.Action{restoreplan.Start, restoreplan.Repair, restoreplan.AskPeers}
+
 // invited are the steps that use an invitation.
 var invited = []restoreplan.Action{restoreplan.Fetch, restoreplan.RejoinInvited, restoreplan.Move}
 
@@ -48,7 +52,7 @@ func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
 		return nil
 	}
 	lacksSignatures := p.Action == restoreplan.Recover && g.Explain(err).Code == exit.Usage
-	hasOtherWay := p.Action == restoreplan.Start || p.Action == restoreplan.Repair || lacksSignatures
+	hasOtherWay := slices.Contains(dispensable, p.Action) || lacksSignatures
 	if !hasOtherWay || errors.Is(err, context.Canceled) {
 		return g.withResumeHint(p.Action, err)
 	}
@@ -92,7 +96,7 @@ func (g *guide) announce(p restoreplan.Plan) error {
 	}
 	g.Tell("\n%s\n%s", g.Paint(terminal.Bold, CaseWords(g.App, p.Case)), words)
 	needsNoQuestion := []restoreplan.Action{
-		restoreplan.Rejoin, restoreplan.RejoinInvited, restoreplan.Recover, restoreplan.Request, restoreplan.Suspend,
+		restoreplan.Rejoin, restoreplan.RejoinInvited, restoreplan.Recover, restoreplan.Request, restoreplan.Suspend, restoreplan.AskPeers,
 	}
 	if slices.Contains(needsNoQuestion, p.Action) {
 		return nil
@@ -127,6 +131,8 @@ func (g *guide) carryOut(ctx context.Context, action restoreplan.Action) error {
 		return err
 	case restoreplan.SetAside:
 		return g.setAside()
+	case restoreplan.AskPeers:
+		return g.askPeers(ctx)
 	case restoreplan.Suspend:
 		return g.RunStep(ctx, "review", "links", "--put-back")
 	case restoreplan.GiveLinks:
@@ -135,6 +141,16 @@ func (g *guide) carryOut(ctx context.Context, action restoreplan.Action) error {
 	default:
 		return g.RunStep(ctx, slices.Concat(g.commandFor(action), g.settings)...)
 	}
+}
+
+// askPeers reads the answer from the exit code, because the step may run as a systemd unit.
+func (g *guide) askPeers(ctx context.Context) error {
+	err := g.RunStep(ctx, append([]string{"rejoin", "--ask-peers"}, g.settings...)...)
+	g.facts.PeersHaveMore = err != nil && g.Explain(err).Code == exit.Unhealthy
+	if g.facts.PeersHaveMore {
+		return nil
+	}
+	return err
 }
 
 func (g *guide) commandFor(action restoreplan.Action) []string {
@@ -180,14 +196,13 @@ func (g *guide) setAside() error {
 			return err
 		}
 	}
-	former := filepath.Clean(g.Dir) + time.Now().In(g.Zone()).Format(".former-20060102-150405")
+	former := node.FormerFolder(g.Dir, time.Now().In(g.Zone()))
 	if err := files.Rename(filepath.Clean(g.Dir), former); err != nil {
-		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err,
-			Hint: g.T("Pindahkan sendiri isi folder data ke tempat lain. ",
-				"Move the contents of the data folder elsewhere yourself. ") + g.resumeHint()}
+		hint := g.T("Pindahkan sendiri isi folder data ke %s. ", "Move the contents of the data folder to %s yourself. ")
+		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err, Hint: fmt.Sprintf(hint, former) + g.resumeHint()}
 	}
-	g.Tell(g.T("Folder lama ada di %s. Penghapusan data tidak sampai ke sana: hapus folder itu sesudah balai bekerja lagi.",
-		"The former folder is %s. Erasures do not reach it: delete it once the balai works again."), former)
+	g.Tell(g.T("Folder lama ada di %s. Biarkan di sana: sebagian pekerjaan mungkin hanya ada di folder itu.",
+		"The former folder is %s. Leave it there: it may have the only copy of some work."), former)
 	for _, key := range settings.Keys() {
 		if now.ConfigFile == "" && now.From(key.Name) != "" {
 			g.settings = append(g.settings, "--"+key.Name+"="+now.Get(key.Name))

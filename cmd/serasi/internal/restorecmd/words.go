@@ -8,6 +8,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/format"
 	"serasi/cmd/serasi/internal/restoreplan"
+	"serasi/node"
 	"serasi/node/officer"
 )
 
@@ -28,6 +29,8 @@ func CaseWords(a *cli.App, c restoreplan.Case) string {
 		restoreplan.RefusedKeys:  a.T("Balai lain tidak menerima kunci server ini.", "The other balai do not accept the keys of this node."),
 		restoreplan.BehindPeers: a.T("Server cadangan punya pekerjaan yang tidak ada di server ini.",
 			"A backup peer has work that this node lacks."),
+		restoreplan.LoneLedger: a.T("Berkas catatan antarbalai rusak, dan tidak ada balai lain yang menyimpannya.",
+			"The ledger's files are damaged, and no other balai has them."),
 		restoreplan.FailingLedger: a.T("Berkas catatan antarbalai rusak lagi.", "The ledger's files are damaged again."),
 	}[c]
 }
@@ -46,9 +49,26 @@ func (g *guide) tellOfBackup() {
 	case !b.Newer.IsZero():
 		g.Tell(g.T("Server cadangan punya pekerjaan sampai %s.", "The backup peers have the work until %s."), g.Time(b.Newer))
 	case b.SilentPeer:
-		g.Tell("%s", g.T("Satu server cadangan tidak menjawab, dan mungkin punya pekerjaan yang lebih baru.",
-			"A backup peer does not answer, and may have later work."))
+		g.Tell("%s", g.silentPeerWords())
 	}
+}
+
+func (g *guide) silentPeerWords() string {
+	return g.T("Satu server cadangan tidak menjawab, dan mungkin punya pekerjaan yang lebih baru.",
+		"A backup peer does not answer, and may have later work.")
+}
+
+func (g *guide) repairWords() string {
+	words := g.T("Seluruh basis data kembali ke salinan baik terbaru. Semua pekerjaan sesudahnya hilang. Tanpa server cadangan, penghapusan dan kerahasiaan sesudahnya harus diulang.",
+		"The whole database goes back to the newest good copy. All later work is lost. Without backup peers, later erasures and changes of confidentiality must be repeated.")
+	if node.RepairFillsGaps(g.Dir) {
+		words = g.T("Catatan yang rusak diambil dari salinan baik terbaru. Tulisan sesudah salinan itu di bagian yang rusak hilang.",
+			"The damaged records come from the newest good copy. Work in the damaged places after that copy is lost.")
+	}
+	if until := node.RepairSource(g.Dir); g.backup == "" && !until.IsZero() {
+		words += fmt.Sprintf(g.T(" Salinan itu sampai %s.", " That copy reaches %s."), g.Time(until))
+	}
+	return words
 }
 
 // code is that of this balai, as far as it is known.
@@ -101,8 +121,8 @@ func (g *guide) questionWords(q restoreplan.Question) (why, question string) {
 	case restoreplan.WhichOfficerKeys:
 		return g.officerKeysWords(), g.T("Berkas kunci publik admin pusat", "Public key files of the federation officers")
 	case restoreplan.WasReverted:
-		return g.T("Mesin tidak tahu bila dirinya dikembalikan ke snapshot atau diklon.",
-				"A machine cannot tell that it was reverted or cloned."),
+		return g.T("Mesin tidak tahu bila datanya kembali ke kondisi yang lebih lama, misalnya ke snapshot atau salinan lama. Memindahkan folder data terkini ke disk lain tidak termasuk.",
+				"A machine cannot tell that its data went back to an earlier state, such as a snapshot or an old copy. Moving the current data folder to another disk does not count."),
 			g.T("Apakah itu terjadi pada mesin ini? Jawab tidak bila serasi restore sudah memberi tautan pemeriksaan untuk itu.",
 				"Has that happened to this machine? Say no if serasi restore has given review links for it already.")
 	case restoreplan.NobodyJoined:
@@ -110,10 +130,10 @@ func (g *guide) questionWords(q restoreplan.Question) (why, question string) {
 				"An old backup looks the same. If a balai has joined since, founding again would split the federation."),
 			g.T("Benarkah tidak ada balai yang bergabung sejak cadangan itu?", "Is it true that no balai has joined since that backup?")
 	case restoreplan.UseFileNow:
-		return g.T("Tanpa undangan hanya berkas ini yang dapat dipakai. Pekerjaan sesudahnya hilang, kecuali Anda mengambilnya sebelum ada yang bekerja.",
-				"Without an invitation only this file can be used. Later work is lost, unless you fetch it before anybody works here."),
-			g.T("Pakai berkas ini sekarang? Jawab ya hanya bila tidak ada balai yang dapat mengundang.",
-				"Use the file now? Say yes only if no balai can invite you.")
+		return g.T("Tanpa undangan hanya berkas ini yang dapat dipakai. Bila pekerjaan sesudahnya diambil nanti, petugas harus mencatat ulang yang mereka simpan sementara itu. Bila balai lain hanya mati atau belum punya mayoritas, tunggulah.",
+				"Without an invitation only this file can be used. If you fetch later work afterwards, staff must enter again what they have saved meanwhile. If the other balai are only off or lack a majority, wait."),
+			g.T("Pakai berkas ini sekarang? Jawab ya hanya bila tidak ada balai yang dapat mengundang, dan Anda tidak dapat menunggu.",
+				"Use the file now? Say yes only if no balai can invite you, and you cannot wait.")
 	default:
 		return g.decisionWords(q)
 	}
@@ -146,8 +166,8 @@ func (g *guide) decisionWords(q restoreplan.Question) (why, question string) {
 		return "", g.T("Sudahkah mereka memutuskan bahwa riwayat server ini yang berlaku, dan semua server lain sudah dihentikan?",
 			"Have they decided that this node's history counts, and are all other nodes stopped?")
 	case restoreplan.ReplaceFolder:
-		return g.T("Salinan di server cadangan dapat menggantikan folder data ini. Tulisan di sini yang belum sampai ke sana hilang.",
-				"The backup peers' copy can replace this data folder. What was written here and has not reached them is lost."),
+		return g.T("Salinan di server cadangan dapat menggantikan folder data ini. Tulisan di sini yang belum sampai ke sana didaftar per kasus, untuk dicatat ulang.",
+				"The backup peers' copy can replace this data folder. What was written here and has not reached them is listed by case, for staff to enter again."),
 			g.T("Ambil salinan itu?", "Fetch that copy?")
 	case restoreplan.ForgotPassphrase:
 		return "", g.T("Apakah sandi kunci induk terlupa?", "Is the passphrase of the root key forgotten?")
@@ -159,11 +179,14 @@ func (g *guide) decisionWords(q restoreplan.Question) (why, question string) {
 
 // stepWords say what a step does and what is lost by it. A step without words needs no announcement.
 func (g *guide) stepWords(action restoreplan.Action) string {
+	if action == restoreplan.Repair {
+		return g.repairWords()
+	}
 	return map[restoreplan.Action]string{
 		restoreplan.Unlock: g.T("Lembar pemulihan membuka folder ini, lalu folder mendapat kunci induk baru. Tidak ada yang hilang. Jangan nyalakan mesin lama.",
 			"The recovery sheet opens the folder, which gets a new root key. Nothing is lost. Never run the old machine again."),
-		restoreplan.Repair: g.T("Catatan yang rusak diambil dari salinan baik terbaru. Tulisan sesudah salinan itu di bagian yang rusak hilang.",
-			"The damaged records come from the newest good copy. Work in the damaged places after that copy is lost."),
+		restoreplan.AskPeers: g.T("Menanyai server cadangan apakah ada pekerjaan yang lebih baru.",
+			"Asking the backup peers whether they have later work."),
 		restoreplan.FromFile: fmt.Sprintf(g.T("Server dibangun dari berkas itu. Pekerjaan sesudah %s tidak ada di dalamnya. Jangan nyalakan server lama.",
 			"The node is built from that file. Work after %s is not in it. Keep the old server off."), g.Time(g.inspected.Made)),
 		restoreplan.Fetch: g.T("Admin pusat menyetujui kunci baru, lalu semuanya diambil dari server cadangan. Biasanya hanya beberapa detik terakhir yang hilang.",
@@ -181,8 +204,8 @@ func (g *guide) stepWords(action restoreplan.Action) string {
 			"The federation officers must sign a recovery from this node."),
 		restoreplan.Recover: g.T("Federasi mulai lagi dari server ini. Langkah rujukan yang hanya ada di server yang hilang ikut hilang.",
 			"The federation goes on from this node. Steps of handoffs that only the lost servers had are lost."),
-		restoreplan.Suspend: g.T("Akses yang berakhir sesudah snapshot berlaku lagi, jadi semua akses ditangguhkan.",
-			"Access that ended after the snapshot is back, so all access is suspended."),
+		restoreplan.Suspend: g.T("Akses yang berakhir sesudah snapshot berlaku lagi, jadi semua akses ditangguhkan. Pekerjaan sejak snapshot dibuat sampai mesin dikembalikan tidak ada di sini.",
+			"Access that ended after the snapshot is back, so all access is suspended. The work between the snapshot and the revert is missing here."),
 	}[action]
 }
 
@@ -215,8 +238,8 @@ func (g *guide) awaitedWords(what restoreplan.Awaited) string {
 				"Phone the federation officers: at another balai, serasi restore must treat this server as lost. Then connect the network."),
 		restoreplan.Review: g.T("Menunggu pemeriksaan akses. Telepon kepala balai dan orang kedua.",
 			"Waiting for the review of access. Phone the head and the second person."),
-		restoreplan.HeadsDecision: g.T("Server cadangan tidak menerima pekerjaan baru. Telepon kepala balai, yang dapat mengabaikan salinan itu di /titipan.",
-			"The backup peers take no new work. Phone the head, who can give that copy up under /titipan."),
+		restoreplan.HeadsDecision: g.T("Server cadangan tidak menerima pekerjaan baru. Telepon kepala balai, yang dapat mengizinkan semua pekerjaan di /server-lama, atau mengabaikan salinan itu di /titipan.",
+			"The backup peers take no new work. Phone the head, who can allow all work under /server-lama, or give that copy up under /titipan."),
 		restoreplan.NewServer: g.T("Arahkan petugas ke server yang baru. Telepon kepala balai, yang mengekspor tulisan di sini lewat /server-lama.",
 			"Send staff to the new server. Phone the head, who exports what was written here under /server-lama."),
 		restoreplan.AnotherFault: g.T("Bereskan dahulu gangguan di atas. Bila perlu bantuan, telepon admin pusat, dan kirim berkas dari serasi support.",

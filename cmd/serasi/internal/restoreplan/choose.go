@@ -7,12 +7,14 @@ const (
 	settleTime = 3 * time.Minute
 	// linksAfter is how long the review waits for the node to catch up, which may show that there is more to do.
 	linksAfter = 20 * time.Second
+	// peersTime is how long a silent backup peer is waited for. A node asks it once a minute.
+	peersTime = 90 * time.Second
 	// patience is how long a run waits for people.
 	patience = 30 * time.Minute
 )
 
 // Choose returns the next step. It never repeats one that was taken, and it founds or recovers a federation only on a
-// person's word: no silence tells a lost server from an unreachable one.
+// person's word: no silence tells a lost server from an unreachable one. Only a lone balai is not asked about others.
 func Choose(f Facts) Plan {
 	p := f.byFolder()
 	if f.Done[p.Action] || f.Failed[p.Action] {
@@ -70,9 +72,30 @@ func (f Facts) stopped() Plan {
 	case f.StoredVoters > 0 && f.mayBeReverted():
 		return ask(Reverted, WasReverted)
 	case f.StoredVoters > 1 && f.Said[WasReverted] && !f.Done[Rejoin]:
-		return do(Reverted, Rejoin)
+		if !f.Done[AskPeers] && !f.Failed[AskPeers] {
+			return do(Reverted, AskPeers)
+		}
+		return f.fetchOr(f.PeersHaveMore, do(Reverted, Rejoin))
 	}
 	return do("", Start)
+}
+
+func (f Facts) fetchLaterWork() Plan {
+	return f.ifSo(BehindPeers, ReplaceFolder, f.withInvitation(BehindPeers, SetAside), stop(BehindPeers, HeadsDecision))
+}
+
+// fetchOr prefers the backup peers' copy, which makes the other step needless. If that copy cannot be had now, the
+// node must still become safe to work on.
+func (f Facts) fetchOr(lacksWork bool, other Plan) Plan {
+	if p := f.fetchLaterWork(); lacksWork && p.Action != Stop {
+		return p
+	}
+	return other
+}
+
+func (f Facts) awaitsPeers(n Node) bool {
+	mayLackWork := n.AwaitsPeers && !n.LacksWork && !f.Done[Fetch]
+	return mayLackWork && f.Watched < peersTime
 }
 
 func (f Facts) mayBeReverted() bool {
@@ -84,7 +107,10 @@ func (f Facts) mayBeReverted() bool {
 func (f Facts) running(n Node) Plan {
 	showsRevert := n.Reverted && !f.wasAsked(WasReverted)
 	hidesRevert := n.HasLedger && !n.AwaitsReview && f.mayBeReverted()
+	awaitsFirstEvent := f.Done[Found] && !n.HasLedger && f.Watched < settleTime
 	switch {
+	case awaitsFirstEvent:
+		return Plan{Action: Watch, Awaits: TheNode}
 	case n.Replaced:
 		return f.ifSo(Replaced, NewServerIsGone, do(Replaced, Rejoin), stop(Replaced, NewServer))
 	case showsRevert || hidesRevert:
@@ -97,7 +123,7 @@ func (f Facts) running(n Node) Plan {
 	}
 	switch {
 	case n.Diverged:
-		own := f.ifSo(Diverged, OwnIsRight, f.recover(), stop(Diverged, Decision))
+		own := f.ifSo(Diverged, OwnIsRight, f.recover(LostMajority), stop(Diverged, Decision))
 		return f.ifSo(Diverged, OthersAreRight, do(Diverged, Rejoin), own)
 	case n.Reverted && !f.Said[WasReverted]:
 		return stop(Diverged, Decision)
@@ -106,7 +132,7 @@ func (f Facts) running(n Node) Plan {
 	case n.KeysRefused && !n.AwaitsOfficers:
 		return f.withInvitation(RefusedKeys, RejoinInvited)
 	case n.LacksWork:
-		return f.ifSo(BehindPeers, ReplaceFolder, f.withInvitation(BehindPeers, SetAside), stop(BehindPeers, HeadsDecision))
+		return f.fetchLaterWork()
 	case n.AwaitsOfficers:
 		return f.watch(NewDisk, Approval, patience)
 	}
@@ -120,9 +146,13 @@ func (f Facts) afterRevert(n Node) (p Plan, isOpen bool) {
 	case !f.Said[WasReverted]:
 		return p, false
 	case mustRejoin && !n.IsSoleVoter:
-		return do(Reverted, Rejoin), true
-	case !f.Done[Suspend]:
+		return f.fetchOr(n.LacksWork, do(Reverted, Rejoin)), true
+	case !f.Done[Suspend] && mustRejoin: // the only voter: no other balai could invite it
 		return do(Reverted, Suspend), true
+	case !f.Done[Suspend] && f.awaitsPeers(n): // a fetch has a review of its own
+		return Plan{Case: Reverted, Action: Watch, Awaits: TheNode}, true
+	case !f.Done[Suspend]:
+		return f.fetchOr(n.LacksWork, do(Reverted, Suspend)), true
 	case mustRejoin: // nobody could take it back, and another member may have the longer ledger
 		return stop(Reverted, RecoveryElsewhere), true
 	}
@@ -145,17 +175,19 @@ func (f Facts) byLedger(n Node) Plan {
 		return f.ifSo(AllLost, AllAreLost, anew, stop(LostMajority, Majority))
 	case !n.HasLedger && n.NoMajority: // only a node with a ledger can recover it
 		return stop(LostMajority, Majority)
+	case n.Members == 0 && (n.Damaged || n.DamagedAgain): // there is nobody to wait for, or to call lost
+		return f.recover(LoneLedger)
 	case n.DamagedAgain && !n.IsSoleVoter:
 		return do(FailingLedger, Rejoin)
 	case isDeadlocked:
-		return f.ifSo(LostMajority, RecoverAnyway, f.recover(), stop(LostMajority, Election))
+		return f.ifSo(LostMajority, RecoverAnyway, f.recover(LostMajority), stop(LostMajority, Election))
 	case n.NoMajority && f.mayRecover() || cannotReturn || n.DamagedAgain:
-		return f.ifSo(LostMajority, VotersAreLost, f.recover(), stop(LostMajority, Majority))
+		return f.ifSo(LostMajority, VotersAreLost, f.recover(LostMajority), stop(LostMajority, Majority))
 	case n.NoMajority && isSettled:
 		return stop(LostMajority, Majority)
 	case !n.IsLevel && f.Watched >= patience:
 		return stop("", AnotherFault)
-	case !n.IsLevel:
+	case !n.IsLevel, f.awaitsPeers(n):
 		return Plan{Action: Watch, Awaits: TheNode}
 	case n.AwaitsReview:
 		return f.watch("", Review, patience)
@@ -166,14 +198,14 @@ func (f Facts) byLedger(n Node) Plan {
 // mayRecover is false for a new instance, which the ledger does not list yet.
 func (f Facts) mayRecover() bool { return !f.Done[Rejoin] && !f.Done[Recover] }
 
-func (f Facts) recover() Plan {
+func (f Facts) recover(c Case) Plan {
 	switch {
 	case f.HasAnswers && !f.Failed[Recover]:
-		return do(LostMajority, Recover)
+		return do(c, Recover)
 	case !f.Done[Request]:
-		return do(LostMajority, Request)
+		return do(c, Request)
 	}
-	return stop(LostMajority, Answers)
+	return stop(c, Answers)
 }
 
 func (f Facts) found(c Case) Plan {

@@ -11,7 +11,10 @@ import (
 	"serasi/node/health"
 )
 
-type said = map[Question]bool
+type (
+	said = map[Question]bool
+	done = map[Action]bool
+)
 
 func TestEachLossHasItsStep(t *testing.T) {
 	notReverted := func(more said) said {
@@ -38,8 +41,28 @@ func TestEachLossHasItsStep(t *testing.T) {
 			Facts{Backup: &Backup{}, Said: said{NobodyJoined: false, WhichInvitation: false}},
 			Plan{Case: NewDisk, Action: Stop, Awaits: AnInvitation},
 		},
-		"a reverted voter rejoins before it starts": {
+		"a reverted voter asks its backup peers first": {
 			Facts{Folder: Intact, StoredVoters: 3, Said: said{WasReverted: true}},
+			Plan{Case: Reverted, Action: AskPeers},
+		},
+		"and fetches what they have": {
+			Facts{Folder: Intact, StoredVoters: 3, PeersHaveMore: true, Said: said{WasReverted: true}, Done: done{AskPeers: true}},
+			Plan{Case: BehindPeers, Action: Ask, Question: ReplaceFolder},
+		},
+		"no review begins before they have answered": {
+			Facts{Folder: Intact, Node: &Node{Members: 2, AwaitsPeers: true}, Said: said{WasReverted: true}, Done: done{Rejoin: true}},
+			Plan{Case: Reverted, Action: Watch, Awaits: TheNode},
+		},
+		"a new ledger has no event yet": {
+			Facts{Folder: Intact, Node: &Node{}, HasOfficerKeys: true, Said: said{NobodyJoined: true}, Done: done{Found: true}},
+			Plan{Action: Watch, Awaits: TheNode},
+		},
+		"a lone balai's damaged ledger": {
+			Facts{Folder: Intact, Node: &Node{HasLedger: true, Damaged: true}, Said: notReverted(said{})},
+			Plan{Case: LoneLedger, Action: Request},
+		},
+		"a reverted voter rejoins before it starts": {
+			Facts{Folder: Intact, StoredVoters: 3, Said: said{WasReverted: true}, Done: done{AskPeers: true}},
 			Plan{Case: Reverted, Action: Rejoin},
 		},
 		"voters that are only unreachable": {
@@ -80,7 +103,7 @@ func TestEachLossHasItsStep(t *testing.T) {
 
 var (
 	actions = []Action{
-		Unlock, Repair, FromFile, Fetch, SetAside, Start, Rejoin, RejoinInvited, Found, Move, Request, Recover, Suspend, GiveLinks,
+		Unlock, Repair, FromFile, Fetch, SetAside, AskPeers, Start, Rejoin, RejoinInvited, Found, Move, Request, Recover, Suspend, GiveLinks,
 	}
 	questions = []Question{
 		WhichBackup, WhichInvitation, WhichOfficerKeys, WasReverted, NobodyJoined, UseFileNow, VotersAreLost, AllAreLost, IsFounder,
@@ -135,7 +158,8 @@ func TestNoFactsLeadToAStepThatNeedsAPersonsWord(t *testing.T) {
 		seen[p.Action] = true
 		_, wasAsked := f.Said[p.Question]
 		mayFound := f.Said[NobodyJoined] || f.Said[AllAreLost] && f.Said[IsFounder]
-		mayRecover := f.Said[VotersAreLost] || f.Said[OwnIsRight] || f.Said[RecoverAnyway]
+		isAlone := f.Node != nil && f.Node.Members == 0
+		mayRecover := isAlone || f.Said[VotersAreLost] || f.Said[OwnIsRight] || f.Said[RecoverAnyway]
 		for fault, is := range map[string]bool{
 			"repeats a step":             f.Done[p.Action] || f.Failed[p.Action],
 			"asks twice":                 p.Action == Ask && wasAsked,
@@ -143,6 +167,7 @@ func TestNoFactsLeadToAStepThatNeedsAPersonsWord(t *testing.T) {
 			"recovers on its own":        slices.Contains([]Action{Request, Recover}, p.Action) && !mayRecover,
 			"gives up a folder":          p.Action == SetAside && !f.Said[ReplaceFolder],
 			"ends before staff can work": p.Action == Finish && (!f.Node.IsLevel || f.Node.AwaitsReview || f.Node.KeysRefused),
+			"ends while it lacks work":   p.Action == Finish && f.Node.LacksWork,
 			"does not say what it needs": p.Action == Stop && p.Awaits == "",
 			"waits without an end":       p.Action == Watch && f.Watched > 30*time.Minute,
 		} {

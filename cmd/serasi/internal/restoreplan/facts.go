@@ -12,10 +12,11 @@ import (
 
 // Facts are all that is known so far. The zero value is an empty folder about which nothing was asked.
 type Facts struct {
-	Folder       Folder
-	HasRequest   bool // an interrupted restore has asked the officers, and its keys are in the folder
-	AsksAtStart  bool // the root key is a passphrase
-	StoredVoters int  // by the ledger of a node that does not run
+	Folder        Folder
+	HasRequest    bool // an interrupted restore has asked the officers, and its keys are in the folder
+	AsksAtStart   bool // the root key is a passphrase
+	PeersHaveMore bool // by their answer to AskPeers
+	StoredVoters  int  // by the ledger of a node that does not run
 
 	Backup     *Backup     // nil: none was named
 	Invitation *Invitation // nil: none was named
@@ -65,6 +66,7 @@ type Node struct {
 	ElectsNobody bool // although most voters answer, and none of them abstains
 
 	AwaitsOfficers, AwaitsReview bool
+	AwaitsPeers                  bool // one has not said yet whether it has more
 
 	KeysRefused, LacksWork bool // LacksWork: a backup peer has more
 
@@ -80,6 +82,7 @@ func NodeOf(c node.Checkup) *Node {
 		NoMajority:     c.NoMajority != "",
 		AwaitsOfficers: c.Has("node.waiting"),
 		AwaitsReview:   c.Has("access.suspended"),
+		AwaitsPeers:    c.AwaitsBackupPeers,
 		Replaced:       c.Shows(participation.Replaced),
 		Superseded:     c.Shows(participation.Superseded),
 		Diverged:       c.Shows(participation.Diverged),

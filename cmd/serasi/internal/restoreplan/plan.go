@@ -25,6 +25,7 @@ const (
 	Diverged      Case = "other history"
 	RefusedKeys   Case = "refused keys"
 	BehindPeers   Case = "behind its backup peers"
+	LoneLedger    Case = "damaged ledger of a lone balai"
 	FailingLedger Case = "failing ledger"
 )
 
@@ -46,6 +47,7 @@ const (
 	FromFile      Action = "from file"      // with the keys of the backup
 	Fetch         Action = "fetch"          // from the backup peers, with new keys that the officers approve
 	SetAside      Action = "set aside"      // the folder, to make room for Fetch
+	AskPeers      Action = "ask peers"      // whether they have more than a stopped node
 	Start         Action = "start"          // the node
 	Rejoin        Action = "rejoin"         // as a new instance
 	RejoinInvited Action = "rejoin invited" // with new keys as well

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,7 +53,7 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 		if !buildinfo.IsPackageDir(a.Dir) {
 			return RunAsUnit(a, name)
 		}
-		looks := cmd.Flags().Changed("dry-run") || cmd.Flags().Changed("motion-out") || cmd.Flags().Changed("request")
+		looks := slices.ContainsFunc([]string{"dry-run", "motion-out", "request", "ask-peers"}, cmd.Flags().Changed)
 		if err := WithNodeStopped(cmd.Context(), a, fresh, looks, func() error { return RunAsUnit(a, name) }); err != nil || !fresh {
 			return err
 		}

@@ -16,6 +16,7 @@ import (
 	"serasi/node/handoff/internal/packet"
 	"serasi/node/handoff/internal/permission"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/internal/restorestate"
 	"serasi/node/membership"
 	"serasi/node/partner"
 	"serasi/replication/ledger"
@@ -152,6 +153,9 @@ func (svc *Checker) CheckTerms(o referral.NewOffer) (_ referral.NewOffer, err er
 func (svc *Checker) checkOffered(tx casework.Tx, o referral.NewOffer, id casework.CaseID) error {
 	c, err := casework.CaseOf(tx, id)
 	if err != nil {
+		return err
+	}
+	if err := restorestate.MaySend(tx, id); err != nil {
 		return err
 	}
 	_, refused := standing.MayLeave(tx, id, standing.Balai(o.To, o.Ground(id).Basis), svc.cfg.Records.Now())

@@ -1,0 +1,168 @@
+package setaside
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"serasi/node/access"
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
+)
+
+// Found is what a former data folder has, and the restored node lacks.
+type Found struct {
+	Work      []restorestate.SetAsideWork
+	Unchecked []restorestate.Unchecked // cases that are better protected there
+}
+
+type comparison struct {
+	Found
+	former, restored casework.Tx
+
+	since  time.Time // the two parted then, so an older row that differs was changed on the restored side
+	writes map[casework.CaseID][]casework.Line
+}
+
+// Compare finds the work of a former folder. With an error, it returns what it could read.
+func Compare(former, restored casework.Tx) (Found, error) {
+	shared, lines, err := access.Trail{}.WritesBeyond(former, restored)
+	if err != nil {
+		return Found{}, err
+	}
+	c := &comparison{former: former, restored: restored, since: shared.Add(1), writes: map[casework.CaseID][]casework.Line{}}
+	for _, line := range lines {
+		c.writes[line.Case] = append(c.writes[line.Case], line)
+		if at := line.At.Add(-time.Second); at.Before(c.since) { // a reverted machine may have had a wrong clock
+			c.since = at
+		}
+	}
+	erased, err := erasedCases(restored)
+	if err != nil {
+		return Found{}, err
+	}
+	c.addActsOutsideCases()
+	unread := c.addErasures()
+	err = stored.All(former, table.Cases, func(_, _ string, was casework.Case) error {
+		if _, isErased := erased[was.ID]; !isErased {
+			failed := c.addCase(was) // one damaged case must not hide the others
+			unread = cmp.Or(unread, failed)
+		}
+		return nil
+	})
+	return c.Found, cmp.Or(err, unread)
+}
+
+func erasedCases(tx casework.Tx) (map[casework.CaseID]time.Time, error) {
+	erased := map[casework.CaseID]time.Time{}
+	err := stored.All(tx, table.Erasures, func(_, _ string, e access.Erasure) error {
+		for _, id := range e.Cases {
+			if !e.Confirmed.IsZero() {
+				erased[id] = e.Confirmed
+			}
+		}
+		return nil
+	})
+	return erased, err
+}
+
+// addErasures closes each case that was erased only in the former folder, and lists the erasure.
+func (c *comparison) addErasures() error {
+	erased, err := erasedCases(c.former)
+	for id, at := range erased {
+		if _, err := casework.CaseOf(c.restored, id); err != nil {
+			continue
+		}
+		entry := restorestate.SetAsideEntry{Kind: string(table.Erasures), At: at}
+		c.Work = append(c.Work, restorestate.SetAsideWork{Case: id, Entries: []restorestate.SetAsideEntry{entry}})
+		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: id})
+	}
+	return err
+}
+
+// addActsOutsideCases lists the last time at which each user did each kind of act.
+func (c *comparison) addActsOutsideCases() {
+	var entries []restorestate.SetAsideEntry
+	for _, line := range slices.Backward(c.writes[""]) {
+		isSame := func(e restorestate.SetAsideEntry) bool { return e.Kind == line.Act && e.By == line.User }
+		if line.Act != string(casework.ManageNode) && !slices.ContainsFunc(entries, isSame) {
+			entries = append(entries, restorestate.SetAsideEntry{Kind: line.Act, At: line.At, By: line.User})
+		}
+	}
+	if len(entries) > 0 {
+		c.Work = append(c.Work, restorestate.SetAsideWork{Entries: entries})
+	}
+}
+
+func (c *comparison) addCase(was casework.Case) error {
+	now, err := stored.Row[casework.Case](c.restored, table.Cases, was.ID, was.ID)
+	isUntouched := now.ID != "" && now.Revision == was.Revision && len(c.writes[was.ID]) == 0
+	if err != nil || isUntouched {
+		return err
+	}
+	entries, unread := c.entriesOf(was, now)
+	if len(entries) == 0 {
+		return unread
+	}
+	work := restorestate.SetAsideWork{Case: was.ID, Entries: entries, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
+	if now.ID == "" {
+		person, err := stored.Row[casework.Person](c.former, table.Persons, was.ID, was.Person)
+		work.Claims, unread = person.Claims, cmp.Or(unread, err)
+	} else if !was.OpensTo(now.Groups()) || slices.ContainsFunc(entries, isRestriction) {
+		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: was.ID, Source: c.since})
+	}
+	c.Work = append(c.Work, work)
+	return unread
+}
+
+func isRestriction(e restorestate.SetAsideEntry) bool {
+	return e.Kind == string(table.Limits) || e.Code == codeWithdrawn
+}
+
+// byProducts are the tables whose rows only follow from other saves, or from reading.
+var byProducts = []table.Name{
+	table.Cases, table.Steps, table.AuditByCase, table.DoseDigests, table.Portraits, table.Changes, table.RetractedRows,
+	table.FormsThere, table.DangerReadings, table.Reviews,
+}
+
+func (c *comparison) entriesOf(was, now casework.Case) (entries []restorestate.SetAsideEntry, unread error) {
+	for _, t := range table.All() {
+		if t.Holds != table.TheCase || slices.Contains(byProducts, t.Name) {
+			continue
+		}
+		err := stored.Each(c.former, t.Name, was.ID, "", func(id string, text json.RawMessage) error {
+			other, err := stored.Row[json.RawMessage](c.restored, t.Name, was.ID, id)
+			if err != nil || bytes.Equal(text, other) {
+				return err
+			}
+			some, err := c.describe(t.Name, text)
+			entries = append(entries, some...)
+			return err
+		})
+		unread = cmp.Or(unread, err)
+	}
+	entries = append(entries, c.changesOfCase(was, now, len(entries) > 0)...)
+	slices.SortStableFunc(entries, func(a, b restorestate.SetAsideEntry) int { return a.At.Compare(b.At) })
+	return entries, unread
+}
+
+// changesOfCase asks the audit trail, because the row of the case does not say which side has changed it, and a
+// deleted row says nothing.
+func (c *comparison) changesOfCase(was, now casework.Case, hasRows bool) []restorestate.SetAsideEntry {
+	for _, line := range slices.Backward(c.writes[was.ID]) {
+		mayBeRead := line.Act == string(access.Assist)
+		if mayBeRead || hasRows && line.Act == string(casework.AddToCase) {
+			continue
+		}
+		entry := restorestate.SetAsideEntry{Kind: string(table.Cases), At: line.At, By: line.User}
+		if was.Alert != now.Alert {
+			entry.Text, entry.Care = was.Alert, true
+		}
+		return []restorestate.SetAsideEntry{entry}
+	}
+	return nil
+}
