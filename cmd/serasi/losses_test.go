@@ -39,6 +39,7 @@ type loss struct {
 
 	connected   bool          // a reverted machine has its network, against the advice of the guide
 	unnoticed   time.Duration // for so long staff work on it, if it has started
+	nights      int           // after each of which they do so again
 	headGoesOn  bool          // and allows all work, when a registration is refused
 	headGivesUp bool          // what the backup peers have
 }
@@ -80,8 +81,8 @@ func drawLoss(seed int) (loss, func(*disaster)) {
 	if l.kind == "unnoticed revert" {
 		l.hasPeers, l.scripted = true, true
 	}
-	if seed%50 >= 40 && l.members <= 3 { // days cost minutes of processor time, so the first seeds have none
-		l.unnoticed = 26 * time.Hour
+	if seed%30 >= 20 {
+		l.nights = 2
 	}
 	return l, kind.strike
 }
@@ -235,8 +236,25 @@ func (d *disaster) revert() {
 	if d.scripted { // as the package does at boot
 		desk.Start()
 		desk.workFor(d.unnoticed)
+		for range d.nights {
+			d.passNight()
+			desk.workFor(d.unnoticed)
+		}
 	}
 	d.cutOthers()
+}
+
+// passNight has the servers off, because a day of running nodes costs minutes of processor time.
+func (d *disaster) passNight() {
+	d.Revive()
+	for _, desk := range d.desks {
+		desk.Stop()
+	}
+	virtual.Sleep(20 * time.Hour)
+	for _, desk := range d.desks {
+		desk.Start()
+		desk.RenewTokens()
+	}
 }
 
 func (d *disaster) damageLedger() {
@@ -289,6 +307,9 @@ func (d *disaster) bringAllBack() {
 
 func (d *disaster) checkSaves() {
 	for _, desk := range d.desks {
+		if d.nights > 0 { // the last tokens may be in a folder that was set aside
+			desk.RenewTokens()
+		}
 		desk.checkSaves()
 		canFetchAtOnce := d.members > 2 && !d.othersOff && d.interruptAt == 0
 		if !desk.snapshotAt.IsZero() && canFetchAtOnce && desk.reviews != 1 {
