@@ -32,6 +32,7 @@ type desk struct {
 	needsRestore, isBusy  bool
 	isLost, isOff         bool
 	isReverted            bool
+	staysDisconnected     bool // as the program has asked
 	needsNewInvitation    bool
 	snapshotAt            time.Time // as the host of the virtual machine shows it
 
@@ -153,12 +154,12 @@ func (k *desk) follow(words string) {
 			k.flags = strings.Fields(found[2])
 		}
 	case strings.Contains(words, "at another balai, serasi restore must treat this server as lost"):
+		k.isLost, k.staysDisconnected = true, true
 		k.d.powerOn()
-		k.isLost = true
 		virtual.Sleep(time.Minute)
 		k.d.restoreOneLeft()
-		k.isLost = false
-		k.d.Heal(k.Code)
+		k.isLost, k.staysDisconnected = false, false
+		k.connect()
 		virtual.Sleep(time.Minute)
 	case strings.Contains(words, "or give that copy up"):
 		k.mayLackLater = true
@@ -166,7 +167,7 @@ func (k *desk) follow(words string) {
 			k.d.t.Log(err)
 		}
 	case strings.Contains(words, "There is no majority"):
-		k.d.Heal(k.Code) // "Check the internet connection here first"
+		k.connect() // "Check the internet connection here first"
 		k.d.phone()
 		if k.d.majorityIsLost(words) {
 			k.d.restoreOneLeft()
@@ -175,6 +176,16 @@ func (k *desk) follow(words string) {
 		k.d.phone()
 	}
 	virtual.Sleep(time.Minute)
+}
+
+// connect plugs in only this balai's cable. Heal alone would also reconnect the other end of each connection.
+func (k *desk) connect() {
+	k.d.Heal(k.Code)
+	for _, other := range k.d.desks {
+		if other.staysDisconnected {
+			k.d.Cut(other.Code)
+		}
+	}
 }
 
 var missingVoters = regexp.MustCompile(`these voters are missing: ([^.]+)\.`)
@@ -248,7 +259,7 @@ func (k *desk) react(line string) {
 		k.isLost, k.isReverted = true, false
 		k.moveTo(inFormerFolder, k.struck, len(k.saves))
 	case strings.Contains(line, "Its network must be connected"):
-		k.d.Heal(k.Code)
+		k.connect()
 	case fingerprint.MatchString(line) && k.inviter != nil:
 		k.approve(fingerprint.FindStringSubmatch(line)[1])
 	case strings.HasPrefix(line, "Link of the first person"):

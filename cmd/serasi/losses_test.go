@@ -353,7 +353,7 @@ func (d *disaster) powerOn() {
 	}
 	for _, desk := range d.desks {
 		if desk.isOff {
-			d.Heal(desk.Code)
+			desk.connect()
 			desk.Start()
 			desk.isOff = false
 		}
