@@ -23,6 +23,7 @@ import (
 // A desk is the IT admin of one balai. They know what has happened, and nothing of the program but what it prints.
 type desk struct {
 	nodetest.Admin
+	diary
 	d              *disaster
 	home           string // their current folder
 	earlier, later casework.CaseID
@@ -31,7 +32,9 @@ type desk struct {
 	needsRestore, isBusy  bool
 	isLost, isOff         bool
 	isReverted            bool
+	staysDisconnected     bool // as the program has asked
 	needsNewInvitation    bool
+	snapshotAt            time.Time // as the host of the virtual machine shows it
 
 	screen    string // since the last answer
 	line      string // that is being printed
@@ -44,6 +47,10 @@ type desk struct {
 
 func (d *disaster) newDesk(b *nodetest.Balai) *desk {
 	k := &desk{d: d, home: d.t.TempDir(), hasFile: d.hasFile, earlier: b.Open("Sebelum Cadangan", nil).ID}
+	var medicine struct{ ID string }
+	order := map[string]string{"name": "Parasetamol", "dose": "1 tablet", "prescriber": "dokter"}
+	b.Must("worker", http.MethodPost, "/cases/"+string(k.earlier)+"/medicines", order, &medicine)
+	k.medicine = medicine.ID
 	k.Admin = nodetest.Admin{Balai: b, Sheet: b.Backup()}
 	key, err := k.Officer().Lock([]byte("tiga perahu di teluk"))
 	d.must(err)
@@ -60,8 +67,18 @@ func (k *desk) write(name string, content []byte) string {
 	return path
 }
 
+// workLastSeconds saves what may reach no backup peer before the loss.
+func (k *desk) workLastSeconds() {
+	kept := len(k.saves)
+	k.work()
+	k.struck = len(k.saves)
+	k.moveTo(maybeNowhere, kept, k.struck)
+}
+
 func (k *desk) lose() {
+	k.workLastSeconds()
 	k.LoseDisk()
+	k.d.must(os.Mkdir(filepath.Join(k.Dir, "lost+found"), 0o700)) // of the new file system
 	k.needsRestore, k.isLost, k.mayLackLater = true, true, !k.d.hasPeers
 }
 
@@ -95,7 +112,6 @@ func (k *desk) restore() {
 	k.isBusy = true
 	defer func() { k.isBusy = false }()
 	if k.isLost && k.d.scripted {
-		k.mayLackLater = true
 		k.run(false, "restore", filepath.Join(k.home, "backup.age"), k.settings(), "--recovery="+k.write("sheet", []byte(k.Sheet.RecoveryKey())))
 	}
 	for range 8 {
@@ -104,6 +120,7 @@ func (k *desk) restore() {
 		if strings.Contains(ending, "Start it: serasi") {
 			k.Start()
 		}
+		k.work()
 		if code == exit.OK {
 			k.needsRestore, k.isLost = false, false
 			k.d.tellOthers(ending)
@@ -137,15 +154,20 @@ func (k *desk) follow(words string) {
 			k.flags = strings.Fields(found[2])
 		}
 	case strings.Contains(words, "at another balai, serasi restore must treat this server as lost"):
+		k.isLost, k.staysDisconnected = true, true
 		k.d.powerOn()
-		k.isLost = true
 		virtual.Sleep(time.Minute)
 		k.d.restoreOneLeft()
-		k.isLost = false
-		k.d.Heal(k.Code)
+		k.isLost, k.staysDisconnected = false, false
+		k.connect()
 		virtual.Sleep(time.Minute)
+	case strings.Contains(words, "or give that copy up"):
+		k.mayLackLater = true
+		if err := k.signIn("head").GiveUpNewerCopy(k.d.t.Context()); err != nil { // the review comes first
+			k.d.t.Log(err)
+		}
 	case strings.Contains(words, "There is no majority"), missingVoters.MatchString(words):
-		k.d.Heal(k.Code) // "Check the internet connection here first"
+		k.connect() // "Check the internet connection here first"
 		k.d.phone()
 		if k.d.majorityIsLost(words) {
 			k.d.restoreOneLeft()
@@ -154,6 +176,16 @@ func (k *desk) follow(words string) {
 		k.d.phone()
 	}
 	virtual.Sleep(time.Minute)
+}
+
+// connect plugs in only this balai's cable. Heal alone would also reconnect the other end of each connection.
+func (k *desk) connect() {
+	k.d.Heal(k.Code)
+	for _, other := range k.d.desks {
+		if other.staysDisconnected {
+			k.d.Cut(other.Code)
+		}
+	}
 }
 
 var missingVoters = regexp.MustCompile(`these voters are missing: ([^.]+)\.`)
@@ -224,16 +256,18 @@ func (k *desk) react(line string) {
 	case strings.Contains(line, "Stop the node in the terminal"):
 		k.Stop()
 	case strings.Contains(line, "The former folder is"):
-		k.isLost = true
+		k.isLost, k.isReverted = true, false
+		k.moveTo(inFormerFolder, k.struck, len(k.saves))
 	case strings.Contains(line, "Its network must be connected"):
-		k.d.Heal(k.Code)
+		k.connect()
 	case fingerprint.MatchString(line) && k.inviter != nil:
 		k.approve(fingerprint.FindStringSubmatch(line)[1])
 	case strings.HasPrefix(line, "Link of the first person"):
 		k.firstLink, k.isReverted = words[len(words)-1], false
 	case strings.HasPrefix(line, "Link of the second person"):
-		if k.FollowReviewLink(k.firstLink, "head") == nil { // else the node has stopped meanwhile
-			_ = k.FollowReviewLink(words[len(words)-1], "admin")
+		k.work()
+		if k.FollowReviewLink(k.firstLink, "head") == nil && k.FollowReviewLink(words[len(words)-1], "admin") == nil {
+			k.reviews++ // else the node has stopped meanwhile
 		}
 	}
 }
@@ -259,6 +293,7 @@ func (k *desk) approve(read string) {
 func (k *desk) Read(into []byte) (int, error) {
 	question, screen := k.line, k.screen
 	k.line = ""
+	k.work()
 	answer := k.answer(question, screen)
 	k.d.t.Logf("%s %s| %s%.60s", time.Now().Format("15:04:05"), k.Code, question, answer)
 	return copy(into, answer+"\n"), nil
@@ -269,6 +304,12 @@ var wordToType = regexp.MustCompile(`Type (\S+) to go on`)
 func (k *desk) answer(question, screen string) string {
 	d := k.d
 	asks := func(words string) bool { return strings.Contains(question, words) }
+	if d.members == 1 && asks("those servers are lost") {
+		d.t.Errorf("a lone balai is asked about others")
+	}
+	if asks("Go on?") && strings.Contains(screen, "The damaged records come") {
+		d.t.Errorf("the question does not say that the whole database goes back")
+	}
 	switch {
 	case asks("Newest backup file") && k.hasFile:
 		return filepath.Join(k.home, "backup.age")
@@ -284,7 +325,7 @@ func (k *desk) answer(question, screen string) string {
 	nobodyIsLeft := !slices.ContainsFunc(d.desks, func(other *desk) bool { return !other.isLost })
 	for words, yes := range map[string]bool{
 		"Go on?":                      true,
-		"Fetch that copy?":            true,
+		"Fetch that copy?":            !d.headGivesUp,
 		"Do both have their link?":    false,
 		"Has that happened to this":   k.isReverted,
 		"no balai has joined since":   d.members == 1,
