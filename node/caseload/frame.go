@@ -31,12 +31,8 @@ func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseI
 		if f.Overview, err = cs.overview(tx, by, c, whole); err != nil || !whole {
 			return err
 		}
-		stays, err := records[care.Stay](tx, table.Stays, id)
-		if err != nil {
+		if f.Bed, err = cs.bedInWords(tx, id); err != nil {
 			return err
-		}
-		if stay, found := care.CurrentStay(stays, cs.cfg.Balai); found {
-			f.Bed = stay.Data.Place
 		}
 		if f.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
 			return err
@@ -76,4 +72,16 @@ func (cs *Cases) counts(tx casework.Tx, by casework.Actor, c casework.Case) (n C
 	incidents, unread := cs.incidentsFor(tx, by, c)
 	n.Services += len(incidents)
 	return n, cmp.Or(err, also, unread)
+}
+
+// bedInWords is "" for somebody who does not live at this balai.
+func (cs *Cases) bedInWords(tx casework.Tx, id casework.CaseID) (string, error) {
+	stays, err := records[care.Stay](tx, table.Stays, id)
+	if err != nil {
+		return "", err
+	}
+	if stay, found := care.CurrentStay(stays, cs.cfg.Balai); found {
+		return stay.Data.Place, nil
+	}
+	return "", nil
 }

@@ -8,6 +8,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/care"
 	"serasi/node/casework/forms"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/stagework"
 )
@@ -48,6 +49,34 @@ func (cs *Cases) courseOf(tx casework.Tx, c casework.Case) (Course, error) {
 	ends, lacks, err := f.stageWork().StagesAhead(w)
 	course.Next, course.NextOf = lacks, c.Stage+casework.Stage(len(ends))
 	return course, err
+}
+
+// A ListedCourse is what a list needs to name the next work of a case as the case's own page does.
+type ListedCourse struct {
+	Course
+	Case casework.Case
+	Bed  string // see Frame
+}
+
+// CourseForList reads how far a case has come, for a row of a list. It is zero unless by may read the case.
+func (cs *Cases) CourseForList(ctx context.Context, by casework.Actor, id casework.CaseID) (ListedCourse, error) {
+	var out ListedCourse
+	err := cs.cfg.Peek(ctx, by, casework.Find, ofList, func(tx *casework.Reader) error {
+		if err := tx.May(casework.Find, nil); err != nil {
+			return err
+		}
+		c, reads, err := tx.Listed(casework.ReadCase, id)
+		if err != nil || !reads {
+			return err
+		}
+		out.Case = c
+		if out.Bed, err = cs.bedInWords(tx, id); err != nil {
+			return err
+		}
+		out.Course, err = cs.courseOf(tx, c)
+		return err
+	})
+	return stored.UnlessFailed(out, err)
 }
 
 // Readiness tells where a case stands and what it lacks before each stage that

@@ -96,6 +96,7 @@ func (s *Service) statusOf(r *record) (Status, error) {
 		Received:  casework.DayOf(r.At.In(s.cfg.Zone)),
 		Added:     r.Additions,
 		Withdrawn: r.Withdrawn,
+		NoContact: r.Case == "" && r.Said.Reach == "",
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == news.Appointment,
 	}
 	if err == nil && news.Balai == "" && !r.Complaint && !r.Withdrawn && !r.Crowded {

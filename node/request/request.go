@@ -169,4 +169,6 @@ type Status struct {
 	Withdrawn bool
 	Confirmed bool
 	Free      []Appointment // what the asker can book
+
+	NoContact bool // the request named no way to reach the asker
 }

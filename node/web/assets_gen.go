@@ -4,8 +4,8 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.811e79068460.css"
-	scriptFile = "/aset/app.ab73ac28a7b2.js"
+	styleFile  = "/aset/app.6e322afdca89.css"
+	scriptFile = "/aset/app.670ead89bf9e.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -28,21 +28,21 @@ var PartFiles = map[string]string{
 	"map.css":           "/aset/app-map.b1fd2a48a0ec.css",
 	"offline.js":        "/aset/app-offline.c6fd94c02430.js",
 	"onlyif.css":        "/aset/app-onlyif.b86397f66fbb.css",
-	"options.css":       "/aset/app-options.b245bb123898.css",
+	"options.css":       "/aset/app-options.dc2e8651a744.css",
 	"papers.css":        "/aset/app-papers.817a823154b6.css",
 	"person.css":        "/aset/app-person.dd410cb89b97.css",
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css":      "/aset/app-practice.7647f35ae85f.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
-	"roster.css":        "/aset/app-roster.da2dd9e75313.css",
-	"roster.js":         "/aset/app-roster.5314e7eda1d4.js",
+	"roster.css":        "/aset/app-roster.09310506eb3c.css",
+	"roster.js":         "/aset/app-roster.26ce65bc8b3d.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
-	"selection.css":     "/aset/app-selection.db8ce3118c96.css",
+	"selection.css":     "/aset/app-selection.80b5239c9deb.css",
 	"settings.css":      "/aset/app-settings.595f8e765827.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
-	"story.css":         "/aset/app-story.48809ddf1723.css",
+	"story.css":         "/aset/app-story.6ae5a7fbf474.css",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",

@@ -178,3 +178,41 @@ type ShortPath struct {
 func (f CaseFile) RefersNext() bool {
 	return f.ShortPath != nil && (!f.ShortPath.Assesses || f.Reached[casework.RapidAssessed])
 }
+
+var shortPaths = map[casework.Mode]*ShortPath{
+	casework.SRP: {
+		Steps: []string{"path.register", "path.inform", "path.done"},
+	},
+	casework.SEP: {
+		Steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
+		Assesses: true,
+	},
+}
+
+// ShortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
+func (v *Visit) ShortPathOf(f CaseFile) (*ShortPath, error) {
+	c := f.Case
+	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[casework.Planned] {
+		return nil, nil
+	}
+	ofBalai, err := v.site.cfg.Cases.BalaiMode()
+	mode := caseload.ModeOfCase(c, ofBalai)
+	if mode == casework.SRP && f.Bed != "" {
+		mode = casework.SEP
+	}
+	return shortPaths[mode], err
+}
+
+// ListedCaseFile has only what decides the next work of a case. It is zero unless the visitor may read the case.
+func (v *Visit) ListedCaseFile(id casework.CaseID) (f CaseFile, err error) {
+	if !v.May(casework.Find) {
+		return f, nil
+	}
+	listed, err := v.site.cfg.Cases.CourseForList(v.Ctx, v.By, id)
+	if err != nil {
+		return f, err
+	}
+	f.Case, f.Bed, f.Course = listed.Case, listed.Bed, listed.Course
+	f.ShortPath, err = v.ShortPathOf(f)
+	return f, err
+}

@@ -33,15 +33,15 @@ func (v *Visit) savedMark() string {
 }
 
 // savedLinks reads what savedMark wrote.
-func (v *Visit) savedLinks(mark string) (links []ui.NavItem) {
+func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 	var id casework.CaseID
 	var since int64
 	if _, err := fmt.Sscan(mark, &id, &since); err != nil {
-		return nil
+		return nil, undo
 	}
 	isThisCase := id == v.CaseID() && v.Subject != ""
 	if !isThisCase && since == 0 { // the form may have ended the visitor's access
-		return nil
+		return nil, undo
 	}
 	subject, href := v.Subject, paths.Brief(id)
 	if !isThisCase {
@@ -51,12 +51,12 @@ func (v *Visit) savedLinks(mark string) (links []ui.NavItem) {
 		href = paths.Case(id, "")
 	}
 	if name, _, _ := strings.Cut(subject, " · "); name != "" {
-		links = append(links, ui.NavItem{Href: href, Label: name})
+		person = []ui.NavItem{{Href: href, Label: name}}
 	}
 	if since != 0 {
-		links = append(links, ui.NavItem{Href: fmt.Sprint(paths.Case(id, "salah-input"), "?sejak=", since), Label: v.T("retract.title")})
+		undo = ui.NavItem{Href: fmt.Sprint(paths.Case(id, "salah-input"), "?sejak=", since), Label: v.T("undo.do")}
 	}
-	return links
+	return person, undo
 }
 
 // subjectOf returns name and number of a case, or "" if the visitor may not know them.
@@ -101,5 +101,5 @@ func (v *Visit) slipLink(p ui.PageProps) ui.NavItem {
 	if f := *v.framed; f.Initials != "" || !f.Can(casework.AddToCase) && !f.Can(casework.Assign) {
 		return ui.NavItem{}
 	}
-	return ui.NavItem{Href: v.CasePath("salah-input") + "?bagian=" + cmp.Or(tabOf(page), "ringkasan"), Label: v.T("retract.title")}
+	return ui.NavItem{Href: v.CasePath("salah-input") + "?bagian=" + cmp.Or(tabOf(page), "ringkasan"), Label: v.T("undo.entry")}
 }

@@ -258,7 +258,8 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 			p.Account = string(v.By.User)
 		}
 		told, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
-		p.Flash, p.Saved, p.Slip = told, v.savedLinks(mark), v.slipLink(p)
+		p.Flash, p.Slip = told, v.slipLink(p)
+		p.Saved, p.Undo = v.savedLinks(mark)
 		if p.State == "" { // else the page is about the federation, and has more to say
 			p.NoMajority = v.majorityNotice()
 		}

@@ -88,6 +88,9 @@ func (g *generator) live(e *truth.Episode) {
 	if g.oneIn(6) {
 		g.Mistakes[e] = pick(g.random, possibleMistakes(e)...)
 	}
+	if size.Diligent && g.Mistakes[e] == DeadByMistake { // it leaves a task, which the clerk never does
+		g.Mistakes[e] = ClosedByMistake
+	}
 	if back := end + g.between(35, 200); e.Exit != truth.Died && back < g.Last && g.oneIn(12) {
 		g.readmit(e, back)
 	}

@@ -60,7 +60,9 @@ func TestAidToFortyPeopleTakesTwelveClicks(t *testing.T) {
 	p.search("Karangmangu")
 	p.clicks++ // the search button
 	p.followLink(`main a[href*="village="]`)
+	p.lacks("Bawa ke lapangan")
 	p.pick("semua", "1")
+	p.see("Bawa ke lapangan")
 	p.act("service")
 	p.pick("service.component", "K6")
 	p.pick("service.base", "komunitas")

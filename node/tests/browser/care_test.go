@@ -85,7 +85,7 @@ var carePages = []pageRow{
 	{name: "asked around", as: "worker", path: "/kasus/{case}/tanya", says: "Pertanyaan dikirim", do: func(p *tab) { p.pick("to", "MGL"); p.submit() }},
 	{name: "questions of others", as: "head", path: "/pertanyaan", says: "Tidak ada pertanyaan"},
 	{name: "send back", as: "head", path: "/kasus/{served}/kembalikan", says: "Kembalikan rencana"},
-	{name: "reopen", as: "worker", path: "/kasus/{served}/buka-lagi", says: "Salah input: penutupan kasus"},
+	{name: "reopen", as: "worker", path: "/kasus/{served}/buka-lagi", says: "Urungkan penutupan kasus"},
 	{name: "warnings", as: "worker", path: "/kasus/{served}/peringatan", says: "Peringatan dari kasus lain"},
 	{name: "termination", as: "worker", path: "/kasus/{served}/terminasi", says: "1 tujuan belum ada hasilnya"},
 	{name: "termination, wrong", as: "worker", path: "/kasus/{served}/terminasi", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
@@ -178,7 +178,7 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	head.visit("/hunian")
 	head.see("0 terisi, 1 kosong")
 	worker.visit(at + "/tugas")
-	worker.see("Kunjungan pascalayanan bulan ke-3")
+	worker.see("kunjungan pascalayanan bulan ke-3")
 	worker.visit(at + "/pascalayanan")
 	worker.click("Catat kunjungan")
 	worker.fill("way", "telepon")

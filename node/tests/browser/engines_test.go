@@ -163,7 +163,7 @@ func (p *tab) giveTheRound(t *testing.T) {
 	p.visit(h.path(""))
 	p.click("Obat")
 	p.press("Berikan 3")
-	p.waitFor("the round to be recorded", "!document.body.innerText.includes('Berikan 3') && document.body.innerText.includes('Salah input')")
+	p.waitFor("the round to be recorded", "!document.body.innerText.includes('Berikan 3') && document.body.innerText.includes('Tercatat diberikan')")
 	chart, err := h.As("worker").GetMedicines(t.Context(), h.people[0], client.GetMedicinesQuery{})
 	if given := strings.Count(fmt.Sprintf("%+v", chart.Rows), "State:taken"); err != nil || given != 3 {
 		t.Errorf("%d doses are recorded: %v", given, err)

@@ -137,6 +137,17 @@ func (p *tab) awaitWords(words string) {
 	p.waitFor(words, "document.body.innerText.includes("+quote(words)+")")
 }
 
+// tapForOutcome checks that the answer covers the whole place of the button in the window, and has nothing to press.
+func (p *tab) tapForOutcome(button, kind string) {
+	p.t.Helper()
+	p.must(`void addEventListener('click', e => { window.tapped = e.target.getBoundingClientRect(); }, {once: true, capture: true})`, nil)
+	p.hit(button, "a button of the round")
+	p.waitFor("the outcome where the button was", `[tapped.top + 2, tapped.bottom - 2].every(y => {
+		const outcome = document.elementFromPoint(tapped.left + 9, y)?.closest('.outcome.notice-`+kind+`');
+		return outcome === document.activeElement && !outcome.querySelector('a, button, summary');
+	})`)
+}
+
 func (h *fullHouse) morningRound() {
 	const next = "document.querySelector('[data-open] button')"
 	p, second := h.phone("petugas0"), h.phone("petugas1")
@@ -160,13 +171,13 @@ func (h *fullHouse) morningRound() {
 			h.t.Fatalf("person %d is in %s, want %s", i, room, want)
 		}
 		p.clicks++
-		p.hit(next, "the next dose")
+		p.tapForOutcome(next, "good")
 		p.waitFor("the count", fmt.Sprintf("document.querySelector('[data-done]').textContent === '%d / %d'", i+1, h.size))
 	}
 	p.wantClicks(h.size + 2)
 	p.visit("/")
 	p.lacks("belum dicatat")
-	second.hit(next, "the first dose")
+	second.tapForOutcome(next, "urgent")
 	second.awaitWords("Jangan diberikan lagi")
 	second.see("Uji petugas0")
 	second.shootBoth("house-second")
@@ -182,7 +193,9 @@ func (h *fullHouse) wrongPerson(p, second *tab) {
 	second.must(restoreConnection, nil)
 	second.waitFor("all rows to catch up", openRows+"0 && document.getElementById('terputus').hidden")
 	p.visit(h.path("/obat"))
-	p.hit("document.querySelector('form[action$=batal] button')", "the button for a wrong person")
+	p.lacks("Urungkan")
+	p.hit("document.querySelector('.roster summary')", "the given doses")
+	p.tapForOutcome("document.querySelector('form[action$=batal] button')", "wait")
 	p.waitFor("the doses to be open again", openRows+"1")
 	second.waitFor("the open doses", openRows+"1")
 	second.see("berikan 3 obat")

@@ -67,7 +67,7 @@ func (d *day) merged() {
 	p.visit(at)
 	p.see("Kasus lain orang ini", two.Number)
 	p.visit(at + "/ganda")
-	p.click("Salah input: keputusan ini")
+	p.click("Urungkan keputusan ini")
 	p.see("Keputusan dibatalkan")
 	p.visit(at)
 	if p.says(two.Number) {

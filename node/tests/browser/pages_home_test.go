@@ -3,6 +3,7 @@ package browser_test
 // sendNeed fills in the one field that a request needs, and sends it.
 func (p *tab) sendNeed() {
 	p.fill("need", "Perlu kursi roda.")
+	p.fill("reach", "0800 0000 0199")
 	p.submit()
 }
 

@@ -188,7 +188,7 @@ func (b *firstBalai) importRegister() {
 	b.head.reads(b.cluster, page, "menghitung 4 orang")
 	b.head.click("Buka 4 kasus")
 	b.head.proveAgain()
-	b.head.reads(b.cluster, page, "Salah input: impor ini")
+	b.head.reads(b.cluster, page, "Urungkan impor ini")
 
 	all, err := b.SignIn("head").ListCases(b.t.Context(), client.ListCasesQuery{})
 	b.must(err)

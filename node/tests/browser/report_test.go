@@ -86,7 +86,7 @@ var reportPages = []pageRow{
 	{name: "columns, questions", as: "head", path: "/impor/{asking}/kolom", says: "Jl. Satu 1 · Jl. Dua 2 · Jl. Tiga 3"},
 	{name: "columns, wrong", as: "head", path: "/impor/{import}/kolom", says: "Ada yang perlu diperbaiki", do: func(p *tab) { p.fill("targets.1", "name"); p.submit() }},
 	{name: "import, checked", as: "head", path: "/impor/{import}", says: "Mungkin sudah terdaftar"},
-	{name: "import, done", as: "head", path: "/impor/{imported}", says: "Salah input: impor ini"},
+	{name: "import, done", as: "head", path: "/impor/{imported}", says: "Urungkan impor ini"},
 	{name: "rows, bad", as: "head", path: "/impor/{import}/baris?keadaan=bad", says: "C4"},
 	{name: "rows, doubles", as: "head", path: "/impor/{import}/baris?keadaan=double", says: "Lihat kasus yang mungkin sama"},
 	{name: "rows, opened", as: "head", path: "/impor/{imported}/baris?keadaan=opened", says: "SRK-"},
@@ -185,7 +185,7 @@ func importInTheBrowser(t *testing.T, script bool) {
 		t.Fatalf("%d cases", len(cases))
 	}
 	head.visit("/impor/" + id)
-	head.click("Salah input: impor ini")
+	head.click("Urungkan impor ini")
 	head.proveAgain()
 	c.WaitFor("the cases to be gone", func() bool { return len(srk.Cases()) == 1 })
 	head.visit("/impor/" + id)

@@ -28,7 +28,7 @@ import (
 //	instead STEP                for the other person: what the slip has caused for good
 //	stays TEXT                  what may differ afterwards: a list item with this text is not compared
 //	worker: form /path a=b      opens a page, and sends its main form
-//	worker: back                follows "Salah input" in the notice of that form, and marks the entry
+//	worker: back                follows "Urungkan" in the notice of that form, and marks the entry
 //	worker: back /path TITLE    the same from the page that shows the result, for the newest entry with this title
 
 // startingStates are the steps that bring a new case into each state.
@@ -186,7 +186,7 @@ func linkWith(under *html.Node, address, words string) *html.Node {
 
 // takeBack begins at the notice of the last form if path is empty.
 func (u *user) takeBack(name, path, title string) error {
-	const label = "Salah input"
+	const label = "Urungkan"
 	from := dom.WithClass(u.page, "notice-good")
 	if path != "" {
 		if err := u.get(path); err != nil {
@@ -239,12 +239,12 @@ func TestTheWayBackHasOneLabel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	withObject := strings.Fields(`death.undo reopen.title mistake.registration double.undo import.undo
+	withObject := strings.Fields(`undo.entry death.undo reopen.title mistake.registration double.undo import.undo
 		handoff.step.salah-berangkat handoff.step.salah-tiba`)
 	for _, book := range books {
 		ctx := words.With(t.Context(), book)
 		for _, id := range withObject {
-			if label := words.T(ctx, id); !strings.HasPrefix(label, words.T(ctx, "retract.title")+": ") {
+			if label := words.T(ctx, id); !strings.HasPrefix(label, words.T(ctx, "undo.do")+" ") {
 				t.Errorf("%s is %q", id, label)
 			}
 		}

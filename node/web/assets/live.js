@@ -27,9 +27,9 @@ const replace = (/** @type {HTMLElement} */ part, /** @type {HTMLElement | null}
   } else {
     part.remove();
   }
-  // Another person's button may have moved under the finger.
-  if (fresh?.offsetHeight !== height) unsettledUntil = Date.now() + settleTime;
-  dispatchEvent(new Event('renewed'));
+  dispatchEvent(new CustomEvent('renewed', {detail: {part, fresh}}));
+  // Another button may have moved under the finger.
+  if (fresh?.offsetHeight !== height || part.querySelector('.outcome')) unsettledUntil = Date.now() + settleTime;
 };
 
 const renew = async (/** @type {HTMLElement[]} */ parts) => {

@@ -240,7 +240,7 @@ func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Fold(v.T("retract.title"), ui.FoldProps{Open: b.State == batch.Running}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Fold(v.T("undo.do"), ui.FoldProps{Open: b.State == batch.Running}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

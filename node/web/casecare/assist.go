@@ -100,7 +100,7 @@ func (v *visit) addOwnNote() error {
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
 	note.Text, note.Danger = parts.LongText(f, "text"), danger.Urgent(f.Value("urgent") != "")
 	_, err := v.cases.Assistance().AddNote(v.Ctx, v.By, v.CaseID(), note)
-	return v.Finish(f, err, v.showBrief, paths.Brief(v.CaseID()), v.T("assist.saved"))
+	return v.Finish(f, err, v.showBrief, paths.Brief(v.CaseID()), v.T("casefile.noted", "person", ui.SavedName))
 }
 
 func (v *visit) finishOwnTask() error {

@@ -179,7 +179,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.More("/kasus/"+string(b.Case)+"/salah-input", v.T("retract.title")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.WayBack("/kasus/"+string(b.Case)+"/salah-input", v.T("undo.entry")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -265,7 +265,7 @@ func TestACaseEndsOnPages(t *testing.T) {
 	if !a.Has("rumah nenek") || !a.Has("akta, KIA") || strings.Count(a.HTML, `action="/kasus`) != strings.Count(a.HTML, `action="`+w.At+"/tugas") { // only tasks go on
 		t.Errorf("afterwards: %s", a.HTML)
 	}
-	if a := w.Ask(w.At + "/tugas"); !a.Has("Kunjungan pascalayanan bulan ke-3") || !a.Has("22 Februari 2027") {
+	if a := w.Ask(w.At + "/tugas"); !a.Has("kunjungan pascalayanan bulan ke-3") || !a.Has("22 Februari 2027") {
 		t.Errorf("no visit is due: %s", a.HTML)
 	}
 	if a := w.Get(w.At + "/rencana/tujuan"); a.StatusCode != http.StatusConflict {

@@ -25,14 +25,10 @@ func (v *visit) roundHouse() care.ID {
 
 // backToRound returns otherwise unless a round has led here.
 func (v *visit) backToRound(otherwise string) string {
-	switch round := paths.House(v.roundHouse()) + "/obat"; {
-	case v.roundHouse() == "":
+	if v.roundHouse() == "" {
 		return otherwise
-	case v.Query("baris") != "": // the script needs only this row
-		return round + "?pm=" + string(v.CaseID())
-	default:
-		return round + "#pm-" + string(v.CaseID())
 	}
+	return paths.House(v.roundHouse()) + "/obat#pm-" + string(v.CaseID())
 }
 
 func (v *visit) dosePage() error {
@@ -130,7 +126,14 @@ func (v *visit) writeDose() error {
 	if err == nil {
 		_, err = v.medicines().WriteDose(v.Ctx, v.By, v.CaseID(), in)
 	}
+	isRoundTap := v.roundHouse() != "" && !f.Values.Has("corrects")
+	if isRoundTap && err == nil {
+		return v.Done(doseparts.RoundAfter(v.Visit, v.roundHouse(), "", doseparts.Recorded), "")
+	}
 	if errors.Is(err, casework.Conflict) {
+		if isRoundTap && doseparts.WantsOneRow(v.Visit) { // the row says why, and the nurse keeps her place
+			return v.Redirect(doseparts.RoundAfter(v.Visit, v.roundHouse(), "", doseparts.Refused))
+		}
 		return v.showDose(f, err)
 	}
 	if err != nil {

@@ -455,7 +455,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(v.T("retract.title"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Fold(v.T("undo.entry"), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -43,7 +43,7 @@ func (v *visit) casePage() error {
 	if f.Situation, err = v.cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang); err != nil {
 		return err
 	}
-	if f.ShortPath, err = v.shortPathOf(f); err != nil {
+	if f.ShortPath, err = v.ShortPathOf(f); err != nil {
 		return err
 	}
 	if v.Query("lanjut") != "" {

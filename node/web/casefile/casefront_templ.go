@@ -42,7 +42,7 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		next, others := v.caseTodos(f)
-		templ_7745c5c3_Err = ui.Stages(v.caseSteps(f)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = v.caseSteps(f).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

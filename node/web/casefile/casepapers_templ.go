@@ -160,7 +160,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.More(v.CasePath("salah-input"), v.T("retract.title")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.WayBack(v.CasePath("salah-input"), v.T("undo.entry")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -192,9 +192,9 @@ func (v *visit) addNote() error {
 		return v.FormDone(form, v.CasePath(), v.T("note.corrected"))
 	}
 	if n.For != "" {
-		return v.FormDone(form, v.CasePath(), v.T("front.told", "name", v.NameOf(n.For)))
+		return v.FormDone(form, v.CasePath(), v.T("front.told", "person", ui.SavedName, "name", v.NameOf(n.For)))
 	}
-	return v.FormDone(form, v.CasePath(), v.T("casefile.noted"))
+	return v.FormDone(form, v.CasePath(), v.T("casefile.noted", "person", ui.SavedName))
 }
 
 func (v *visit) noteKinds() []ui.Option {

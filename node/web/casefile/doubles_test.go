@@ -25,14 +25,14 @@ func TestPeopleJudgeDoubles(t *testing.T) {
 	if a.StatusCode != http.StatusOK || !a.Has("Sudah dicatat bahwa ini orang yang sama.") {
 		t.Errorf("joined: %d, %s", a.StatusCode, a.HTML)
 	}
-	if a := w.Get(at); !a.Has("Salah input: keputusan ini") || !a.Has("ibu sama") || a.Has("Gabungkan:") {
+	if a := w.Get(at); !a.Has("Urungkan keputusan ini") || !a.Has("ibu sama") || a.Has("Gabungkan:") {
 		t.Errorf("joined: %s", a.HTML)
 	}
 	if a := w.Post(at, "other", string(other), "verdict", "maybe"); a.StatusCode != http.StatusUnprocessableEntity || !a.Has(`role="alert"`) {
 		t.Errorf("a verdict that does not exist: %d", a.StatusCode)
 	}
 	w.English()
-	if a := w.Get(at); !a.Has("Entered in error: this decision") || a.Has("Salah input") {
+	if a := w.Get(at); !a.Has("Undo this decision") || a.Has("Urungkan") {
 		t.Errorf("in English: %s", a.HTML)
 	}
 }

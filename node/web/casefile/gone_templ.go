@@ -117,7 +117,7 @@ func goneBody(v *visit, f web.CaseFile, late casework.Page[casework.Note]) templ
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.More(v.CasePath("salah-input"), v.T("retract.title")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.WayBack(v.CasePath("salah-input"), v.T("undo.entry")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -36,7 +36,7 @@ func (v *visit) retractLinks(f web.CaseFile, entry string, author casework.UserI
 	if author != v.By.User && !f.Can(casework.Assign) {
 		return nil
 	}
-	return []ui.NavItem{{Href: v.retractPath(entry), Label: v.T("retract.title")}}
+	return []ui.NavItem{{Href: v.retractPath(entry), Label: v.T("undo.do")}}
 }
 
 func (v *visit) retractClaim(f web.CaseFile, c casework.Claim) ui.Act {
@@ -97,7 +97,7 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	var f web.CaseFile // a colleague of another profession cannot read the case
 	f.Names, _ = v.ColleaguesByID()
 	v.Visit.NamePerson(v.CaseID())
-	page := ui.PageProps{Title: v.T("retract.title"), Form: form}
+	page := ui.PageProps{Title: v.T("undo.entry"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
 		form.Set("reason", revocation.WrongContent)
@@ -127,7 +127,7 @@ func (v *visit) retract() error {
 		}
 		if form.Value("target") != string(target.Case) {
 			form.Action = v.retractPath(in.Entry)
-			return v.Show(ui.PageProps{Title: v.T("retract.title"), Form: form}, confirmMoveBody(v, form, target))
+			return v.Show(ui.PageProps{Title: v.T("undo.entry"), Form: form}, confirmMoveBody(v, form, target))
 		}
 	}
 	r, err := v.cases.Retract(v.Ctx, v.By, v.CaseID(), in)

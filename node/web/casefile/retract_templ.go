@@ -332,7 +332,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 			ctx = templ.InitializeContext(ctx)
 			for _, e := range entries.Items {
 				title := v.entryTitle(cmp.Or(e.Of, e.Kind), e.Claim, e.Change)
-				templ_7745c5c3_Err = ui.Line(title, v.entryLine(f, e, ui.GoTo(v.retractPath(e.ID), v.T("retract.title")).About(title))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(title, v.entryLine(f, e, ui.GoTo(v.retractPath(e.ID), v.T("undo.do")).About(title))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -5,7 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"serasi/node/caseload"
+	"github.com/a-h/templ"
+
 	"serasi/node/casework"
 	"serasi/node/web"
 	"serasi/node/web/internal/parts"
@@ -59,7 +60,7 @@ func (v *visit) stageNote(f web.CaseFile, s casework.Stage, entered time.Time) s
 	worked, number := f.Days[namedWork[s]], strconv.Itoa(int(s))
 	switch now := f.Case.Stage; {
 	case s > now:
-		return v.T("line.ahead." + number)
+		return ""
 	case !worked.IsZero() && (s < now || s == casework.Implementation):
 		return v.T("line.work."+number, "day", words.ShortDate(v.Ctx, worked))
 	case entered.IsZero():
@@ -72,44 +73,22 @@ func (v *visit) stageNote(f web.CaseFile, s casework.Stage, entered time.Time) s
 	return words.ShortDate(v.Ctx, entered) // it was moved on by hand
 }
 
-var shortPaths = map[casework.Mode]*web.ShortPath{
-	casework.SRP: {
-		Steps: []string{"path.register", "path.inform", "path.done"},
-	},
-	casework.SEP: {
-		Steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
-		Assesses: true,
-	},
-}
-
-// shortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
-func (v *visit) shortPathOf(f web.CaseFile) (*web.ShortPath, error) {
-	c := f.Case
-	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[casework.Planned] {
-		return nil, nil
-	}
-	ofBalai, err := v.cases.BalaiMode()
-	mode := caseload.ModeOfCase(c, ofBalai)
-	if mode == casework.SRP && f.Bed != "" {
-		mode = casework.SEP
-	}
-	return shortPaths[mode], err
-}
-
-// caseSteps are the arguments of ui.Stages.
-func (v *visit) caseSteps(f web.CaseFile) (label string, now int, steps []ui.Stage) {
+// caseSteps numbers only the stages, so that a case on a short path has the same number here as in the list.
+func (v *visit) caseSteps(f web.CaseFile) templ.Component {
 	if f.ShortPath == nil {
-		return v.T("front.stages"), int(f.Case.Stage), v.stageLine(f)
+		return ui.Stages(v.T("front.stages"), int(f.Case.Stage), v.stageLine(f))
 	}
+	var steps []ui.Stage
 	for _, id := range f.ShortPath.Steps {
 		steps = append(steps, ui.Stage{Name: v.T(id), Skipped: id == "path.assess" && !f.RefersNext()})
 	}
-	switch now = len(steps); {
+	done := len(steps)
+	switch {
 	case f.Case.State == casework.Closed:
 	case f.RefersNext():
-		now--
+		done -= 2
 	default:
-		now -= 2
+		done -= 3
 	}
-	return v.T("path.title"), now, steps
+	return ui.StageSteps(v.T("path.title"), v.T("find.stage")+": "+parts.NumberedStage(v.Visit, f.Case.Stage), done, steps)
 }

@@ -39,7 +39,7 @@ func TestSomebodyIsAddedAskedAboutAndBarred(t *testing.T) {
 		t.Error("an answer is chosen beforehand")
 	}
 	answer := []string{"buat", "tanya", "orang", sri, "answer", "health", "givenBy", "person"}
-	w.See(w.Post(at, answer...), "Cara menjawab: pilih salah satu")
+	w.See(w.Post(at, answer...), "Cara menjawab”: pilih salah satu.")
 	given := w.Post(at, append(answer, "how", "spoken")...)
 	if w.See(given, "Sri boleh tahu juga kesehatannya", "lisan", "Beri kode"); given.Has("direkam") {
 		t.Error("a spoken consent reads as a recording")

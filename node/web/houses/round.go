@@ -68,6 +68,56 @@ func hasOpenRound(r shift.Resident) bool {
 	return r.Medicines != nil && slices.ContainsFunc(r.Medicines.Rounds, shift.MedicineRound.IsOpen)
 }
 
+// needsDecision reports whether the chart holds a question, or an older dose without a record.
+func needsDecision(s medchart.Status) bool {
+	isHeld := slices.ContainsFunc(s.Lines, func(l medchart.LineStatus) bool { return len(l.Holds) > 0 })
+	asks := s.Sheet != "" || !s.BackAt.IsZero()
+	return isHeld || asks || len(s.Overdue)+s.Backlog > 0
+}
+
+// isInRound is also true of those who have just had their dose, so that a reload keeps the nurse's place.
+func (v *visit) isInRound(r shift.Resident) bool {
+	if r.Arrival != nil || hasOpenRound(r) {
+		return true
+	}
+	if r.Medicines == nil {
+		return false
+	}
+	wasJustSeen := slices.ContainsFunc(v.recentEntries(r.Medicines), func(d care.WrittenDose) bool { return !d.Estimated })
+	return wasJustSeen || needsDecision(r.Medicines.Status)
+}
+
+// dueFirst keeps the order of the rooms within both parts. A list on paper is entered in its own order.
+func (v *visit) dueFirst(all []shift.Resident) (first, others []shift.Resident) {
+	first = sliceutil.Filter(all, v.isInRound)
+	if len(first) == 0 || v.paperDay() != "" {
+		return all, nil
+	}
+	return first, sliceutil.Filter(all, func(r shift.Resident) bool { return !v.isInRound(r) })
+}
+
+// givenSummary is the one line of the given doses. It names each medicine once, with the time of its latest round.
+func (v *visit) givenSummary(m *shift.ResidentMedicines) string {
+	var rounds []string
+	named := map[care.ID]bool{}
+	for _, round := range slices.Backward(m.Rounds) {
+		var names []string
+		for _, d := range round.Doses {
+			if d.State == care.DoseTaken && !named[d.Medicine] {
+				names = append(names, d.Name)
+				named[d.Medicine] = true
+			}
+		}
+		if len(names) > 0 {
+			rounds = append(rounds, strings.Join(names, ", ")+" ("+v.DayAndTime(round.At)+")")
+		}
+	}
+	if len(rounds) == 0 {
+		return v.T("house.entries")
+	}
+	return v.T("house.given") + ": " + strings.Join(rounds, "; ")
+}
+
 func hasAllergy(m *shift.ResidentMedicines) bool { return m.Allergies != nil && m.Allergies.To != "" }
 
 // seesPart reports whether the user is a carer, who sees no medicine that needs a grant.
@@ -189,7 +239,7 @@ func (v *visit) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act 
 	if written.Before(v.Now().Add(-takeBackWithin)) {
 		return ui.Act{}
 	}
-	return v.postRound(r, round, "/batal", v.T("retract.title"), "written", written.Format(time.RFC3339Nano))
+	return v.postRound(r, round, "/batal", v.T("undo.do"), "written", written.Format(time.RFC3339Nano))
 }
 
 // A refusal is why a tap was not saved. It stands in the person's row.
@@ -337,23 +387,20 @@ func (v *visit) recordRound() error {
 		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("dose.beaten"), text: text, beaten: in})
 	}
 	if errors.Is(err, casework.Conflict) {
-		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("house.give.unsaved"), text: words.Sentences(v.ErrorText(err))})
+		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.unsavedTitle(), text: words.Sentences(v.ErrorText(err))})
 	}
-	return v.Finish(f, atDoseFields(err, in), v.showDoses, v.backToRow(), "")
+	return v.Finish(f, atDoseFields(err, in), v.showDoses, v.backToRow(doseparts.Recorded), "")
 }
 
-func (v *visit) backToRow() string {
-	if v.Query("baris") != "" { // the script needs only this row
-		return v.housePath(partRound, "pm", string(v.CaseID()))
-	}
-	return v.housePath(partRound) + "#" + rowID(v.CaseID())
+func (v *visit) backToRow(result doseparts.TapResult) string {
+	return doseparts.RoundAfter(v.Visit, v.placeID(), v.paperDay(), result)
 }
 
 func (v *visit) takeBackRound() error {
 	f := v.Form()
 	in := medicines.WrongRound{Day: casework.Day(f.Value("day")), Time: f.Value("time")}
 	in.Written, _ = time.Parse(time.RFC3339Nano, f.Value("written")) // anything else takes nothing back
-	return v.Pressed(medicines.Over(v.cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(), v.T("dose.saved.slip"))
+	return v.Pressed(medicines.Over(v.cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(doseparts.Undone), "")
 }
 
 // arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
@@ -369,5 +416,5 @@ func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 
 func (v *visit) disputeArrival() error {
 	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
-	return v.Pressed(err, v.backToRow(), v.T("handoff.note.done"))
+	return v.Pressed(err, v.backToRow(doseparts.Disputed), "")
 }

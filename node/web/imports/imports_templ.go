@@ -784,7 +784,7 @@ func mappingBody(v *visit, f *ui.Form, u exchange.Upload, rows []exchange.Import
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.FieldError(f.Fault("targets")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FieldError(f.FaultSentence(ctx, "targets")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -289,7 +289,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					f.Called("cases", v.T("proposal.who"))
-					templ_7745c5c3_Err = ui.FieldError(f.Fault("cases")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.FieldError(f.FaultSentence(ctx, "cases")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -106,7 +106,11 @@ func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 		if _, isShared := w.SharedIncident(b.Balai, first.Code); isShared { // the step stands once, above the table
 			first.Step = ""
 		}
-		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1))
+		more := parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1)
+		if len(b.Ailments) == 2 { // naming it takes no more room than counting it
+			more = b.Ailments[1].Title
+		}
+		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, more)
 		row.Phone, row.Dial = b.Phone, "tel:"+format.DialNumber(b.Phone)
 	}
 	if b.Balai == w.Balai {

@@ -104,7 +104,7 @@ func (v *visit) showGroup(f *ui.Form, phase referral.Phase) error {
 	placeGroupFaults(f, g)
 	first := g.Handoffs[0]
 	v.MenuPath = listOf(first)
-	lead := words.Dotted(v.T("handoff.with", "balai", v.BalaiName(otherBalai(first))), v.N("classes.count", len(g.Handoffs)))
+	lead := words.Dotted(v.direction(first), v.N("classes.count", len(g.Handoffs)))
 	return v.Show(ui.PageProps{Title: v.T("group.title." + string(phase)), Lead: lead, Form: f}, groupBody(v, f, g))
 }
 

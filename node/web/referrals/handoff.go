@@ -162,7 +162,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
 	v.Subject, v.MenuPath = v.NamedHandoffSubject(h), listOf(h)
-	lead := words.Dotted(v.T("handoff.with", "balai", v.BalaiName(otherBalai(h))), parts.BedWords(v.Visit, h.Kind, h.Residential))
+	lead := words.Dotted(v.direction(h), parts.BedWords(v.Visit, h.Kind, h.Residential))
 	return v.Show(ui.PageProps{Title: v.T("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
 
@@ -303,4 +303,12 @@ func (v *visit) packetWords(h referral.Handoff) string {
 		return v.copyWords(h.Copy)
 	}
 	return v.T("handoff.packet." + h.Packet)
+}
+
+// direction says where the person comes from, or goes to.
+func (v *visit) direction(h referral.Handoff) string {
+	if h.Box == referral.In {
+		return v.T("handoff.lead.from", "balai", v.BalaiName(h.From))
+	}
+	return v.T("handoff.lead.to", "balai", v.BalaiName(h.To))
 }

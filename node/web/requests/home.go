@@ -71,8 +71,23 @@ func (v *visit) showAskFromHome(f *ui.Form, status int) error {
 	return v.ShowStatus(status, ui.PageProps{Title: title, OwnHead: true, Form: f}, askFromHomeBody(v, f, p))
 }
 
+// fieldContact says whether the form has already asked for a missing way to reach the person. It asks once.
+const fieldContact, contactUnasked, contactAsked = "kontak", "belum", "sudah"
+
+func mustAskForContact(f *ui.Form) bool {
+	lacksOnlyContact := f.Trim("need") != "" && f.Trim("reach") == ""
+	return lacksOnlyContact && f.Value(fieldContact) == contactUnasked
+}
+
+func promisesCall(f *ui.Form) bool { return f.Value(fieldContact) != contactAsked }
+
 func (v *visit) askFromHome() error {
 	f := v.Form()
+	if mustAskForContact(f) {
+		f.Values.Set(fieldContact, contactAsked)
+		f.Faults = []casework.Fault{{Field: "reach", Words: v.T("home.reach.missing")}}
+		return v.showAskFromHome(f, http.StatusUnprocessableEntity)
+	}
 	in := ui.Read[request.Submission](f)
 	in.Complaint = f.Action == paths.Complain
 	code, err := v.requests.Ask(v.Ctx, v.RemoteHost(), f.Value(web.FieldNumber), in)
@@ -190,9 +205,20 @@ func (v *visit) statusAnswer(st request.Status) (head, lead string) {
 	case st.Complaint:
 		return v.T("home.is.complained"), v.T("home.complain.readers")
 	case st.Balai != "":
-		return v.T("home.is.passed", "balai", balai), v.T("home.is.passed.more")
+		return v.T("home.is.passed", "balai", balai), v.contactPromise(st, "home.is.passed.more")
 	}
-	return v.T("home.is.received"), v.T("home.is.received.more")
+	return v.T("home.is.received"), v.contactPromise(st, "home.is.received.more")
+}
+
+// contactPromise is the text id, unless staff may be unable to keep it.
+func (v *visit) contactPromise(st request.Status, id string) string {
+	switch {
+	case !st.NoContact:
+		return v.T(id)
+	case st.Added > 0: // an addition may hold a number
+		return v.T("home.nocall.read")
+	}
+	return words.Sentences(v.T("home.nocall"), v.T("home.nocall.read"))
 }
 
 // statusStages returns the four stages, and the last that was reached.

@@ -112,3 +112,25 @@ func TestAnybodyAsksOrComplains(t *testing.T) {
 	staff.Post(opened(complaint).Request.URL.Path, "_versi", "1", "outcome", "served", "answer", "Kami minta maaf")
 	family.See(family.Get("/status"), "Pengaduan Anda sudah dijawab", "Kami minta maaf")
 }
+
+func TestARequestWithoutContactAsksOnceAndPromisesNoCall(t *testing.T) {
+	staff, family := newFamily(t, nil)
+	send := func(page webtest.Answer, reach string) webtest.Answer {
+		state := regexp.MustCompile(`name="kontak" value="(\w+)"`).FindStringSubmatch(page.HTML)[1]
+		return family.Post("/minta", "kontak", state, "need", "kursi roda", "reach", reach)
+	}
+	const noCall, call = "Kami tidak dapat menelepon Anda karena", "Belum dihubungi setelah"
+	asked := send(family.Get("/minta"), " ")
+	family.See(asked, "Permohonan Anda belum terkirim", "kursi roda")
+	family.SeeNone(asked, "hari kerja")
+	staff.SeeNone(staff.Get("/kotak"), "kursi roda")
+
+	sent := send(asked, "")
+	family.See(sent, "sudah kami terima", noCall)
+	family.SeeNone(sent, call)
+	staff.See(staff.Get("/kotak"), "kursi roda")
+	code := shownCode.FindStringSubmatch(sent.HTML)[1]
+	family.SeeNone(family.Post("/status", "code", code, "buat", "tambah", "text", "0800 0000 0199"), noCall, call)
+
+	family.See(send(family.Get("/minta"), "0800 0000 0199"), call)
+}

@@ -120,7 +120,7 @@ func (v *visit) dailyWork(day waits.Day) (links parts.NavLinks) {
 	return links
 }
 
-// dayLead is the sentence below the heading.
+// dayLead is the sentence below the heading. Its count is the only one of the page, and covers all its tasks.
 func (v *visit) dayLead(day waits.Day, chores int) string {
 	waiting := chores
 	for _, s := range day.Sections {

@@ -90,7 +90,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Head(v.T("today.title"), v.dayLead(day, len(chores)+len(node.Unready())+own.allTasks+own.allLetters)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(v.T("today.title"), v.dayLead(day, len(chores)+len(node.Unready())+own.allTasks+own.allLetters+len(tasks))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -269,7 +269,7 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 				return templ_7745c5c3_Err
 			}
 			if v.May(casework.ReadCase) {
-				templ_7745c5c3_Err = ui.More("/?bagian="+paths.LaterPart, parts.WithCount(v.Visit, v.T("today.tasks.all"), day.CaseTasks)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.More("/?bagian="+paths.LaterPart, v.T("today.tasks.all")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

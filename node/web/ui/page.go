@@ -38,7 +38,8 @@ type PageProps struct {
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
 
-	Saved []NavItem // stand in the Flash: the person whom a form was about, and its way back
+	Saved []NavItem // stands in the Flash: the person whom a form was about
+	Undo  NavItem   // ends the Flash: the way back for that form
 	Slip  NavItem   // the way back for what the page shows
 
 	NoMajority string // which voters are missing, while some are
@@ -79,21 +80,35 @@ func (p PageProps) head() string {
 	return cmp.Or(p.Head, p.Title)
 }
 
+// SavedName stands in a Flash where the name of PageProps.Saved belongs. A session stores the notice, and must keep no name.
+const SavedName = "{person}"
+
+// flashParts divides the notice at the person. One without a SavedName begins with the name.
+func (p PageProps) flashParts(ctx context.Context) (before string, person NavItem, after string) {
+	if len(p.Saved) == 0 {
+		return strings.ReplaceAll(p.Flash, SavedName, words.T(ctx, "ui.saved.person")), NavItem{}, ""
+	}
+	if before, after, found := strings.Cut(p.Flash, SavedName); found {
+		return before, p.Saved[0], after
+	}
+	return "", p.Saved[0], ": " + p.Flash
+}
+
 // A summary line names a field, and what is wrong with it.
 type summaryLine struct{ href, words string }
 
 func (f *Form) summary(ctx context.Context) (lines []summaryLine) {
 	if f.Words != "" && len(f.Faults) == 0 {
-		lines = append(lines, summaryLine{"", f.Words})
+		lines = append(lines, summaryLine{"", words.Sentences(f.Words)})
 	}
 	for _, x := range f.Faults {
 		if label, ok := f.labels[x.Field]; ok {
-			lines = append(lines, summaryLine{"#" + fieldID(x.Field), label + ": " + x.Words})
+			lines = append(lines, summaryLine{"#" + fieldID(x.Field), labelledFault(ctx, label, x.Words)})
 			continue
 		}
-		line := x.Words
+		line := unlabelledFault(ctx, x.Words)
 		if called := words.Code(ctx, "field", x.Field); called != strings.ToLower(called) { // else it is a name of the program
-			line = called + ": " + line
+			line = labelledFault(ctx, called, x.Words)
 		}
 		lines = append(lines, summaryLine{"", line})
 	}

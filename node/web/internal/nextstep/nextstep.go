@@ -101,6 +101,7 @@ func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privac
 		return referTodo(v, f)
 	}
 	todo := workTodo(v, careService, accounts, f)
+	todo.What = taskparts.StageWork(v, f)
 	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
 	assumed := func(m casework.Milestone) bool { return m == casework.ToBeServed && f.Reached[m] }
 	if !f.Reached[f.Next] && f.NextOf == f.Case.Stage {
@@ -119,11 +120,11 @@ func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privac
 func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy, f web.CaseFile) Todo {
 	switch {
 	case f.Case.Stage == casework.Termination:
-		return Todo{What: v.T("next.reopened"), Href: v.CasePath("tahap"), Button: v.T("casefile.stage")}
+		return Todo{Href: v.CasePath("tahap"), Button: v.T("casefile.stage")}
 	case f.NextOf >= casework.Implementation && f.Next != casework.Agreed:
 		return serviceTodo(v, careService, f)
 	}
-	todo := Todo{What: v.T("front.do." + string(f.Next)), Button: v.T("next.open." + string(f.Next))}
+	todo := Todo{Button: v.T("next.open." + string(f.Next))}
 	withReason := []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.impossible")}}
 	switch f.Next {
 	case casework.RapidAssessed:
@@ -174,8 +175,8 @@ func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
 		return
 	}
 	*todo = Todo{
-		What: v.T("front.do.team"), Detail: v.T("next.askfirst"),
-		Href: v.CasePath("asesmen") + "?minta=1#rekan", Button: v.T("next.open.team"),
+		Detail: v.T("next.askfirst"),
+		Href:   v.CasePath("asesmen") + "?minta=1#rekan", Button: v.T("next.open.team"),
 		OtherWays: []ui.NavItem{{Href: todo.Href, Label: v.T("next.withoutasking")}},
 	}
 }
@@ -183,14 +184,14 @@ func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
 // serviceTodo is the next service, as long as a goal of the plan is open, and then the end.
 func serviceTodo(v *web.Visit, careService *caseload.Care, f web.CaseFile) Todo {
 	if f.Reached[casework.PlanApproved] && len(f.OpenGoals) == 0 {
-		return Todo{What: v.T("front.end"), Href: v.CasePath("terminasi"), Button: v.T("next.open.end")}
+		return Todo{Href: v.CasePath("terminasi"), Button: v.T("next.open.end")}
 	}
 	if !f.Reached[casework.PlanApproved] { // an imported client, whose services began long ago
-		return Todo{What: v.T("next.service"), Href: v.CasePath("layanan", "baru"), Button: v.T("next.open.service")}
+		return Todo{Href: v.CasePath("layanan", "baru"), Button: v.T("next.open.service")}
 	}
-	todo := Todo{What: v.T("front.do.service"), Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
+	todo := Todo{Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
 	if todo.Form = func() (templ.Component, error) { return servicesInPlace(v, careService) }; !f.Days[casework.Served].IsZero() {
-		todo.What, todo.Besides = v.T("next.service"), []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
+		todo.Besides = []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
 	}
 	if f.Case.Stage == casework.Monitoring {
 		todo.Besides = append(todo.Besides, ui.NavItem{Href: v.CasePath("terminasi"), Label: v.T("front.end")})
@@ -216,12 +217,13 @@ func colleagueTodo(v *web.Visit, f web.CaseFile, todo *Todo) {
 	todo.Href = v.CasePath("asesmen") + "?minta=1"
 	isSection := func(e waits.Errand) bool { return e.Kind == waits.ToFillSection }
 	if e, asked := casework.First(taskparts.InCase(f), isSection); asked && len(e.Users) > 0 {
-		todo.What, todo.Href, todo.Button = v.T("ask.waiting", "name", f.Names[e.Users[0]]), v.CasePath("asesmen"), v.T("today.act.section")
+		todo.Detail = v.T("ask.waiting", "name", f.Names[e.Users[0]])
+		todo.Href, todo.Button = v.CasePath("asesmen"), v.T("today.act.section")
 	}
 }
 
 func referTodo(v *web.Visit, f web.CaseFile) Todo {
-	todo := Todo{What: v.T("path.next"), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
+	todo := Todo{What: taskparts.StageWork(v, f), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
 	if f.MayEdit() {
 		todo.Href = v.CasePath("selesai")
 	}

@@ -75,6 +75,11 @@ func ShortStageName(v *web.Visit, s casework.Stage) string {
 	return v.T("front.stage." + strconv.Itoa(int(s)))
 }
 
+// NumberedStage is ShortStageName after the number of the stage.
+func NumberedStage(v *web.Visit, s casework.Stage) string {
+	return strconv.Itoa(int(s)) + " " + ShortStageName(v, s)
+}
+
 // AtCounter reports whether the visitor registers people and opens no case.
 func AtCounter(v *web.Visit) bool { return v.May(casework.Register) && !v.May(casework.ReadCase) }
 

@@ -15,7 +15,6 @@ import (
 	"serasi/node/waits"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/reportparts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/words"
@@ -90,7 +89,7 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 	case strings.HasPrefix(e.Kind, "section "):
 		return v.T("ask.errand."+e.Kind, "name", e.Words)
 	case e.Stage != 0:
-		return v.T("today.stage", "stage", parts.ShortStageName(v, e.Stage))
+		return listedStageWork(v, e.Case, e.Stage)
 	case words.Has(v.Ctx, "today.what."+e.Kind):
 		return v.T("today.what."+e.Kind, "balai", v.SpokenBalai(e.Balai))
 	}

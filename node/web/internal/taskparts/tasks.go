@@ -5,9 +5,9 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/waits"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -30,7 +30,7 @@ func DueWords(v *web.Visit, d care.Due) string {
 	case care.DueTask:
 		return d.What
 	case care.DueStage:
-		return v.T("care.due.stage.of", "stage", parts.ShortStageName(v, casework.Stage(d.Step)))
+		return listedStageWork(v, d.Case, casework.Stage(d.Step))
 	case care.DueGoal:
 		return v.T("care.due.goal.of", "activity", d.What)
 	case care.DueFeedback:
@@ -38,7 +38,7 @@ func DueWords(v *web.Visit, d care.Due) string {
 	case care.DueAftercare:
 		return v.T("care.due.aftercare.of", "n", format.Number(d.Step))
 	}
-	return words.Code(v.Ctx, "care.due", d.Kind)
+	return v.Code("errand", waits.IsDue+" "+d.Kind)
 }
 
 // Lateness says how a deadline stands, and how that is shown.
