@@ -1,5 +1,11 @@
 # `make help` prints the comments that begin with ##. deploy/guide/development/testing.md has the details.
 
+# Windows may have no uname.
+SYSTEM := $(if $(filter Windows_NT,$(OS)),Windows,$(shell uname -s))
+ifneq ($(SYSTEM),Linux)
+$(error SERASI builds only on Linux, so use WSL 2 on Windows or a Linux virtual machine on macOS)
+endif
+
 GO      ?= go
 VERSION ?= $(shell sh deploy/version.sh)
 MADE    := $(shell sh deploy/made.sh)
@@ -33,8 +39,10 @@ SUITES := test gate proof histories axe parts screenshots golden
 .PHONY: $(SUITES) demo help build install check lint generate fresh vuln fuzz mutants bench bench-peers dist release clean linter nfpm
 
 ## demo: run five balai with invented people on this machine, until Ctrl-C
+# A real node speaks Indonesian unless it is told otherwise. The demo's visitor may come from anywhere.
+DEMO_LANG = $(if $(filter id%,$(firstword $(SERASI_LANG) $(LC_ALL) $(LC_MESSAGES) $(LANG))),id,en)
 demo: build
-	$(PROGRAM) demo --year --dir $(DEMO)
+	$(PROGRAM) demo --lang $(DEMO_LANG) --year --dir $(DEMO)
 
 help:
 	@awk -F ': ' '/^## / { printf "make %-12s %s\n", substr($$1, 4), $$2 }' Makefile

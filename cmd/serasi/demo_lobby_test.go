@@ -36,8 +36,9 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 		body, _ := io.ReadAll(resp.Body)
 		return resp, string(body)
 	}
-	_, first := open(http.MethodGet, "/", "")
-	if _, english := open(http.MethodGet, "/", "", "Accept-Language", "en"); !strings.Contains(first, "Cerita, masing-masing") || !strings.Contains(english, "Stories of five") {
+	_, first := open(http.MethodGet, "/?lang=id", "")
+	_, english := open(http.MethodGet, "/", "")
+	if !strings.Contains(first, "Lima balai, tanpa") || !strings.Contains(english, "Five centres") {
 		t.Fatalf("the first page, in either language:\n%s\n%s", first, english)
 	}
 	buttons := regexp.MustCompile(`name="as" value="([^"]+)"`).FindAllStringSubmatch(first, -1)
@@ -88,7 +89,6 @@ func readStartPage(t *testing.T, printed string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	req.Header.Set("Accept-Language", "en")
 	resp, err := demo.FreshConnections.Do(req)
 	if err != nil {
 		t.Fatal(err)

@@ -67,6 +67,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 		t.Errorf("%s: code %d, %s", try, code, &cases)
 	}
 	typeTour(t, dir)
+	readTourAtATerminal(t, dir)
 	stop()
 
 	moved := filepath.Join(t.TempDir(), "elsewhere")
@@ -144,6 +145,32 @@ func typeTour(t *testing.T, dir string) {
 	tour = regexp.MustCompile(`# refused.*`).ReplaceAllString(tour, "&& exit 1")
 	if said, err := exec.CommandContext(t.Context(), "sh", "-exc", tour).CombinedOutput(); err != nil {
 		t.Errorf("the tour: %v\n%s", err, said)
+	}
+}
+
+// readTourAtATerminal compares the words for people with those that scripts rely on.
+func readTourAtATerminal(t *testing.T, dir string) {
+	t.Helper()
+	dir = filepath.Join(dir, "MGL")
+	for _, c := range []struct{ command, token, person, script string }{
+		{"status", "admin", "Staff can work", "Serves people"},
+		{"transfer list", "head", "answered", "✓✓✓✓"},
+		{"member list", "admin", "the voters elect a leader", "STANDING"},
+		{"ledger log", "admin", "start federation", "genesis"},
+		{"ledger verify", "admin", "The ledger is intact", "Whole:"},
+		{"watch", "admin", "(X) critical", "G critical"},
+		{"doctor", "admin", "Without the other balai", "can work alone"},
+	} {
+		for _, atTerminal := range []bool{true, false} {
+			var said screen
+			args := append(strings.Fields(c.command), "--lang", "en", "--dir", dir, "--token-file", filepath.Join(dir, "tokens", c.token))
+			a := newApp(args, strings.NewReader(""), &said, &said)
+			a.StdoutIsTerminal = atTerminal
+			a.Finish(a.Execute(t.Context()))
+			if strings.Contains(said.String(), c.person) != atTerminal || strings.Contains(said.String(), c.script) == atTerminal {
+				t.Errorf("%s, at a terminal: %t:\n%s", c.command, atTerminal, &said)
+			}
+		}
 	}
 }
 

@@ -65,7 +65,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 }
 
 func TestHelpOpensWithTheOperatorsCommands(t *testing.T) {
-	want := []string{"demo", "setup", "doctor", "watch", "backup", "invite", "upgrade"}
+	want := []string{"demo", "setup", "doctor", "watch", "backup", "restore", "invite", "upgrade"}
 	for lang, usage := range map[string]string{"id": "Pemakaian:", "en": "Usage:"} {
 		intro, rest, _ := strings.Cut(outputOf(t, "--lang", lang, "help"), usage)
 		var got []string

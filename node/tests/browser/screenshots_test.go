@@ -2,11 +2,11 @@ package browser_test
 
 import (
 	"context"
-	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
 	"serasi/node/nodetest"
@@ -36,8 +36,14 @@ func TestScreenshots(t *testing.T) {
 		{"07-asesmen-telepon", "peksos", paimin + "/asesmen", "", 360, "light"},
 		{"08-kontras", "peksos", paimin, "", 1280, "kontras"},
 		{"09-riwayat", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
+		{"03-kasus.en", "kepala", "/kasus", "", 1280, "light"},
+		{"06-rujukan.en", "kepala", "/", "Answer the referral", 1280, "light"},
+		{"09-riwayat.en", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
 	} {
 		p := open(t, anyBalai)
+		if filepath.Ext(s.name) == ".en" {
+			ask(p, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: map[string]any{"Accept-Language": "en"}})
+		}
 		if p.origin = demo.Nodes[0].URL; s.as != "" {
 			p.visit("/masuk")
 			p.fill("login", s.as)
@@ -49,13 +55,32 @@ func TestScreenshots(t *testing.T) {
 			p.click(s.link)
 		}
 		p.theme(s.theme)
-		png := p.picture()
-		if len(png) < 2000 {
-			t.Errorf("%s is an empty picture", s.name)
-		}
-		if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, s.name+".png"), png, 0o644)); err != nil {
-			t.Fatal(err)
-		}
+		p.savePicture(dir, s.name)
+	}
+	p := openAt(t, demo.startPage)
+	p.width(1280)
+	p.visit("/")
+	p.hit("document.querySelector('[data-leader] button')", "the leader's power button")
+	p.awaitWords("was elected leader")
+	p.awaitWords("The others noticed")
+	for lang, name := range map[string]string{"id": "00-demo", "en": "00-demo.en"} {
+		p.visit("/?lang=" + lang)
+		p.hit("document.querySelector('h1')", "a place where the pointer changes nothing")
+		p.savePicture(dir, name)
+	}
+}
+
+func (p *tab) savePicture(dir, name string) {
+	p.t.Helper()
+	png := p.picture()
+	if len(png) < 2000 {
+		p.t.Errorf("%s is an empty picture", name)
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		p.t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, name+".png"), png, 0o644); err != nil {
+		p.t.Fatal(err)
 	}
 }
 

@@ -13,8 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/network"
-
 	"serasi/node/nodetest/wait"
 	"serasi/testdata/long"
 )
@@ -78,7 +76,8 @@ func (demo *runningDemo) awaitAll(t *testing.T) {
 	}
 }
 
-// TestTheStoriesOfTheDemo knows no story. It does what the start page prints, as soon as the page offers it.
+// TestTheStoriesOfTheDemo knows no story. It does what the start page prints: in Indonesian as soon as the page
+// offers it, and in English after all is ready.
 func TestTheStoriesOfTheDemo(t *testing.T) {
 	long.Test(t)
 	needBrowser(t)
@@ -91,24 +90,35 @@ func TestTheStoriesOfTheDemo(t *testing.T) {
 		t.Run(lang, func(t *testing.T) {
 			demo := startDemo(t, program, "--year")
 			v := &visitor{tab: openAt(t, demo.startPage), lang: lang}
-			ask(v.tab, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: map[string]any{"Accept-Language": lang}})
+			if lang == "en" {
+				demo.awaitAll(t)
+			}
 			v.visit("/")
 			var steps []int
 			v.must("[...document.querySelectorAll('.tours ol')].map(list => list.children.length)", &steps)
 			if len(steps) < 4 || len(steps) > 6 {
 				t.Fatalf("the start page has %d stories", len(steps))
 			}
-			for story, n := range steps {
+			for _, story := range v.storyOrder() {
 				t.Run(fmt.Sprint("story ", story+1), func(t *testing.T) {
-					for step := range n {
+					for step := range steps[story] {
 						v.in(t)
 						v.play(story, step)
 					}
 				})
 			}
-			demo.awaitAll(t)
+			v.in(t)
+			v.visit("/?lang=en")
+			v.awaitWords("Surakarta took a case over from Gowa")
 		})
 	}
+}
+
+// storyOrder puts a story last that cuts the power, because it waits until the demo has loaded.
+func (v *visitor) storyOrder() (order []int) {
+	v.must(`(lists => [...lists.keys()].sort((a, b) => !!lists[a].querySelector('[name=off]') - !!lists[b].querySelector('[name=off]')))
+		(document.querySelectorAll('.tours ol'))`, &order)
+	return order
 }
 
 // A visitor follows the stories.
@@ -124,14 +134,21 @@ type mark struct{ Tag, Text string }
 func (v *visitor) play(story, step int) {
 	v.t.Helper()
 	item := fmt.Sprintf("document.querySelectorAll('.tours ol')[%d].children[%d]", story, step)
-	v.visit("/")
+	button := item + ".querySelector('button')"
+	v.visit("/?lang=" + v.lang)
+	v.awaitStory(button)
+	v.must("void "+item+".closest('details')?.querySelector('summary').click()", nil)
+	var pressed struct{ Name, Value string }
+	v.must("(b => ({Name: b.name, Value: b.value}))("+button+")", &pressed)
+	if pressed.Name != "as" {
+		v.hit(button, "the power button")
+		v.waitFor("the server to be "+pressed.Name, "document.getElementById("+quote(pressed.Value)+").dataset.power === "+quote(pressed.Name))
+		return
+	}
 	var marks []mark
-	// The page reloads itself while the demo starts, so one script reads the step and presses its button.
-	v.leaveWhen("the story to open", `(() => { const item = `+item+`, button = item.querySelector('button');
-		if (button.disabled) return null;
-		button.form.target = '';
-		setTimeout(() => button.click());
-		return [...item.querySelectorAll('p > *')].map(e => ({Tag: e.tagName, Text: e.textContent})); })()`, &marks)
+	v.must("[..."+item+".querySelectorAll('.how > *')].map(e => ({Tag: e.tagName, Text: e.textContent}))", &marks)
+	v.must("void setTimeout(b => { b.form.target = ''; b.click(); }, 0, "+button+")", nil)
+	v.waitFor("the first page of the step", loaded+" && location.origin !== "+quote(v.origin))
 	v.near = ""
 	for len(marks) > 0 {
 		v.waitFor("the mark of the demo", "document.querySelector('.demo')?.checkVisibility() && document.documentElement.lang === "+quote(v.lang))
@@ -142,15 +159,15 @@ func (v *visitor) play(story, step int) {
 	}
 }
 
-// leaveWhen repeats a script until it answers, and waits for the page of a balai to which it leads.
-func (v *visitor) leaveWhen(what, script string, answer *[]mark) {
+// awaitStory relies on the page to renew itself.
+func (v *visitor) awaitStory(button string) {
 	v.t.Helper()
-	for left := wait.Patience(10 * time.Minute); v.js(script, answer) != nil || *answer == nil; {
+	isOpen := false
+	for left := wait.Patience(10 * time.Minute); v.js("!"+button+".disabled", &isOpen) != nil || !isOpen; {
 		if !left.Rest(0, 200*time.Millisecond) {
-			v.t.Fatalf("gave up waiting for %s:\n%s", what, v.text())
+			v.t.Fatalf("the story never opens:\n%s", v.text())
 		}
 	}
-	v.waitFor("the first page of the step", loaded+" && location.origin !== "+quote(v.origin))
 }
 
 func (v *visitor) has(selector string) (found bool) {

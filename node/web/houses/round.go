@@ -96,26 +96,28 @@ func (v *visit) dueFirst(all []shift.Resident) (first, others []shift.Resident) 
 	return first, sliceutil.Filter(all, func(r shift.Resident) bool { return !v.isInRound(r) })
 }
 
-// givenSummary is the one line of the given doses. It names each medicine once, with the time of its latest round.
+// givenSummary is the one line of the given doses. It names each medicine once, with the time of its latest dose.
 func (v *visit) givenSummary(m *shift.ResidentMedicines) string {
-	var rounds []string
-	named := map[care.ID]bool{}
+	var times []string
+	names, isNamed := map[string][]string{}, map[care.ID]bool{}
 	for _, round := range slices.Backward(m.Rounds) {
-		var names []string
 		for _, d := range round.Doses {
-			if d.State == care.DoseTaken && !named[d.Medicine] {
-				names = append(names, d.Name)
-				named[d.Medicine] = true
+			if d.State != care.DoseTaken || isNamed[d.Medicine] {
+				continue
 			}
-		}
-		if len(names) > 0 {
-			rounds = append(rounds, strings.Join(names, ", ")+" ("+v.DayAndTime(round.At)+")")
+			when := v.DayAndTime(cmp.Or(d.Written.GivenAt, round.At))
+			if names[when] == nil {
+				times = append(times, when)
+			}
+			names[when] = append(names[when], d.Name)
+			isNamed[d.Medicine] = true
 		}
 	}
-	if len(rounds) == 0 {
+	if len(times) == 0 {
 		return v.T("house.entries")
 	}
-	return v.T("house.given") + ": " + strings.Join(rounds, "; ")
+	groups := sliceutil.Map(times, func(when string) string { return strings.Join(names[when], ", ") + " (" + when + ")" })
+	return v.T("house.given") + ": " + strings.Join(groups, "; ")
 }
 
 func hasAllergy(m *shift.ResidentMedicines) bool { return m.Allergies != nil && m.Allergies.To != "" }

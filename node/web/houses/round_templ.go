@@ -207,7 +207,7 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				for _, round := range m.Rounds {
+				for _, round := range slices.Backward(m.Rounds) {
 					templ_7745c5c3_Err = answeredDoses(v, r, round).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

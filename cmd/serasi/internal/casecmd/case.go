@@ -49,11 +49,12 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 	if err != nil {
 		return err
 	}
+	basis := format.Either(a.ForPeople(), a.T("Dasar pemrosesan", "Legal basis"), a.T("Dasar", "Basis"))
 	facts := []string{
 		a.T("Nomor", "Number"), o.Case.Number, "Id", o.Case.ID, a.T("Nama", "Name"), cmp.Or(o.Initials, person.Name()),
 		a.T("Status", "State"), a.Translate(o.Case.State) + format.Either(o.Checking, a.T(" (masih diperiksa)", " (still being checked)"), ""),
 		a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
-		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), a.T("Dasar", "Basis"), a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
+		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), basis, a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.T("Dari balai", "From balai"), o.Case.From, a.T("Ke balai", "To balai"), o.Case.To,
 		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), a.Time(o.Case.Opened),
 		a.T("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),
@@ -63,6 +64,9 @@ func (a Commands) showOverview(o client.Overview, err error) error {
 	}
 	if o.Case.Died != "" {
 		facts = append(facts, a.T("Meninggal dunia", "Died"), o.Case.Died)
+	}
+	if a.ForPeople() && len(o.Person.Claims) > 0 {
+		facts = append(facts, a.T("Identitas", "Identity"), a.T("(dengan tingkat kepastiannya)", "(with how each detail is known)"))
 	}
 	for _, cl := range o.Person.Claims {
 		cl.Value = format.Either(cl.Kind == "region", node.Place(cl.Value), cl.Value)

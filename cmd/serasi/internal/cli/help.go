@@ -13,10 +13,11 @@ const (
 
 Mulai dari sini:
   serasi demo      Coba SERASI dengan lima balai di komputer ini
-  serasi setup     Siapkan atau pulihkan sebuah balai
+  serasi setup     Siapkan sebuah balai
   serasi doctor    Cari apa yang tidak beres, dan langkah pertamanya
   serasi watch     Lihat kesehatan semua balai
   serasi backup    Buat atau uji cadangan
+  serasi restore   Pulihkan server yang rusak atau hilang
   serasi invite    Undang balai lain bergabung
   serasi upgrade   Pasang rilis baru`
 
@@ -24,10 +25,11 @@ Mulai dari sini:
 
 Start here:
   serasi demo      Try SERASI with five balai on this machine
-  serasi setup     Set up or restore a balai
+  serasi setup     Set up a balai
   serasi doctor    Find out what is wrong, and what to do first
   serasi watch     Show the health of all balai
   serasi backup    Make or test a backup
+  serasi restore   Bring back a damaged or lost node
   serasi invite    Invite another balai to join
   serasi upgrade   Install a new release`
 )

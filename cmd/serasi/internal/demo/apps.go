@@ -32,10 +32,10 @@ func (d *Cluster) playApps(ctx context.Context) error {
 	const referral = `{"number":"460/DINSOS/17","name":"Marsudi","born":"1971","sex":"L","by":"Wiwik Contoh","agrees":"person",
 		"need":"Kaki kanan diamputasi setelah kecelakaan; ingin bekerja lagi sebagai penjahit.",
 		"documents":[{"title":"Surat pengantar","kind":"letter","content":"U3VyYXQgcGVuZ2FudGFyIGNvbnRvaC4K"}]}`
-	if err := postAsApp(ctx, office, first.Public+"/partner/v1/referrals", "application/json", referral); err != nil {
+	if err := d.postAsApp(ctx, office, first.Public+"/partner/v1/referrals", "application/json", referral); err != nil {
 		return err
 	}
-	if err := postAsApp(ctx, hospital, first.Public+"/fhir", FHIRType, HospitalReferral("RJK-0412", "Darmanto Hadi")); err != nil {
+	if err := d.postAsApp(ctx, hospital, first.Public+"/fhir", FHIRType, HospitalReferral("RJK-0412", "Darmanto Hadi")); err != nil {
 		return err
 	}
 	d.State.AppToken = hospital
@@ -80,14 +80,14 @@ func ConnectApp(ctx context.Context, chief *client.Client, who client.PartnerBod
 }
 
 // postAsApp sends a message as the program of a partner does.
-func postAsApp(ctx context.Context, token, address, media, body string) error {
+func (d *Cluster) postAsApp(ctx context.Context, token, address, media, body string) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(body))
 	if err != nil {
 		return err
 	}
 	req.Header.Set("Authorization", "Bearer "+token)
 	req.Header.Set("Content-Type", media)
-	resp, err := FreshConnections.Do(req)
+	resp, err := d.connections(FreshConnections).Do(req)
 	if err != nil {
 		return err
 	}

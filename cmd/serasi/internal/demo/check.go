@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
@@ -92,7 +91,7 @@ func (d *Cluster) replayLedgers(ctx context.Context) (map[string]ledgerReplay, e
 	}
 	told := map[string]ledgerReplay{}
 	for _, n := range d.State.Nodes {
-		err := poll.Until(ctx, n.Code+": "+d.T("sinkronisasi", "the ledger catches up"), func() (bool, error) {
+		err := d.until(ctx, n.Code+": "+d.T("sinkronisasi", "the ledger catches up"), func() (bool, error) {
 			h, err := d.As(n.Code, Admin).LedgerHead(ctx)
 			return err == nil && h.Index >= upto, err
 		})
@@ -149,7 +148,7 @@ func (d *Cluster) checkOutboxes(ctx context.Context) error {
 	for _, n := range d.State.Nodes {
 		c := d.As(n.Code, Head)
 		for _, state := range []string{"pending", "rejected", "undecided"} {
-			err := poll.Until(ctx, n.Code+": "+d.T("kotak keluar", "outbox")+" "+state, func() (bool, error) {
+			err := d.until(ctx, n.Code+": "+d.T("kotak keluar", "outbox")+" "+state, func() (bool, error) {
 				p, err := c.Outbox(ctx, client.OutboxQuery{State: state})
 				if err == nil && state != "pending" && len(p.Items) > 0 {
 					err = fmt.Errorf("%s: %s %s: %s", n.Code, p.Items[0].Act, state, p.Items[0].Reason)

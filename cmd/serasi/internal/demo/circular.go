@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node"
 	"serasi/node/circular"
 	"serasi/node/client"
@@ -41,7 +40,7 @@ func (d *Cluster) publishCircular(ctx context.Context, officers []node.OfficerKe
 // readCircular keeps the day short for the head at whom the tours begin. The other heads still have the notice.
 func (d *Cluster) readCircular(ctx context.Context, code string) error {
 	c := d.As(code, Head)
-	return poll.Until(ctx, code+": "+d.T("edaran", "the circular"), func() (bool, error) {
+	return d.until(ctx, code+": "+d.T("edaran", "the circular"), func() (bool, error) {
 		all, err := c.ListNotices(ctx)
 		if i := slices.IndexFunc(all.Items, func(n client.Notice) bool { return n.Kind == "circular" }); i >= 0 {
 			return true, c.DropNotice(ctx, all.Items[i].ID)

@@ -6,7 +6,6 @@ import (
 	"net/http"
 
 	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 	"serasi/node/custody"
 )
@@ -19,7 +18,7 @@ func (s *stage) askForBed(balai, id, first, second string) {
 	q, err := s.As(balai, Worker).AskAround(s.ctx, id, client.AskAroundInput{To: []string{first, second}})
 	s.fail(err)
 	for _, asked := range []string{first, second} {
-		s.fail(poll.Until(s.ctx, asked+": "+s.T("pertanyaan", "the question"), func() (bool, error) {
+		s.fail(s.until(s.ctx, asked+": "+s.T("pertanyaan", "the question"), func() (bool, error) {
 			_, err := s.As(asked, Worker).AnswerInquiry(s.ctx, q.ID, client.AnswerInquiryInput{Answer: "place", From: format.DayOrToday("")})
 			if client.IsStatus(err, http.StatusNotFound) {
 				return false, nil // it has not come yet

@@ -44,6 +44,7 @@ type Cluster struct {
 	withYear   bool                      // the first balai is founded with a simulated year
 	gateway    string                    // URL to which the nodes send alerts; none if empty
 	isDemo     bool                      // and no benchmark: the pages say that all is invented
+	slowAfter  time.Duration             // when a read is repeated and a wait is reported; 0: they fail
 	State      *State
 
 	progress    atomic.Pointer[progress] // for the start page
@@ -111,6 +112,7 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		Processes: map[string]*Process{},
 	}
 	if w.Program == nil {
+		d.slowAfter = slowAnswer
 		stop, err := d.openGateway()
 		if err != nil {
 			return err
@@ -255,7 +257,7 @@ func (d *Cluster) keepUp(ctx context.Context) error {
 func (d *Cluster) listNodes(relayed []client.Member) error {
 	var rows [][]string
 	for _, n := range d.State.Nodes {
-		rows = append(rows, []string{n.Code, d.Processes[n.Code].URL, n.Name})
+		rows = append(rows, []string{n.Code, d.process(n.Code).URL, n.Name})
 	}
 	if err := d.Table([]string{"BALAI", d.T("ALAMAT", "ADDRESS"), d.T("NAMA", "NAME")}, rows); err != nil {
 		return err
@@ -300,17 +302,16 @@ func quoted(path string) string {
 // stay keeps the nodes up until ctx ends, and says so if one dies.
 func (d *Cluster) stay(ctx context.Context) error {
 	d.Tell("%s", d.T("Ctrl-C menghentikan demo; perintah yang sama meneruskannya.", "Ctrl-C stops the demo; the same command goes on with it."))
-	told, round := map[string]bool{}, d.now().Truncate(queueRound)
+	round := d.now().Truncate(queueRound)
 	for poll.Pause(ctx, 200*time.Millisecond) == nil {
 		if now := d.now().Truncate(queueRound); now.After(round) {
 			round = now
 			_ = d.keepUp(ctx) // the user may have stopped that node; the next round tries again
 		}
-		for code, c := range d.Processes {
-			if c.ended() && !told[code] {
-				told[code] = true
-				d.Tell(d.T("Server %s berhenti (%v). Hidupkan lagi: serasi --dir %s run", "Node %s ended (%v). Start it again: serasi --dir %s run"),
-					code, c.Err, d.Folder(code))
+		for _, n := range d.State.Nodes {
+			if p := d.process(n.Code); p.ended() && !p.exitTold.Swap(true) {
+				d.Tell(d.T("Server %s berhenti (%v). Nyalakan lagi di halaman awal.", "Node %s ended (%v). Switch it on at the start page."),
+					n.Code, p.Err)
 			}
 		}
 	}

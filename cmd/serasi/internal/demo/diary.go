@@ -251,7 +251,7 @@ func (s *diaryPlayer) call(e entry, with map[string]string) (err error) {
 		r.IfMatch = `"` + seen + `"`
 	}
 	var answer any
-	err = poll.Until(s.ctx, e.Do, func() (bool, error) {
+	err = s.until(s.ctx, e.Do, func() (bool, error) {
 		err := c.Do(s.ctx, r, &answer)
 		if e.Soon && (client.IsStatus(err, http.StatusNotFound) || client.IsStatus(err, http.StatusConflict)) {
 			return false, nil

@@ -46,8 +46,8 @@ func (d *Cluster) playDistrict(ctx context.Context) error {
 		return err
 	}
 	jar, _ := cookiejar.New(nil) // never fails without options
-	agent := &demoAgent{ctx: ctx, browser: http.Client{Jar: jar}, origin: first.Public}
-	defer agent.browser.CloseIdleConnections()
+	browser := http.Client{Jar: jar, Transport: d.connections(FreshConnections).Transport}
+	agent := &demoAgent{ctx: ctx, browser: browser, origin: first.Public}
 	agent.post("/meja/awal", url.Values{"link": {account.Link.Code}, "password": {d.State.Password}, "again": {d.State.Password}})
 	return agent.sendPeople(d.As(first.Code, Worker), d.now().In(format.WIB))
 }

@@ -201,7 +201,12 @@ func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (node.Made, erro
 		return node.Made{}, err
 	}
 	cfg.Clock = n.clock
-	return node.Join(ctx, cfg, n.Zone, inv.Text)
+	var made node.Made
+	err = d.untilAvailable(ctx, n.Code+": "+d.T("permohonan bergabung", "the request to join"), func() (err error) {
+		made, err = node.Join(ctx, cfg, n.Zone, inv.Text)
+		return err
+	})
+	return made, err
 }
 
 func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made node.Made, o node.OfficerKey) error {
@@ -312,7 +317,7 @@ func (d *Cluster) writeTokens() error {
 // settle waits until all five are ready and see each other. A leader is not enough: a node in a
 // copied folder refuses edits and handoffs until it has compared its cases with the ledger.
 func (d *Cluster) settle(ctx context.Context) error {
-	return poll.Until(ctx, d.T("kelima server siap", "the five nodes are ready"), func() (bool, error) {
+	return d.until(ctx, d.T("kelima server siap", "the five nodes are ready"), func() (bool, error) {
 		for _, n := range d.State.Nodes {
 			c := d.As(n.Code, Admin)
 			s, err := c.NodeStatus(ctx)
@@ -333,7 +338,7 @@ func (d *Cluster) settle(ctx context.Context) error {
 // RelayedMembers waits until the first node lists each closed one with a carrier, and
 // returns all that it lists so.
 func (d *Cluster) RelayedMembers(ctx context.Context) (carried []client.Member, err error) {
-	err = poll.Until(ctx, d.T("perantara bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {
+	err = d.until(ctx, d.T("perantara bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {
 		all, err := d.As(d.State.Nodes[0].Code, Admin).ListMembers(ctx)
 		carried = slices.DeleteFunc(all.Items, func(m client.Member) bool { return !m.Carried || len(m.Carriers) == 0 })
 		return !slices.ContainsFunc(d.State.Nodes, func(n *Node) bool {

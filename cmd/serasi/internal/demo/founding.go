@@ -138,7 +138,7 @@ func (d *Cluster) renewKeys(ctx context.Context, n *Node) error {
 func (d *Cluster) renewTLSKey(ctx context.Context, n *Node) error {
 	admin := d.As(n.Code, Admin)
 	var before time.Time
-	err := poll.Until(ctx, "an answer of the node", func() (_ bool, err error) {
+	err := d.until(ctx, "an answer of the node", func() (_ bool, err error) {
 		if before, err = tlsKeySince(ctx, admin); err == nil {
 			_, err = admin.RotateKey(ctx, client.RotateKeyInput{Use: "tls"})
 		}
@@ -148,7 +148,7 @@ func (d *Cluster) renewTLSKey(ctx context.Context, n *Node) error {
 		return err
 	}
 	// A node that is stopped before it has stored the new key restarts once more afterwards.
-	err = poll.Until(ctx, "the new key", func() (bool, error) {
+	err = d.until(ctx, "the new key", func() (bool, error) {
 		since, err := tlsKeySince(ctx, admin)
 		return since.After(before), unlessRestarting(err)
 	})
@@ -220,7 +220,7 @@ func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []nod
 // awaitEachOther waits until balai can hand over, and each has the others in its directory.
 func (d *Cluster) awaitEachOther(ctx context.Context, codes ...string) error {
 	return poll.InParallel(codes, func(code string) error {
-		return poll.Until(ctx, code+": "+d.T("direktori", "the directory"), func() (bool, error) {
+		return d.until(ctx, code+": "+d.T("direktori", "the directory"), func() (bool, error) {
 			status, err := d.As(code, Admin).NodeStatus(ctx)
 			if err != nil || !status.Ready || !status.Indexed {
 				return false, err

@@ -2,7 +2,7 @@ package demo
 
 import (
 	"context"
-	_ "embed"
+	"embed"
 	"errors"
 	"fmt"
 	"html/template"
@@ -13,14 +13,25 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
+	"serasi/node/casework"
+	"serasi/node/web"
 	"serasi/node/web/words"
 )
 
 //go:embed lobby.html
 var lobbyHTML string
+
+//go:embed lobby.css lobby.js
+var lobbyAssets embed.FS
+
+const lobbyPolicy = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; frame-ancestors 'none'"
+
+// displayCookie is read by every node on this host, unless the visitor has chosen a language there.
+const displayCookie = "tampilan"
 
 // A lobby is the first page of the demo. It belongs to the demo's own process: it signs a visitor in as
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
@@ -29,6 +40,10 @@ type lobby struct {
 	host  string
 	books words.Books
 	page  *template.Template
+
+	observer *observer
+	lifetime context.Context // ends when the page closes
+	powerMu  sync.Mutex      // lets one power button act at a time
 }
 
 // openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
@@ -46,13 +61,22 @@ func (d *Cluster) openLobby() (address string, stop func(), err error) {
 	if err != nil {
 		return "", nil, fmt.Errorf("the first page: %w", err)
 	}
-	l := &lobby{d, ln.Addr().String(), books, page}
+	lifetime, end := context.WithCancel(context.Background())
+	l := &lobby{Cluster: d, host: ln.Addr().String(), books: books, page: page, observer: newObserver(d), lifetime: lifetime}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", l.show)
 	mux.HandleFunc("POST /masuk", l.signIn)
+	mux.HandleFunc("POST /listrik", l.switchPower)
+	mux.Handle("GET /{asset}", http.FileServerFS(lobbyAssets))
 	server := &http.Server{Handler: http.NewCrossOriginProtection().Handler(l.underItsName(mux)), ReadHeaderTimeout: time.Minute}
 	go func() { _ = server.Serve(ln) }() // ends with stop
-	return "http://" + l.host, func() { _ = server.Close() }, nil
+	stop = func() {
+		end()
+		l.powerMu.Lock() // a node that is being switched on must be known before all are stopped
+		defer l.powerMu.Unlock()
+		_ = server.Close()
+	}
+	return "http://" + l.host, stop, nil
 }
 
 // underItsName sends a visitor of another name, such as localhost, to the host for which the cookies hold.
@@ -63,7 +87,7 @@ func (l *lobby) underItsName(next http.Handler) http.Handler {
 			http.Redirect(w, r, "http://"+l.host, http.StatusSeeOther)
 			return
 		}
-		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'")
+		w.Header().Set("Content-Security-Policy", lobbyPolicy)
 		next.ServeHTTP(w, r)
 	})
 }
@@ -90,8 +114,16 @@ type lobbyRole struct {
 	Day         [2]string
 }
 
+// language is that of the terminal, unless the visitor has chosen the other.
+func (l *lobby) language(r *http.Request) casework.Language {
+	if chosen := casework.Language(r.URL.Query().Get("lang")); l.books[chosen] != nil {
+		return chosen
+	}
+	return words.Pick(l.Lang, r)
+}
+
 func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
-	ctx := words.With(r.Context(), l.books[words.Pick("", r)])
+	ctx := words.With(r.Context(), l.books[l.language(r)])
 	var roles, professions []lobbyRole
 	for _, p := range Accounts {
 		roles = append(roles, lobbyRole{p.login, p.role, p.day})
@@ -100,12 +132,13 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 		professions = append(professions, lobbyRole{Login: p.role, Role: p.role})
 	}
 	p := l.progress.Load()
+	now := l.observer.look(ctx)
 	page, err := l.page.Clone()
 	if err == nil {
 		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
-			"Reached": p.Reached, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
+			"Now": now, "Land": web.MapOutline, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
 			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
-			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": demoTours,
+			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now),
 			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin,
 			"Relayed": p.Relayed, "Token": p.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})
@@ -141,6 +174,9 @@ func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		w.Header()["Set-Cookie"] = cookies
+	}
+	if r.URL.Query().Has("lang") { // the stories quote the pages, so both need one language
+		http.SetCookie(w, &http.Cookie{Name: displayCookie, Value: string(l.language(r)), Path: "/", SameSite: http.SameSiteLaxMode})
 	}
 	http.Redirect(w, r, origin+path, http.StatusSeeOther)
 }

@@ -3,6 +3,7 @@ package demo
 import (
 	"io"
 	"net/http"
+	"os/exec"
 	"strings"
 	"testing"
 
@@ -31,7 +32,7 @@ func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
 
 func TestTheStartPageOpensEachStoryWhenItIsReady(t *testing.T) {
 	state := &State{Nodes: []*Node{{Code: "SRK", People: "127.0.0.1:8441"}}}
-	for reached, open := range map[milestone]int{begun: 0, twoBalai: 3, fiveBalai: len(demoTours), checked: len(demoTours)} {
+	for reached, open := range map[milestone]int{begun: 0, twoBalai: 2, fiveBalai: len(demoTours) - 1, checked: len(demoTours)} {
 		page := startPageOf(t, state, reached)
 		if got := strings.Count(page, `class="main"`); got != open {
 			t.Errorf("at milestone %d, %d stories can be begun, want %d", reached, got, open)
@@ -39,6 +40,50 @@ func TestTheStartPageOpensEachStoryWhenItIsReady(t *testing.T) {
 		showsProgress := strings.Contains(page, "<progress") && strings.Contains(page, `http-equiv="refresh"`)
 		if showsProgress == (reached == checked) {
 			t.Errorf("at milestone %d the page shows progress: %t", reached, showsProgress)
+		}
+	}
+}
+
+func TestOnlyTheStartPageItselfCutsThePower(t *testing.T) {
+	child := exec.CommandContext(t.Context(), "sleep", "600")
+	if err := child.Start(); err != nil {
+		t.Fatal(err)
+	}
+	p := &Process{Cmd: child, Done: make(chan struct{})}
+	go func() {
+		p.Err = child.Wait()
+		close(p.Done)
+	}()
+	d := &Cluster{App: cli.Silent(), State: &State{Nodes: []*Node{{Code: "SRK"}}}, Processes: map[string]*Process{"SRK": p}}
+	address, stop, err := d.openLobby()
+	if err != nil || !strings.HasPrefix(address, "http://127.0.0.1:") {
+		t.Fatalf("the start page is at %q: %v", address, err)
+	}
+	defer stop()
+	for _, c := range []struct {
+		name   string
+		change func(*http.Request)
+		cuts   bool
+	}{
+		{"another site", func(r *http.Request) { r.Header.Set("Sec-Fetch-Site", "cross-site") }, false},
+		{"another port", func(r *http.Request) { r.Header.Set("Sec-Fetch-Site", "same-site") }, false},
+		{"an old browser at another site", func(r *http.Request) { r.Header.Set("Origin", "http://other.example") }, false},
+		{"another name for this host", func(r *http.Request) { r.Host = "other.example" }, false},
+		{"a link", func(r *http.Request) { r.Method, r.URL.RawQuery = http.MethodGet, "off=SRK" }, false},
+		{"during the setup", func(*http.Request) { d.reach(fiveBalai) }, false},
+		{"the page itself", func(r *http.Request) { r.Header.Set("Sec-Fetch-Site", "same-origin") }, true},
+	} {
+		d.reach(checked)
+		req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, address+"/listrik", strings.NewReader("off=SRK"))
+		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		c.change(req)
+		resp, err := FreshConnections.Transport.RoundTrip(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp.Body.Close()
+		if p.ended() != c.cuts {
+			t.Fatalf("%s: %s, and the process has ended: %t", c.name, resp.Status, p.ended())
 		}
 	}
 }

@@ -3,7 +3,6 @@ package demo
 import (
 	"slices"
 
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 
@@ -40,7 +39,7 @@ func (s *stage) seeChangedMedicine(id string) {
 	if s.program != nil {
 		return
 	}
-	s.fail(poll.Until(s.ctx, "SRK: "+s.T("dosis baru", "the new dose"), func() (bool, error) {
+	s.fail(s.until(s.ctx, "SRK: "+s.T("dosis baru", "the new dose"), func() (bool, error) {
 		chart, err := s.As("SRK", Worker).GetMedicines(s.ctx, id, client.GetMedicinesQuery{})
 		return hasChangedDose(chart), err
 	}))

@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -40,6 +41,20 @@ type Process struct {
 
 	Done chan struct{}
 	Err  error // of Wait; read after done
+
+	exitTold atomic.Bool // the visitor knows that it has ended
+}
+
+// process is nil before the first start of a node.
+func (d *Cluster) process(code string) *Process {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.Processes[code]
+}
+
+func (d *Cluster) isRunning(code string) bool {
+	p := d.process(code)
+	return p != nil && !p.ended()
 }
 
 func (c *Process) ended() bool {
@@ -117,7 +132,7 @@ func (d *Cluster) Start(ctx context.Context, n *Node) error {
 
 // waitForChild waits until a child serves people, or tells why it never will.
 func (d *Cluster) waitForChild(ctx context.Context, c *Process) error {
-	return poll.Until(ctx, c.Code, func() (bool, error) {
+	return d.until(ctx, c.Code, func() (bool, error) {
 		if c.ended() {
 			return false, c.ExitReport()
 		}
@@ -302,7 +317,7 @@ func anyPort() (string, error) {
 func (d *Cluster) As(balai, role string) *client.Client {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	c := cli.Silent().NewClient("http://"+d.Node(balai).People, FreshConnections)
+	c := cli.Silent().NewClient("http://"+d.Node(balai).People, d.connections(FreshConnections))
 	c.Token = d.Node(balai).Tokens[role]
 	return c
 }
@@ -310,7 +325,7 @@ func (d *Cluster) As(balai, role string) *client.Client {
 // Session is like As, for many calls to a node that keeps running.
 func (d *Cluster) Session(balai, role string) *client.Client {
 	c := d.As(balai, role)
-	c.HTTP = KeptConnections
+	c.HTTP = d.connections(KeptConnections)
 	return c
 }
 

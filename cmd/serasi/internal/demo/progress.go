@@ -43,6 +43,9 @@ func (p *progress) doing() [2]string {
 			"Magelang dan Gowa siap. Riwayat Surakarta sedang diisi.",
 			"Magelang and Gowa are ready. Surakarta's history is being entered.",
 		},
-		fiveBalai: {"Semua cerita siap. Beberapa rujukan masih dimainkan.", "All stories are ready. A few transfers are still being played."},
+		fiveBalai: {
+			"Beberapa rujukan masih dimainkan. Sesudah itu Anda dapat memutus listrik.",
+			"A few transfers are still being played. After that you can cut the power.",
+		},
 	}[p.Reached]
 }

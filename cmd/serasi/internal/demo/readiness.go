@@ -70,7 +70,7 @@ func (d *Cluster) confirmTestMessages(ctx context.Context) error {
 	}
 	return poll.InParallel(d.State.Nodes, func(n *Node) error {
 		admin := d.As(n.Code, Admin)
-		err := poll.Until(ctx, n.Code+": "+d.T("pesan uji", "the test message"), func() (bool, error) {
+		err := d.until(ctx, n.Code+": "+d.T("pesan uji", "the test message"), func() (bool, error) {
 			alerts, err := admin.GetAlerts(ctx)
 			return !alerts.LastCall.IsZero(), err
 		})

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/cmd/serasi/internal/terminal"
 	"serasi/node/client"
 )
@@ -181,7 +180,7 @@ func (s *stage) handoff(balai, name string) client.Handoff {
 
 // await waits until a handoff is, at one balai, as the story needs it.
 func (s *stage) await(balai, name, what string, yes func(client.Handoff) bool) (h client.Handoff) {
-	s.fail(poll.Until(s.ctx, balai+": "+what, func() (bool, error) {
+	s.fail(s.until(s.ctx, balai+": "+what, func() (bool, error) {
 		now, err := s.As(balai, Head).GetHandoff(s.ctx, s.r.Handoffs[name])
 		if client.IsStatus(err, http.StatusNotFound) {
 			return false, nil // it has not come yet

@@ -50,9 +50,7 @@ type Node struct {
 }
 
 // Town is how the first page calls a balai.
-func (n *Node) Town() string {
-	return map[string]string{"SRK": "Surakarta", "MGL": "Magelang", "GWA": "Gowa", "BTR": "Baturraden", "BKS": "Bekasi"}[n.Code]
-}
+func (n *Node) Town() string { return townOf(n.Code) }
 
 // round is one time that a story is played.
 type round struct {
@@ -196,7 +194,7 @@ func (d *Cluster) publish() error {
 		logins[p.role] = p.login
 	}
 	for _, n := range d.State.Nodes {
-		c := d.Processes[n.Code]
+		c := d.process(n.Code)
 		out.Nodes = append(out.Nodes, PublishedNode{
 			Name:   n.Name,
 			Balai:  n.Code,

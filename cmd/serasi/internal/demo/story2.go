@@ -4,13 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 
 // noteArrives waits until a note with a word in it is in a case.
 func (s *stage) noteArrives(balai, id, word string) {
-	s.fail(poll.Until(s.ctx, balai+": "+s.T("catatan susulan", "the addendum"), func() (bool, error) {
+	s.fail(s.until(s.ctx, balai+": "+s.T("catatan susulan", "the addendum"), func() (bool, error) {
 		p, err := s.As(balai, Worker).ListNotes(s.ctx, id, client.ListNotesQuery{Limit: new(100)})
 		return slices.ContainsFunc(p.Items, func(n client.Note) bool { return n.Addendum && strings.Contains(n.Text, word) }), err
 	}))

@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 
@@ -15,7 +14,7 @@ func (s *diaryPlayer) playWorkshop() error {
 		return err
 	}
 	c := s.Session(s.State.Nodes[0].Code, Head)
-	return poll.Until(s.ctx, "the order of Gowa", func() (bool, error) {
+	return s.until(s.ctx, "the order of Gowa", func() (bool, error) {
 		list, err := c.ListDevices(s.ctx, client.ListDevicesQuery{Show: "pesanan"})
 		for _, d := range list.Items {
 			_, err = c.ChangeDevice(s.ctx, d.ID, d.Version, client.DeviceChange{Step: "diukur", Note: new("Ukuran lengkap")})

@@ -58,7 +58,7 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 		return nil, err
 	}
 	y.clerk = bench.NewYearClerk(y.year, bench.YearEnvironment{
-		Offices: map[string]bench.YearOffice{n.Code: office}, SetClock: y.setClock, Wait: poll.Until, Parallel: 8,
+		Offices: map[string]bench.YearOffice{n.Code: office}, SetClock: y.setClock, Wait: d.until, Parallel: 8,
 	})
 	if err := y.workUntil(ctx, time.Now().Add(-longAgo)); err != nil {
 		return nil, err

@@ -32,7 +32,7 @@ func (a Commands) ledgerLog() *cobra.Command {
 			for _, x := range e.Items {
 				way := format.Either(x.From != "", x.From+" > "+x.To, "")
 				rows = append(rows, []string{
-					format.Number(x.Index), a.Time(x.Time), x.Actor, x.Act, format.Prefix(x.Subject, 8), way, a.Translate(x.Stage),
+					format.Number(x.Index), a.Time(x.Time), x.Actor, a.actWords(x.Act), format.Prefix(x.Subject, 8), way, a.Translate(x.Stage),
 					format.IfPositive(x.Epoch), format.Prefix(x.Hash, 12),
 				})
 			}
@@ -40,6 +40,11 @@ func (a Commands) ledgerLog() *cobra.Command {
 				"NO|WAKTU|OLEH|LANGKAH|PERIHAL|DARI > KE|TAHAP|EPOCH|HASH",
 				"NO|TIME|BY|ACT|SUBJECT|FROM > TO|STAGE|EPOCH|HASH")
 			err = a.Show(e, columns, rows)
+			a.Legend(
+				a.T("PERIHAL: sebuah balai, atau id rujukan. EPOCH: naik satu tiap kali kasus berpindah balai.",
+					"SUBJECT: a balai, or the id of a handoff. EPOCH: rises by one whenever the case moves to another balai."),
+				a.T("HASH: mencakup semua peristiwa sampai baris itu, dan sama di setiap balai.",
+					"HASH: covers all events up to that one, and is the same at every balai."))
 			if e.Next > 0 {
 				a.Tell(a.T("Masih ada: tambahkan --from %d", "There is more: add --from %d"), e.Next)
 			}
@@ -49,6 +54,19 @@ func (a Commands) ledgerLog() *cobra.Command {
 	q.From = cmd.Flags().Uint64("from", 1, a.T("nomor pertama", "first number"))
 	q.Limit = cmd.Flags().Int("limit", 50, "1-100")
 	return cmd
+}
+
+// actWords explains the acts whose code is no everyday word.
+func (a Commands) actWords(act string) string {
+	said, found := map[string]string{
+		"genesis":  a.T("dirikan federasi", "start federation"),
+		"request":  a.T("minta bergabung", "ask to join"),
+		"activate": a.T("jadikan anggota", "admit member"),
+		"seat":     a.T("pilih server inti", "choose voters"),
+		"rotate":   a.T("ganti kunci", "replace key"),
+		"anchor":   a.T("catat hash audit", "record audit hash"),
+	}[act]
+	return format.Either(found && a.ForPeople(), said, act)
 }
 
 func (a Commands) ledgerHead() *cobra.Command {
@@ -100,6 +118,10 @@ func (a Commands) ledgerVerify() *cobra.Command {
 				return nil
 			}
 			whole := a.T("Utuh: setiap perintah dan hash cocok, juga setiap baris.", "Whole: every command and hash fits, and every stored row.")
+			if a.ForPeople() {
+				whole = fmt.Sprintf(a.T("Catatan antarbalai utuh: semua tanda tangan dan hash sampai peristiwa %d benar.",
+					"The ledger is intact: all signatures and hashes up to event %d are correct."), h.Index)
+			}
 			a.Tell("%s", a.Paint(terminal.Green, whole))
 			return nil
 		},

@@ -49,11 +49,27 @@ func (a Commands) memberList() *cobra.Command {
 			columns := a.Columns(
 				"BALAI|STATUS|PERAN|HUBUNGAN|PERISTIWA|ALAMAT|SETUJU|VERSI",
 				"BALAI|STANDING|PART|LINK|EVENT|ADDRESS|APPROVED|VERSION")
+			if a.ForPeople() {
+				columns = a.Columns(
+					"BALAI|STATUS|PERAN|SAMBUNGAN|PERISTIWA|ALAMAT|PERSETUJUAN|VERSI",
+					"BALAI|MEMBERSHIP|ROLE|CONNECTION|EVENT|ADDRESS|APPROVALS|VERSION")
+			}
 			err = a.Show(l, columns, rows)
 			if err != nil || a.Output == "json" {
 				return err
 			}
-			if d := l.Data; d != nil {
+			a.Legend(
+				a.T("PERAN: server inti memilih pemimpin, dan mayoritasnya mengesahkan tiap rujukan.",
+					"ROLE: the voters elect a leader, and a majority of them confirms each handoff."),
+				a.T("PERISTIWA: sejauh mana salinan catatan antarbalainya. PERSETUJUAN: hanya untuk calon anggota.",
+					"EVENT: how far its copy of the shared ledger goes. APPROVALS: only for a balai that asks to join."),
+				a.T("ALAMAT: \"lewat\" menyebut anggota yang meneruskan sambungan ke server di balik router.",
+					"ADDRESS: \"through\" names the members that relay for a node behind a router."))
+			if d := l.Data; d != nil && a.ForPeople() {
+				a.Tell(a.T("Federasi memakai catatan antarbalai versi %d. Server ini mendukung sampai versi %d, dan memakai format data %d.",
+					"The federation uses ledger version %d. This node supports up to version %d, and stores its data in format %d."),
+					d.Ledger, d.Knows, d.Store)
+			} else if d != nil {
 				a.Tell(a.T("Catatan antarbalai: versi %d berlaku, server ini mengenal sampai %d. Format data: %d.", "Ledger: version %d is in force, this node knows up to %d. Format of the data: %d."), d.Ledger, d.Knows, d.Store)
 			}
 			return nil

@@ -16,8 +16,9 @@ import (
 )
 
 func (a Commands) HandoffCommand() *cobra.Command {
-	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Handoffs between balai"),
+	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Handoffs between balai: transfers and referrals"),
 		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead(), a.handoffWaiting())
+	cmd.Aliases = []string{"transfer"}
 	for _, act := range acts {
 		cmd.AddCommand(a.handoffAct(act))
 	}
@@ -69,10 +70,15 @@ func (a Commands) handoffList() *cobra.Command {
 			var rows [][]string
 			for _, h := range p.Items {
 				rows = append(rows, []string{
-					format.Prefix(h.ID, 8), a.kind(h), h.From + " > " + h.To, a.stageOf(h), ticks(h), a.Time(h.Deadline),
+					format.Prefix(h.ID, 8), a.kind(h), h.From + " > " + h.To, a.stageOf(h), a.delivery(h), a.Time(h.Deadline),
 				})
 			}
 			columns := a.Columns("ID|JENIS|DARI > KE|TAHAP|CENTANG|TENGGAT", "ID|KIND|FROM > TO|STAGE|TICKS|DEADLINE")
+			if a.ForPeople() {
+				columns = a.Columns("ID|JENIS|DARI > KE|TAHAP|SURAT RUJUKAN|TENGGAT", "ID|KIND|FROM > TO|STAGE|THE OFFER IS|DEADLINE")
+			}
+			defer a.Legend(a.T("Serah terima memindahkan tanggung jawab atas kasus. Rujukan layanan hanya meminta satu layanan.",
+				"A transfer moves the responsibility for a case. A referral only asks for one service."))
 			return a.ShowPage(p, p.Next, columns, rows)
 		}),
 	}
@@ -101,6 +107,21 @@ func (a Commands) stageOf(h client.Handoff) string {
 		return a.notedStage(h) + " (" + h.Pending + " " + a.T("dalam antrean", "queued") + ")"
 	}
 	return a.notedStage(h) + format.Either(h.Checking, a.T(" (masih diperiksa)", " (still being checked)"), "")
+}
+
+// delivery is the last of the ticks in a word, for people.
+func (a Commands) delivery(h client.Handoff) string {
+	switch {
+	case !a.ForPeople():
+		return ticks(h)
+	case !h.Ticks.Answered.IsZero():
+		return a.T("dijawab", "answered")
+	case !h.Ticks.Read.IsZero():
+		return a.T("dibaca", "read")
+	case !h.Ticks.Delivered.IsZero():
+		return a.T("sampai", "delivered")
+	}
+	return a.T("belum sampai", "not delivered yet")
 }
 
 // ticks are the four signs of delivery: queued, at the node, read, answered.

@@ -190,8 +190,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 		if x.Delivered.IsZero() {
 			line(a.T("Lewat %s belum ada notifikasi yang terkirim.", "No alert has left through %s yet."), format.Plain(x.Setting))
 		} else {
-			line(a.T("Notifikasi terakhir lewat %s terkirim %s.", "The last alert through %s left %s."), format.Plain(x.Setting),
-				a.Time(x.Delivered))
+			line(a.lastAlertFormat(), format.Plain(x.Setting), a.Time(x.Delivered))
 		}
 	}
 	for _, x := range c.Carried {
@@ -200,8 +199,7 @@ func (a Commands) ShowCheckup(c node.Checkup) error {
 	}
 	if c.Alone.Limit != "" && c.Balai != "" {
 		line("")
-		line(a.T("Server ini dapat bekerja sendiri %d hari; batasnya: %s.", "This node can work alone for %d days; limit: %s."),
-			c.Alone.Days, c.Alone.Limit)
+		line("%s", a.aloneWords(c))
 	}
 	_, err := fmt.Fprint(a.Stdout, b.String())
 	return err

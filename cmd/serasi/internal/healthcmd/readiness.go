@@ -36,7 +36,11 @@ func (a Commands) readinessText(items []node.ReadinessItem) string {
 			colour = terminal.Green
 		}
 		state := a.Paint(colour, fmt.Sprintf("%-9s", states[item.State]))
-		fmt.Fprintf(&text, "  %s %s\n", state, format.Plain(fmt.Sprintf("%s (%s): %s", item.Title, item.ID, item.Evidence)))
+		title := fmt.Sprintf("%s (%s)", item.Title, item.ID)
+		if a.ForPeople() && item.Holds() { // the id is for looking an open item up
+			title = item.Title
+		}
+		fmt.Fprintf(&text, "  %s %s\n", state, format.Plain(title+": "+item.Evidence))
 		if !item.Since.IsZero() {
 			detail(a.T("Sejak", "Since"), a.Time(item.Since))
 		}

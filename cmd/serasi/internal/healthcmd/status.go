@@ -100,6 +100,9 @@ func (a Commands) showStatus(s client.Status) error {
 			cases = append(cases, fmt.Sprintf("%s %d", a.Translate(state), s.Cases[state]))
 		}
 	}
+	if a.ForPeople() {
+		return a.Facts(s, a.statusForPeople(s, strings.Join(cases, ", "))...)
+	}
 	facts := []string{
 		"Balai", s.Balai, a.T("Versi", "Version"), s.Version, a.T("Federasi", "Federation"), s.Federation,
 		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.T("Rujukan antarbalai", "Handoffs"), a.handoffState(s.Raft),

@@ -25,6 +25,9 @@ func (a Commands) WatchCommand() *cobra.Command {
 }
 
 func (a Commands) dayLegend() string {
+	if a.ForPeople() {
+		return strings.Join(a.watchLegend(), "\n")
+	}
 	return a.T("HARI: satu huruf satu hari, hari ini paling kanan. . normal, m perlu perhatian, G gangguan, - tidak diketahui.",
 		"DAYS: one character for each day, with today at the right. . healthy, m needs fixing, G critical, - unknown.")
 }
@@ -55,6 +58,9 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 	}
 	head := a.Columns("BALAI|NAMA|STATUS|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TERLAMBAT|HARI",
 		"BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
+	if i := slices.Index(head, "LINE"); i >= 0 && a.ForPeople() {
+		head[i] = "CONNECTION"
+	}
 	if err := a.Show(w, head, rows); err != nil {
 		return err
 	}
@@ -100,7 +106,8 @@ func (a Commands) watchRow(b client.Watched, days int) []string {
 			}
 		}
 	}
-	return []string{b.Balai, b.Name, condition, line, backup, disk, clock, b.Version, format.Number(b.Late), b.Days[max(0, len(b.Days)-days):]}
+	marks := a.dayMarks(b.Days[max(0, len(b.Days)-days):])
+	return []string{b.Balai, b.Name, condition, line, backup, disk, clock, b.Version, format.Number(b.Late), marks}
 }
 
 // showVitals adds all else that a balai has stated, if it alone was asked for.

@@ -21,6 +21,16 @@ func (t *Terminal) say(format string, args ...any) {
 	_, _ = fmt.Fprintf(t.Stderr, format, args...)
 }
 
+// ForPeople reports whether a person reads the data. If not, its words must stay as scripts know them.
+func (t *Terminal) ForPeople() bool { return t.StdoutIsTerminal && !t.Plain && t.Output != "json" }
+
+// Legend explains the data above it to a person.
+func (t *Terminal) Legend(lines ...string) {
+	if t.ForPeople() {
+		t.Tell("\n%s", t.Paint(Dim, strings.Join(lines, "\n")))
+	}
+}
+
 // TellUnchanged says that the command changed nothing.
 func (t *Terminal) TellUnchanged() {
 	t.Tell("%s", t.T("Tidak ada yang diubah.", "Nothing was changed."))

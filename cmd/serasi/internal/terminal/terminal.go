@@ -23,6 +23,7 @@ type Terminal struct {
 
 	Attended         bool // somebody answers questions
 	StderrIsTerminal bool // somebody reads it now, and no log keeps it
+	StdoutIsTerminal bool // no script reads the data
 	Colour           bool
 
 	Lang    string // id or en
@@ -41,6 +42,9 @@ func New(args []string, stdin io.Reader, stdout, stderr io.Writer) Terminal {
 	t := Terminal{Stdin: bufio.NewReader(stdin), Stdout: stdout, Stderr: stderr, Lang: language(args), ctx: context.Background()}
 	if f, ok := stdin.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		t.Keyboard, t.Attended = f, true
+	}
+	if f, ok := stdout.(*os.File); ok {
+		t.StdoutIsTerminal = term.IsTerminal(int(f.Fd()))
 	}
 	if f, ok := stderr.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		t.StderrIsTerminal = true
