@@ -157,7 +157,7 @@ func TestEveryActionOnASelection(t *testing.T) {
 		p.faultless("id")
 	}
 
-	p.visit("/kasus")
+	p.visit("/kasus?aksi=service") // its button shows although nobody is ticked
 	p.act("service")
 	p.see("sedikitnya satu kasus")
 	begin("/kasus", "service")

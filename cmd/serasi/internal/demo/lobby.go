@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"bytes"
 	"context"
 	"embed"
 	"errors"
@@ -133,9 +134,10 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	}
 	p := l.progress.Load()
 	now := l.observer.look(ctx)
+	var body bytes.Buffer
 	page, err := l.page.Clone()
 	if err == nil {
-		err = page.Funcs(l.helpers(ctx)).Execute(w, map[string]any{
+		err = page.Funcs(l.helpers(ctx)).Execute(&body, map[string]any{
 			"Now": now, "Land": web.MapOutline, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
 			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
 			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now),
@@ -145,7 +147,9 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
 	}
+	_, _ = body.WriteTo(w) // the visitor may have left
 }
 
 func (l *lobby) sampleCommand() string {
