@@ -127,7 +127,8 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	p.click("Simpan persetujuan")
 	p.atStage("Asesmen")
 
-	p.next("Minta pendapat")
+	p.see("Minta bagian psikolog dahulu", "Minta pendapat")
+	p.next("Lengkapi dan tanda tangani asesmen")
 	p.click("Kirim permintaan")
 	psychologist := signedIn(t, b, "maya")
 	psychologist.click("Isi bagian Anda")
