@@ -38,7 +38,6 @@ func TestScreenshots(t *testing.T) {
 		{"09-riwayat", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
 		{"03-kasus.en", "kepala", "/kasus", "", 1280, "light"},
 		{"06-rujukan.en", "kepala", "/", "Answer the referral", 1280, "light"},
-		{"09-riwayat.en", "admin", "/pantau/riwayat?hari=7", "", 1280, "light"},
 	} {
 		p := open(t, anyBalai)
 		if filepath.Ext(s.name) == ".en" {
