@@ -58,24 +58,18 @@ type ListedCourse struct {
 	Bed  string // see Frame
 }
 
-// CourseForList reads how far a case has come, for a row of a list. It is zero unless by may read the case.
-func (cs *Cases) CourseForList(ctx context.Context, by casework.Actor, id casework.CaseID) (ListedCourse, error) {
-	var out ListedCourse
-	err := cs.cfg.Peek(ctx, by, casework.Find, ofList, func(tx *casework.Reader) error {
-		if err := tx.May(casework.Find, nil); err != nil {
-			return err
-		}
-		c, reads, err := tx.Listed(casework.ReadCase, id)
-		if err != nil || !reads {
-			return err
-		}
-		out.Case = c
-		if out.Bed, err = cs.bedInWords(tx, id); err != nil {
-			return err
-		}
-		out.Course, err = cs.courseOf(tx, c)
-		return err
-	})
+// CourseForList reads how far a case has come, in the transaction of a list. It is zero unless its reader may read the case.
+func (cs *Cases) CourseForList(tx *casework.Reader, id casework.CaseID) (out ListedCourse, err error) {
+	c, reads, err := tx.Listed(casework.ReadCase, id)
+	if err != nil || !reads {
+		return out, err
+	}
+	tx.Shows(id)
+	out.Case = c
+	if out.Bed, err = cs.bedInWords(tx, id); err != nil {
+		return ListedCourse{}, err
+	}
+	out.Course, err = cs.courseOf(tx, c)
 	return stored.UnlessFailed(out, err)
 }
 

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -203,12 +204,18 @@ func (v *Visit) ShortPathOf(f CaseFile) (*ShortPath, error) {
 	return shortPaths[mode], err
 }
 
+// TaskCourses is what Config.Waits needs besides Tasks, for lists to name the work of a stage.
+type TaskCourses interface {
+	CourseOf(ctx context.Context, by casework.Actor, cases *caseload.Cases, id casework.CaseID) (caseload.ListedCourse, error)
+}
+
 // ListedCaseFile has only what decides the next work of a case. It is zero unless the visitor may read the case.
 func (v *Visit) ListedCaseFile(id casework.CaseID) (f CaseFile, err error) {
-	if !v.May(casework.Find) {
+	tasks, ok := v.site.cfg.Waits.(TaskCourses)
+	if !ok || !v.May(casework.Find) {
 		return f, nil
 	}
-	listed, err := v.site.cfg.Cases.CourseForList(v.Ctx, v.By, id)
+	listed, err := tasks.CourseOf(v.Ctx, v.By, v.site.cfg.Cases, id)
 	if err != nil {
 		return f, err
 	}

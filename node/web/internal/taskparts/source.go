@@ -11,6 +11,8 @@ import (
 // Source adapts the task index to the frame of the pages.
 type Source struct{ *waits.Index }
 
+var _ web.TaskCourses = Source{}
+
 // InCase returns what waits in a case, whoever is waited for.
 func (s Source) InCase(ctx context.Context, by casework.Actor, id casework.CaseID) (web.CaseTasks, error) {
 	page, err := s.Errands(ctx, by, waits.ErrandQuery{Case: id})
