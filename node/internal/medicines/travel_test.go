@@ -160,7 +160,7 @@ func TestACarerComparesTheSheetAndCopiesTheJourney(t *testing.T) {
 		page.send("changed", "no", "giver", "Bayu Aji", dose, "taken", dose+"-jam", "05.12",
 			"sama-"+string(insulin), "yes", "sama-"+string(same), "yes", "sama-"+string(other), "no",
 			"obat-"+string(insulin), "withheld", "obat-"+string(same), "withheld", "obat-"+string(other), "withheld")
-		page.says("Ada yang perlu diperbaiki", "zona waktu apa?:")
+		page.says("Ada yang perlu diperbaiki", "zona waktu apa?” belum diisi.")
 		page.send("zona", "WIB").says("Sebelum memberikan obat yang belum cocok", senderPhone)
 		next.wantOpen("2 07:05 [unreconciled], 2 07:00 []")
 		given := next.chart("").Status.Lines[0].Last.Given
