@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
@@ -14,6 +15,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/exchange"
 	"serasi/node/internal/casesearch"
+	"serasi/node/internal/restorestate"
 	"serasi/node/room"
 	"serasi/node/search"
 )
@@ -156,6 +158,18 @@ func TestAnUploaderWithoutTheGrantSeesTheSameEitherWay(t *testing.T) {
 	}
 	w := world{TB: t}
 	w.equal("what the uploader sees of a known person", seen[true], seen[false])
+}
+
+func TestANodeThatIsBehindStartsNoImportOfPeople(t *testing.T) {
+	w, granted := newPilot(t)
+	u := importer{w, granted}.check(pilotRegister)
+	behind := restorestate.Behind{Peers: map[casework.BalaiCode]time.Time{"KRT": {}}}
+	w.must(w.db.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Settings, casework.NodeOwner, restorestate.BehindRow, behind)
+	}))
+	if _, err := w.desk.Start(t.Context(), granted, u.ID, u.Version, exchange.RunChoice{}); !isKind(err, casework.Conflict) {
+		t.Errorf("the start: %v", err)
+	}
 }
 
 func TestAPlainRowOfAHiddenCaseIsUnknownOnce(t *testing.T) {

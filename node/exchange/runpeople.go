@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 	"serasi/node/internal/rowmatch"
 )
 
@@ -87,7 +88,7 @@ func (p peopleRun) open(read *rowReader, r *ImportRow) (err error) {
 	isKnown := hidden.Verdict == rowmatch.Known && hidden.Case != ""
 	if r.Ungranted && isKnown {
 		r.For = hidden.Case
-		err = p.svc.cfg.Record(p.tx, p.lineAbout(hidden.Case))
+		err = p.recordMatch(hidden.Case)
 	} else {
 		err = p.enter(read, r)
 	}
@@ -100,11 +101,15 @@ func (p peopleRun) open(read *rowReader, r *ImportRow) (err error) {
 	return read.remember(p.tx, cmp.Or(r.Case, r.For))
 }
 
-// lineAbout is the node's, because people read their own lines of the audit trail.
-func (p peopleRun) lineAbout(id casework.CaseID) casework.Line {
+// recordMatch is refused like a new case while the node is behind, or the refusals would tell who is known.
+// The line is the node's, because people read their own lines of the audit trail.
+func (p peopleRun) recordMatch(id casework.CaseID) error {
+	if err := restorestate.NotBehind(p.tx); err != nil {
+		return err
+	}
 	line := casework.Actor{Via: "node"}.Did(casework.Import, "import")
 	line.Case, line.Why = id, "import "+string(p.u.ID)
-	return line
+	return p.svc.cfg.Record(p.tx, line)
 }
 
 func (p peopleRun) enter(read *rowReader, r *ImportRow) (err error) {

@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
 )
 
 // uploadKeptFor is how long an upload that nobody runs is kept.
@@ -383,6 +384,9 @@ func (svc *Service) Map(ctx context.Context, by casework.Actor, id ImportID, ver
 // restart. The errors are those of Map.
 func (svc *Service) Start(ctx context.Context, by casework.Actor, id ImportID, version uint64, c RunChoice) (Upload, error) {
 	start := func(tx casework.Tx, u *Upload) error {
+		if err := restorestate.NotBehind(tx); err != nil && u.OfPeople() {
+			return err
+		}
 		u.State, u.Also, u.OnlyReady = ImportRunning, c.Doubles, c.OnlyReady
 		if c.Doubles && u.Doubles > 0 && u.OfPeople() {
 			return svc.mayReplaceUploader(tx, by, *u)
