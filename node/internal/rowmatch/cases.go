@@ -216,6 +216,7 @@ func (c *Case) isDoubleOf(first *Case) bool {
 	if first.Person == c.Person {
 		return false
 	}
-	isSameRow := c.Imported.Sub(first.Imported) > oneImport && slices.ContainsFunc(first.Rows, r.hasSameFacts) && !first.conflictsWith(r)
+	isAnotherImport := casework.Elapsed(c.Imported, first.Imported) > oneImport
+	isSameRow := isAnotherImport && slices.ContainsFunc(first.Rows, r.hasSameFacts) && !first.conflictsWith(r)
 	return isSameRow || first.evidenceFor(r) != 0
 }
