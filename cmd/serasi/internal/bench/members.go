@@ -110,7 +110,10 @@ func (f *Fleet) letAsk(ctx context.Context, newcomers []*demo.Node) (map[*demo.N
 				err = f.StartWithAdmin(ctx, n, made)
 			}
 			if err == nil {
-				err = errors.Join(f.WaiveSecondFactor(ctx, n), f.staff(ctx, n))
+				err = f.WaiveSecondFactor(ctx, n)
+			}
+			if err == nil {
+				err = f.staff(ctx, n)
 			}
 			if err != nil {
 				return fmt.Errorf("%s: %w", n.Code, err)
