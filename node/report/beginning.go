@@ -64,6 +64,9 @@ func (d dayNumber) day() casework.Day {
 
 // firstUse returns the day of the first case, or else that of the first account. It is empty if it limits no report.
 func firstUse(tx casework.Tx, entered dayNumber, zone *time.Location) (first casework.Day, err error) {
+	if entered, err = firstEntryWithErased(tx, entered); err != nil {
+		return "", err
+	}
 	switch entered {
 	case longAgo:
 		return "", nil

@@ -28,6 +28,28 @@ func isPlaceholder(id casework.CaseID) bool { return strings.HasPrefix(string(id
 type erasedPart struct {
 	peopleLists
 	Movers []beneficiary `json:"movers"`
+
+	FirstEntry dayNumber `json:"firstEntry,omitempty"` // only in firstEntryRow
+}
+
+// firstEntryRow keeps the day on which the earliest erased case was entered, so that the balai's beginning does not move.
+const firstEntryRow = "first entry"
+
+// firstEntryWithErased returns the earlier of that day and entered. Zero stands for none.
+func firstEntryWithErased(tx casework.Tx, entered dayNumber) (dayNumber, error) {
+	erased, err := stored.Row[erasedPart](tx, table.ErasedCounts, casework.NodeOwner, firstEntryRow)
+	if entered == 0 || erased.FirstEntry == 0 {
+		return max(entered, erased.FirstEntry), err
+	}
+	return min(entered, erased.FirstEntry), err
+}
+
+func keepFirstEntry(tx casework.Tx, entered dayNumber) error {
+	first, err := firstEntryWithErased(tx, entered)
+	if err != nil {
+		return err
+	}
+	return tx.Put(table.ErasedCounts, casework.NodeOwner, firstEntryRow, erasedPart{FirstEntry: first})
 }
 
 func (e erasedPart) eachID(f func(*casework.CaseID)) {
@@ -65,7 +87,7 @@ func (e erasedPart) anonymise(cases []casework.CaseID) (found bool) {
 func (s *session) countErased(month Period, t tallies, was *snapshot) (movers []beneficiary, err error) {
 	var part erasedPart
 	if was != nil {
-		part = erasedPart{was.peopleLists, was.Movers}
+		part = erasedPart{peopleLists: was.peopleLists, Movers: was.Movers}
 	} else if part, err = stored.Row[erasedPart](s.tx, table.ErasedCounts, casework.NodeOwner, month); err != nil {
 		return nil, err
 	}
@@ -108,6 +130,9 @@ func (svc *Service) keepCountsOf(ctx context.Context, erased room.Who, _ []room.
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		m, err := svc.takeOutOfCount(tx, erased.Cases)
 		if err != nil {
+			return err
+		}
+		if err := keepFirstEntry(tx, m.firstEntry()); err != nil {
 			return err
 		}
 		if err := svc.keepUnsigned(tx, m, erased.Cases, began); err != nil {
@@ -212,7 +237,7 @@ func anonymiseSigned(tx casework.Tx, people ...[]casework.CaseID) error {
 		changed := map[string]snapshot{}
 		err := stored.Each(tx, t, casework.NodeOwner, "", func(id string, s snapshot) error {
 			for _, cases := range people {
-				if (erasedPart{s.peopleLists, s.Movers}).anonymise(cases) {
+				if (erasedPart{peopleLists: s.peopleLists, Movers: s.Movers}).anonymise(cases) {
 					changed[id] = s
 				}
 			}

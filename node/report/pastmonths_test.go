@@ -127,6 +127,21 @@ func TestAnErasureLeavesTheFiguresAndNoTrace(t *testing.T) {
 	}
 }
 
+func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
+	w := newWorld(t)
+	c := w.aidedUntilFebruary()
+	w.at("2026-03-05 09:00")
+	w.serve(w.open("L", "1990", casework.Intake{}))
+	january := w.get("2026-01")
+	_, err := room.KeepersOf(w.desk).Erase(t.Context(), w.db, []casework.CaseID{c.ID}, nil)
+	w.must(err)
+	w.must(w.db.Shred(t.Context(), string(c.ID)))
+	w.wantAsBefore(january)
+	if got := w.get("2026-01"); got.Before || got.Began != "2026-01-15" {
+		t.Errorf("the balai began on %q", got.Began)
+	}
+}
+
 func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	w := newWorld(t)
 	c := w.aidedUntilFebruary()
