@@ -62,6 +62,7 @@ func (s *Service) begin(tx casework.Tx, code string, in Submission) (*record, er
 	r := &record{tx: tx}
 	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.cfg.Now()}
 	r.CodeHash, r.Said = hexDigest(code), in
+	r.NoContact = in.Reach == ""
 	return r, cmp.Or(room.CheckIntake(tx), r.waitFrom(r.At), tx.Put(table.RequestCodes, casework.NodeOwner, r.CodeHash, r.ID))
 }
 
@@ -96,7 +97,7 @@ func (s *Service) statusOf(r *record) (Status, error) {
 		Received:  casework.DayOf(r.At.In(s.cfg.Zone)),
 		Added:     r.Additions,
 		Withdrawn: r.Withdrawn,
-		NoContact: r.Case == "" && r.Said.Reach == "",
+		NoContact: r.NoContact,
 		Confirmed: r.ComesTo.Day != "" && r.ComesTo == news.Appointment,
 	}
 	if err == nil && news.Balai == "" && !r.Complaint && !r.Withdrawn && !r.Crowded {

@@ -93,6 +93,7 @@ func (s *Service) GiveCodeTo(ctx context.Context, by casework.Actor, id casework
 			}))
 		}
 		r.Case, r.Counted, r.Introduced, r.Holder, r.Said.Asker = id, true, true, to.Key, to.Name
+		r.NoContact = false // the holder was not asked for one
 		return cmp.Or(err, caseload.IndexSenderNumber(tx, id, r.ID.Number()), s.finish(r, BecameCase))
 	})
 }

@@ -28,6 +28,7 @@ type storedCard struct {
 
 	// What the code shows of the asker's own acts is here, so that an erasure does not change it.
 	Additions int         `json:"additions,omitempty"`
+	NoContact bool        `json:"noContact,omitempty"`
 	ComesTo   Appointment `json:"comesTo,omitzero"`
 	Prints    []string    `json:"prints,omitempty"` // of the messages of a Counter
 

@@ -51,6 +51,17 @@ func TestWithoutConsentACodeShowsOnlyReceived(t *testing.T) {
 	}
 }
 
+func TestACodeWithoutContactShowsNeitherTheCaseNorItsErasure(t *testing.T) {
+	b, unreachable := newWorld(t).bks, father
+	unreachable.Reach = ""
+	code := b.ask(unreachable)
+	b.equal(must(b.Follow(code)).NoContact, true)
+	c := b.openCase(request.CaseFromRequest{})
+	b.equal(must(b.Follow(code)).NoContact, true)
+	b.erase(c.ID)
+	b.equal(must(b.Follow(code)).NoContact, true)
+}
+
 func TestARequestClimbsToTheHeadAndIsDeletedOnlyAfterItsAnswer(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(father)
