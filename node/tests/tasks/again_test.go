@@ -116,6 +116,7 @@ func TestAConsentInErrorIsNoWithdrawalAfterARestore(t *testing.T) {
 			`worker: POST /cases/$case/retractions {"entry":"$photo","reason":"wrong-content"}`,
 		)
 		j.restoreFrom("SRK", backup)
+		j.must("head: POST /keepers/go-on") // the backup is older than the peers' copy
 		j.must(refers...)
 		j.stillShow("consent in error; consent withdrawn")
 		j.must(slices.Concat(handsOver, []string{"worker@MGL: GET /errands?kind=basis -> items.0.kind=="})...)
