@@ -211,6 +211,7 @@ func (b *pilotBalai) burn(inviter *pilotBalai) {
 
 // damageDatabase zeroes the head of the file. The node's own copy repairs it, so nobody else is needed.
 func (b *pilotBalai) damageDatabase() {
+	b.run(b.block("More accounts", 2)[0]) // nobody has signed in at the terminal of a new server
 	b.awaitBackupPeers()
 	b.server.Run("systemctl stop serasi")
 	b.server.Run("dd if=/dev/zero of=/var/lib/serasi/node.db bs=64k count=1 conv=notrunc status=none")
