@@ -134,7 +134,9 @@ func (h *history) isLevelWithPeers(b *nodetest.Balai) bool {
 		return true
 	}
 	found := b.Checkup()
-	return !found.AwaitsBackupPeers && !found.Has("keeper.newer")
+	oneIsOff := slices.ContainsFunc(h.Balai, func(other *nodetest.Balai) bool { return !other.Alive() })
+	awaitsAnswer := found.AwaitsBackupPeers && !oneIsOff
+	return !awaitsAnswer && !found.Has("keeper.newer")
 }
 
 func (h *history) leader() (leader *nodetest.Balai) {
