@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"serasi/node/casework"
+	"serasi/node/client"
 	"serasi/node/nodetest"
 	"serasi/testdata/long"
 )
@@ -120,6 +121,9 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	b.Open("Ani Contoh", nil)
+	b.Open("Wagiyem Lestari", client.IntakeInput{Claims: []client.ClaimInput{
+		{Kind: "name", Value: "Wagiyem Lestari", Standing: "stated"}, {Kind: "born", Value: "1948-03-09", Standing: "stated"},
+	}})
 	var file strings.Builder
 	file.WriteString("Nama;NIK;L/P;Tgl lahir;Tanggal masuk;Tahap;Kabupaten;Keterangan\n")
 	for i := range 40 {
@@ -130,17 +134,19 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 		fmt.Fprintf(&file, "Rekaan %ca%co;%s;P;17-08-%d;22-01-2026;5;Cilacap;\n", 'A'+i/26, 'a'+i%26, nik, 1950+i)
 	}
 	file.WriteString("#N/A;;salah;17-08-1990;23-01-2026;5;;\nAni Contoh;;P;;24-01-2026;5;;\n")
+	file.WriteString("Wagiyem Lestari;;P;09-03-1948;24-01-2026;5;;\n")
 	file.WriteString("Kartini Maryanto;;P;21-02-1991;25-01-2026;5;Cilacap;pernah percobaan bunuh diri\n")
 	p := open(t, b)
 	p.signIn("head")
 	path := "/impor/" + string(b.Upload(file.String()).ID)
 	p.visit(path)
 	p.shootBoth("import-preview")
-	p.see("41 baris dapat dimasukkan, termasuk 13 yang perlu dilihat, dan 2 baris ditunda", "Siap: 28 baris", "17 Agustus 1950")
+	p.see("41 baris dapat dimasukkan, termasuk 13 yang perlu dilihat, dan 3 baris ditunda", "Siap: 28 baris", "17 Agustus 1950")
 	p.endsAbove(900, "main tbody tr")
 	for i, want := range [][]string{
 		{"Kartini Maryanto", "pernah percobaan bunuh diri", "Mungkin berisiko", "Ikut dimasukkan"},
-		{"Ani Contoh", "L/P: P", "Lihat kasus yang mungkin sama", "Hal baru untuk pekerja sosial"},
+		{"Ani Contoh", "mungkin sudah terdaftar", "Lihat kasus yang mungkin sama", "Ditunda, kecuali Anda ikutkan"},
+		{"Wagiyem Lestari", "L/P: P", "Hal baru untuk pekerja sosial"},
 		{"salah", "bukan L atau P", "Ditunda sampai diperbaiki"},
 	} {
 		row := p.textOf(fmt.Sprintf("main tbody tr:nth-child(%d)", i+1))
