@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -35,6 +36,8 @@ func (r *documentRepair) isThereOrAwaited(name string) bool {
 func (r *documentRepair) run(ctx context.Context) error {
 	documents := r.Folder.DB.Documents()
 	lacking, unread := lostdocs.Absent(ctx, r.Folder.DB, r.Folder.DB.HasBlob)
+	// A document that has not come from its sender yet has no blob to repair.
+	lacking = slices.DeleteFunc(lacking, func(d lostdocs.AbsentDocument) bool { return d.Blob == "" })
 	listed := map[string]bool{}
 	for _, d := range lacking {
 		listed[d.Blob] = true

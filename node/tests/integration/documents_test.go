@@ -81,3 +81,36 @@ func TestWorkGoesOnWhileDocumentsAreOnTheirWay(t *testing.T) {
 		c.Check()
 	})
 }
+
+func TestADocumentOnItsWayRaisesNoAlarm(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nil, "TMG", "KPG")
+		tmg, kpg := c.Of("TMG"), c.Of("KPG")
+		id := tmg.Open("Sumirah", nil).ID
+		tmg.Document(id, "photo", "Foto kegiatan", "foto")
+		tmg.Document(id, "medical", "Resep", "resep")
+		held := make(chan struct{})
+		goOn := sync.OnceFunc(func() { close(held) })
+		defer goOn()
+		kpg.At("document.stored", func() { <-held })
+		h := tmg.Offer(id, "KPG", nil)
+		kpg.WaitStage(h.ID, "offered")
+		kpg.Act(h.ID, "accept", nil)
+		kpg.WaitStage(h.ID, "accepted")
+		kpg.Act(h.ID, "receive", nil)
+		tmg.WaitStage(h.ID, "received")
+		tmg.Stop()
+		goOn()
+		for range 3 { // each start looks for lost documents
+			kpg.Stop()
+			kpg.Start()
+			virtual.Sleep(30 * time.Second)
+		}
+		if kpg.Checkup().Has("job.failing") {
+			t.Error("the search for lost documents fails")
+		}
+		tmg.Start()
+		c.WaitDocuments()
+		c.Check()
+	})
+}
