@@ -16,7 +16,7 @@ line="${0##*/} $*"
 [[ -z $FAIL || ! $line =~ $FAIL ]] || exit 1
 case $line in
 sleep*) exit 1 ;;
-'go list -f'*) printf 'serasi/a/same\nserasi/b/same\n' ;;
+'go list -f'*) printf 'serasi/a/same []\nserasi/b/same []\nserasi/slow [serasi/testdata/long]\n' ;;
 'go install -ldflags'*) name=${line##*/}; cp "$0" "$GOBIN/${name%@*}" ;;
 'npm ci'*) mkdir -p node_modules/.bin; cp "$0" node_modules/.bin/tsc; cp "$0" node_modules/.bin/biome ;;
 gotestsum*) file=${line#*--jsonfile }; echo "$RESULT" >"${file%% *}" ;;
@@ -48,8 +48,9 @@ func TestCIPassesOnlyIfEveryCheckDoes(t *testing.T) {
 		"all is well":   {"", "", "Skipped: nothing", true},
 		"generator":     {"^go generate", "", "s: generated code. Skipped: nothing", false},
 		"build":         {"^go build", "", "s: build.", false},
-		"package test":  {"^gotestsum.*b/same", "", "s: gate.", false},
-		"program test":  {"^gotestsum.*serasi/deploy", "", "s: gate.", false},
+		"package test":  {"^gotestsum.*b/same", "", "s: test.", false},
+		"long test":     {"^gotestsum.*serasi/slow", "", "s: test; gate.", false},
+		"program test":  {"^gotestsum.*serasi/deploy", "", "s: test; gate.", false},
 		"race":          {"^gotestsum.* -race", "", "s: gate.", false},
 		"package":       {"^go dist", "", "s: gate.", false},
 		"tool's build":  {"^go install -ldflags.*golangci", "", "s: lint.", false},
