@@ -34,7 +34,7 @@ func readPagesOf(path string, f func(pages.File) error) error {
 	if err != nil {
 		return fmt.Errorf("store: %w", err)
 	}
-	file, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: 2 * time.Second})
+	file, err := pages.OpenReadOnly(path, 2*time.Second)
 	var errno syscall.Errno
 	switch {
 	case err == nil:

@@ -13,29 +13,6 @@ import (
 	"serasi/replication/pages"
 )
 
-// A readOnlyDB is a database that is open under a shared lock.
-type readOnlyDB struct {
-	*bbolt.DB
-	file *os.File
-}
-
-func openReadOnly(path string, timeout time.Duration) (db readOnlyDB, err error) {
-	keepFile := func(name string, flag int, mode os.FileMode) (*os.File, error) {
-		file, err := os.OpenFile(name, flag, mode)
-		db.file = file
-		return file, err
-	}
-	db.DB, err = bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: timeout, OpenFile: keepFile})
-	return db, err
-}
-
-// Close unlocks the file, which bbolt does only for writers. A child process has a copy of every
-// descriptor between fork and exec, and that copy would keep the lock. No transaction may be open.
-func (db readOnlyDB) Close() error {
-	err := unix.Flock(int(db.file.Fd()), unix.LOCK_UN)
-	return errors.Join(err, db.DB.Close())
-}
-
 // CheckBoltFile checks the pages of a file that nobody has open for writing. A missing file is damaged too.
 func CheckBoltFile(path string) error {
 	err := ReadBoltFile(path, 2*time.Second, func(*bbolt.Tx) error { return nil })
@@ -55,7 +32,7 @@ func ReadBoltFile(path string, timeout time.Duration, f func(*bbolt.Tx) error) (
 	if info.Size() == 0 {
 		return fmt.Errorf("%w: it is empty", ErrDamaged)
 	}
-	db, err := openReadOnly(path, timeout)
+	db, err := pages.OpenReadOnly(path, timeout)
 	if err != nil && !errors.Is(err, bolterrors.ErrTimeout) && IsDamage(err) {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
@@ -64,7 +41,7 @@ func ReadBoltFile(path string, timeout time.Duration, f func(*bbolt.Tx) error) (
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
 	return db.View(func(tx *bbolt.Tx) error {
-		if err := CheckPages(db.file, tx); err != nil {
+		if err := CheckPages(db.File, tx); err != nil {
 			return err
 		}
 		return f(tx)

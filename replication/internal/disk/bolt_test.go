@@ -6,43 +6,9 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"go.etcd.io/bbolt"
-	"golang.org/x/sys/unix"
 )
-
-func TestAReaderFreesTheFileWhileAChildProcessStarts(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "ledger.db")
-	openToWrite := func() error {
-		db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Millisecond})
-		if err != nil {
-			return err
-		}
-		return db.Close()
-	}
-	if err := openToWrite(); err != nil {
-		t.Fatal(err)
-	}
-	reader, err := openReadOnly(path, time.Second)
-	if err != nil {
-		t.Fatal(err)
-	}
-	childsCopy, err := unix.Dup(int(reader.file.Fd()))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = unix.Close(childsCopy) }()
-	if openToWrite() == nil {
-		t.Error("a writer opened the file beside a reader")
-	}
-	if err := reader.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if err := openToWrite(); err != nil {
-		t.Errorf("after the reader has closed the file: %v", err)
-	}
-}
 
 // A false alarm would cost a node its vote, so the check must accept whatever bbolt writes.
 func TestPagesPassWhileRowsComeAndGo(t *testing.T) {
