@@ -187,7 +187,11 @@ func (c *Connection) settleAddress() bool {
 		if want == "" || want == now {
 			continue
 		}
-		switch t := gossip.Try(c.done, want); {
+		t := gossip.Try(c.done, want)
+		isUnproven := len(t.Found)+len(t.Lost) == 0 && t.Silent > 0
+		switch {
+		case isUnproven && want == id.Given:
+			// The node has left that address because it failed. Relayed members can never say that it still does.
 		case reachesUs(t):
 			return c.useAddress(want, func(id *folder.Identity) {
 				if id.Given = ""; want == setting {

@@ -88,3 +88,29 @@ func testAddressIsTriedBeforeItCounts(t *testing.T) {
 		t.Errorf("it is found, and says %v", found.Codes())
 	}
 }
+
+// Each start and each hour tries the former address again. With the other relay off, only a relayed member can be asked.
+func TestARelayKeepsItsNewAddressWhileTheOtherIsOff(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, func(cfg *node.Config) {
+			cfg.Listen = nodetest.FreePort(t)
+			behindRouters("GWA")(cfg)
+		}, "SRK", "MGL", "GWA")
+		srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
+		moved := nodetest.FreePort(t)
+		mgl.Stop()
+		mgl.Adjust(func(cfg *node.Config) { cfg.Advertise, cfg.Listen = "", moved })
+		mgl.Start()
+		c.WaitFor("the new address", func() bool { return gwa.Member("MGL").Address == moved })
+		srk.Stop()
+		mgl.Stop()
+		mgl.Start()
+		virtual.Sleep(5 * time.Minute)
+		if m, err := mgl.As("admin").Membership(t.Context()); err != nil || m.Advertise != moved {
+			t.Fatalf("the relay announces %s, want %s: %v", m.Advertise, moved, err)
+		}
+		handOver(gwa, mgl, gwa.Open("Paimin", nil).ID)
+		srk.Start()
+		c.Check()
+	})
+}
