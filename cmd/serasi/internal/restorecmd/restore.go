@@ -100,6 +100,14 @@ func UntilReview(ctx context.Context, a *cli.App, n *localnode.Node, given Given
 }
 
 func (g *guide) run(ctx context.Context, given Given, untilReview bool) error {
+	err := g.takeSteps(ctx, given, untilReview)
+	if err != nil && ctx.Err() != nil { // Ctrl-C also stops a node that runs here, and a step may notice that first
+		return ctx.Err()
+	}
+	return err
+}
+
+func (g *guide) takeSteps(ctx context.Context, given Given, untilReview bool) error {
 	g.TellsOfMajority()
 	if err := g.take(ctx, given); err != nil {
 		return err

@@ -53,7 +53,8 @@ func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
 	}
 	lacksSignatures := p.Action == restoreplan.Recover && g.Explain(err).Code == exit.Usage
 	hasOtherWay := slices.Contains(dispensable, p.Action) || lacksSignatures
-	if !hasOtherWay || errors.Is(err, context.Canceled) {
+	isInterrupted := ctx.Err() != nil || errors.Is(err, context.Canceled)
+	if !hasOtherWay || isInterrupted {
 		return g.withResumeHint(p.Action, err)
 	}
 	g.facts.Failed[p.Action] = true
