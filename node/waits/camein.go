@@ -37,7 +37,9 @@ func (w *Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
 // OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
 // the turn of the other balai, the errand has only a deadline and an urgency.
 func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
-	for _, w := range ofHandoff(h, nil, nil) {
+	list := ofHandoff(h, nil, nil)
+	notedHandoff{Handoff: h, Departed: h.SetOut}.withDeparture(list)
+	for _, w := range list {
 		if w.Kind == nextErrandKind(h) {
 			return w.Errand, w.cameIn()
 		}

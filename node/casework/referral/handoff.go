@@ -105,7 +105,8 @@ type Handoff struct {
 
 	Merger bool `json:"merger,omitempty" doc:"The sender has merged into the destination, and the nodes take the steps themselves"`
 
-	OwnSheet bool `json:"-"` // it is never printed with others; not in lists
+	SetOut   time.Time `json:"-"` // the departure, as Stored has it
+	OwnSheet bool      `json:"-"` // it is never printed with others; not in lists
 
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`

@@ -190,6 +190,7 @@ func TestSomebodyOnTheRoadStaysNearTheTop(t *testing.T) {
 		x.depart()
 		x.next.browser("worker").open("/").says("Dahulukan", "Dalam perjalanan dari")
 		x.next.same(x.next.tasks("worker", waits.Travels)[0].Due.In(jan(1, 0, 0).Location()).Day(), "4")
+		x.next.browser("worker").open("/kotak").says("2 hari lagi")
 		x.morning(5)
 		x.next.same([]int{len(x.sender.tasks("worker", waits.ArrivalLate)), len(x.next.tasks("worker", waits.ArrivalLate))}, "[1 1]")
 		x.lapse(17)

@@ -213,6 +213,7 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record.Record) (referral.Handoff, error) {
 	h := rec.Handoff
 	h.Copy = rec.CopyStatus()
+	h.SetOut = rec.Departed
 	h.NoDeparture = rec.Kind == referral.Transfer && rec.Accepted && !rec.HasEnded() && !rec.Merger && rec.Departed.IsZero()
 	waiting, busy, err := outbox.PendingAct(tx, rec.ID)
 	if err != nil {
