@@ -73,12 +73,13 @@ var sayFiles embed.FS
 // pattern; the values in that text are translated too.
 type saying struct {
 	prefix  string
+	longest string // of its fixed parts; looking for it is much cheaper than the pattern
 	pattern *regexp.Regexp
 	format  string
 }
 
 func (s saying) say(l Language, english string) (string, bool) {
-	if !strings.HasPrefix(english, s.prefix) {
+	if !strings.HasPrefix(english, s.prefix) || !strings.Contains(english, s.longest) {
 		return "", false
 	}
 	values := s.pattern.FindStringSubmatch(english)
@@ -137,7 +138,11 @@ func newSaying(english, said string) saying {
 	s := saying{prefix: strings.ReplaceAll(english[:at[0]], "%%", "%"), format: verb.ReplaceAllString(said, "%${1}s")}
 	literals := verb.Split(english, -1)
 	for i, part := range literals {
-		literals[i] = regexp.QuoteMeta(strings.ReplaceAll(part, "%%", "%"))
+		part = strings.ReplaceAll(part, "%%", "%")
+		if len(part) > len(s.longest) {
+			s.longest = part
+		}
+		literals[i] = regexp.QuoteMeta(part)
 	}
 	s.pattern = regexp.MustCompile(`(?s)^` + strings.Join(literals, `(.+?)`) + `$`)
 	return s
