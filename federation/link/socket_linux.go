@@ -21,7 +21,8 @@ func readTCPState(socket syscall.RawConn) (tcpState, bool) {
 	var info *unix.TCPInfo
 	var infoErr error
 	err := socket.Control(func(fd uintptr) { info, infoErr = unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO) })
-	if err != nil || infoErr != nil || info.Min_rtt == 0 {
+	isMeasured := err == nil && infoErr == nil && info.Min_rtt > 0
+	if !isMeasured {
 		return tcpState{}, false
 	}
 	return tcpState{

@@ -179,12 +179,13 @@ func (u Upload) Findings(r ImportRow, l casework.Language) (out []string) {
 		}
 		out = append(out, text)
 	}
+	mayRepeatARow := r.isUnclear() && r.Same != 0 && u.OfPeople()
 	switch {
 	case r.State == RowDouble && r.hasKnownCase():
 		out = append(out, r.newsFindings(l)...)
 	case r.Ungranted && r.For+r.Case == "":
 		out = append(out, ungrantedOutcomes[r.State].In(l))
-	case r.isUnclear() && r.Same != 0 && u.OfPeople():
+	case mayRepeatARow:
 		out = append(out, casework.Label{ID: "mungkin sama dengan baris ", EN: "may be the same as row "}.In(l)+u.RowName(r.Same))
 	case r.Same != 0:
 		out = append(out, casework.Label{ID: "sama dengan baris ", EN: "the same as row "}.In(l)+u.RowName(r.Same))

@@ -68,10 +68,11 @@ func (r *rowReader) identity() rowmatch.Identity {
 	var cells []string
 	for i, t := range r.Targets {
 		cell := clean(cellAt(r.row.Cells, i))
+		isRegisterNumber := t == "number" && countDigits(cell) > 0 && !saysNo(cell)
 		switch {
 		case t == Ignored, cell == "", slices.Contains(r.RowNumbers, i):
 			continue
-		case t == "number" && countDigits(cell) > 0 && !saysNo(cell):
+		case isRegisterNumber:
 			id.Number = rowmatch.DigestOf(cell)
 		case t == "name" && r.unnamed:
 			id.Label = rowmatch.DigestOf(cell)

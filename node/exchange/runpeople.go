@@ -245,7 +245,8 @@ func caseInCare(tx casework.Tx, id casework.CaseID) (casework.CaseID, error) {
 	}
 	episodes, err := casework.EpisodesWithSecret(tx, c)
 	for _, e := range episodes {
-		if e.Case.InCare() && e.Case.Covers(c) && c.Covers(e.Case) {
+		isEquallyConfidential := e.Case.Covers(c) && c.Covers(e.Case)
+		if e.Case.InCare() && isEquallyConfidential {
 			return e.Case.ID, nil
 		}
 	}

@@ -76,7 +76,8 @@ func (v overview) Leader() (leader *server) {
 	}
 	for _, s := range v.Servers {
 		leads := s.Answers && s.Status.Raft.Role == "leader"
-		if leads && (leader == nil || s.Status.Raft.Term > leader.Status.Raft.Term) {
+		hasNewestTerm := leader == nil || s.Status.Raft.Term > leader.Status.Raft.Term
+		if leads && hasNewestTerm {
 			leader = s
 		}
 	}

@@ -107,7 +107,9 @@ func (d *Cluster) untilAvailable(ctx context.Context, what string, call func() e
 
 func (d *Cluster) hasCrashedNode() bool {
 	for _, n := range d.State.Nodes {
-		if p := d.process(n.Code); p != nil && p.ended() && p.Err != nil {
+		p := d.process(n.Code)
+		hasCrashed := p != nil && p.ended() && p.Err != nil
+		if hasCrashed {
 			return true
 		}
 	}

@@ -163,6 +163,7 @@ func (f Facts) byLedger(n Node) Plan {
 	isSettled := f.Watched >= settleTime
 	// A voter that answers may still be of no use, for example one that has found itself reverted.
 	n.NoMajority = n.NoMajority || n.HasLedger && !n.HasLeader && isSettled
+	isAloneAndDamaged := n.Members == 0 && (n.Damaged || n.DamagedAgain)
 	isDeadlocked := n.ElectsNobody && isSettled && f.mayRecover()
 	cannotReturn := n.Damaged && (n.IsSoleVoter || isSettled)
 	switch {
@@ -175,7 +176,7 @@ func (f Facts) byLedger(n Node) Plan {
 		return f.ifSo(AllLost, AllAreLost, anew, stop(LostMajority, Majority))
 	case !n.HasLedger && n.NoMajority: // only a node with a ledger can recover it
 		return stop(LostMajority, Majority)
-	case n.Members == 0 && (n.Damaged || n.DamagedAgain): // there is nobody to wait for, or to call lost
+	case isAloneAndDamaged: // there is nobody to wait for, or to call lost
 		return f.recover(LoneLedger)
 	case n.DamagedAgain && !n.IsSoleVoter:
 		return do(FailingLedger, Rejoin)
