@@ -13,13 +13,16 @@ import (
 // standIn plays every tool of CI that is slow or needs the network. It fails if its command line matches FAIL.
 const standIn = `#!/bin/bash
 line="${0##*/} $*"
+if [[ $line = gotestsum* ]]; then
+  file=${line#*--jsonfile }
+  printf '%s\n' "$RESULT" '{"Package":"serasi/slow","Test":"TestSweep/all","Output":"a long test: LONG=1 runs it"}' >"${file%% *}"
+fi
 [[ -z $FAIL || ! $line =~ $FAIL ]] || exit 1
 case $line in
 sleep*) exit 1 ;;
-'go list -f'*) printf 'serasi/a/same []\nserasi/b/same []\nserasi/slow [serasi/testdata/long]\n' ;;
+'go list -f'*) printf 'serasi/a/same\nserasi/b/same\nserasi/slow\n' ;;
 'go install -ldflags'*) name=${line##*/}; cp "$0" "$GOBIN/${name%@*}" ;;
 'npm ci'*) mkdir -p node_modules/.bin; cp "$0" node_modules/.bin/tsc; cp "$0" node_modules/.bin/biome ;;
-gotestsum*) file=${line#*--jsonfile }; echo "$RESULT" >"${file%% *}" ;;
 esac
 `
 
@@ -49,7 +52,7 @@ func TestCIPassesOnlyIfEveryCheckDoes(t *testing.T) {
 		"generator":     {"^go generate", "", "s: generated code. Skipped: nothing", false},
 		"build":         {"^go build", "", "s: build.", false},
 		"package test":  {"^gotestsum.*b/same", "", "s: test.", false},
-		"long test":     {"^gotestsum.*serasi/slow", "", "s: test; gate.", false},
+		"long test":     {"^gotestsum.*serasi/slow.*[(]TestSweep[)]", "", "s: gate.", false},
 		"program test":  {"^gotestsum.*serasi/deploy", "", "s: test; gate.", false},
 		"race":          {"^gotestsum.* -race", "", "s: gate.", false},
 		"package":       {"^go dist", "", "s: gate.", false},

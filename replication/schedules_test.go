@@ -15,12 +15,15 @@ import (
 )
 
 var (
-	schedules     = flag.Uint64("schedules", usualSchedules(), "how many schedules TestRepairsOverlapWithFaults draws")
+	schedules     = flag.Uint64("schedules", 0, "how many schedules TestRepairsOverlapWithFaults draws, if not the usual number")
 	firstSchedule = flag.Uint64("first-schedule", 1, "the seed of the first")
 )
 
-func usualSchedules() uint64 {
-	if long.Enabled() {
+func scheduleCount(t *testing.T) uint64 {
+	if *schedules > 0 {
+		return *schedules
+	}
+	if long.Enabled(t) {
 		return 100
 	}
 	return 3
@@ -39,7 +42,7 @@ func TestRepairsOverlapWithFaults(t *testing.T) {
 	t.Parallel()
 	var repairs, acknowledged, stalled atomic.Int64
 	t.Run("seed", func(t *testing.T) {
-		for seed := *firstSchedule; seed < *firstSchedule+*schedules; seed++ {
+		for seed := *firstSchedule; seed < *firstSchedule+scheduleCount(t); seed++ {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
 				virtual.Test(t, func(t *testing.T) {
 					s := newSchedule(t, seed)
@@ -57,7 +60,7 @@ func TestRepairsOverlapWithFaults(t *testing.T) {
 		}
 	})
 	t.Logf("%d schedules, %d repairs, %d acknowledged commands; %d schedules lost most voters for good",
-		*schedules, repairs.Load(), acknowledged.Load(), stalled.Load())
+		scheduleCount(t), repairs.Load(), acknowledged.Load(), stalled.Load())
 }
 
 func newSchedule(t *testing.T, seed uint64) *schedule {

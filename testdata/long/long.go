@@ -12,18 +12,34 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"sync"
 	"testing"
 )
 
-// Enabled reports whether the long tests run. A test can ask it to choose between a sample and all its cases.
-func Enabled() bool { return os.Getenv("LONG") != "" || isProof() }
+// The scripts in .ci look for these words: they count such tests, and run them again in the gate.
+const needsLong = "a long test: LONG=1 runs it"
+
+var sampled sync.Map // the tests that have logged needsLong
+
+// Enabled reports whether a test should try all its cases, and not only a sample.
+func Enabled(t testing.TB) bool {
+	if isLong() {
+		return true
+	}
+	if _, hasLogged := sampled.LoadOrStore(t, true); !hasLogged {
+		t.Log(needsLong, "with all its cases")
+	}
+	return false
+}
+
+func isLong() bool { return os.Getenv("LONG") != "" || isProof() }
 
 func isProof() bool { return os.Getenv("PROOF") != "" }
 
 // Test marks a test or subtest as long. Call it first, before any setup.
 func Test(t testing.TB) {
 	t.Helper()
-	skipUnless(t, Enabled(), "a long test: LONG=1 runs it")
+	skipUnless(t, isLong(), needsLong)
 }
 
 // ProofOnly marks a test or subtest that is too long even for CI, and runs before a release.
@@ -44,7 +60,7 @@ func skipUnless(t testing.TB, enabled bool, reason string) {
 	t.Helper()
 	wanted := enabled || isNamed(t)
 	if !wanted || testing.Short() {
-		t.Skip(reason) // .ci/test-summary.awk counts the reasons
+		t.Skip(reason)
 	}
 }
 

@@ -85,7 +85,7 @@ type spoiled struct {
 }
 
 // spoil returns every way to spoil a body with LONG=1, and otherwise each kind once.
-func spoil(s *schema) (all []spoiled) {
+func spoil(t *testing.T, s *schema) (all []spoiled) {
 	add := func(what, field string, body any) { all = append(all, spoiled{what, field, body}) }
 	add("a list", "body", []any{1})
 	add("a text", "body", "x")
@@ -101,7 +101,7 @@ func spoil(s *schema) (all []spoiled) {
 	for _, name := range s.Required {
 		add("without a field", name, map[string]any{})
 	}
-	if long.Enabled() {
+	if long.Enabled(t) {
 		return all
 	}
 	seen := map[string]bool{} // each kind once
@@ -131,7 +131,7 @@ func (w *sweep) call(method, path string, body any) *nodetest.Problem {
 }
 
 func (w *sweep) operation(method, path string, s *schema) {
-	for _, bad := range spoil(s) {
+	for _, bad := range spoil(w.t, s) {
 		p := w.call(method, path, bad.body)
 		name := fmt.Sprintf("%s %s with %s %q", method, path, bad.what, bad.field)
 		switch {

@@ -156,8 +156,8 @@ func newShift(t *testing.T) *shift {
 }
 
 // passes says on which visits to a point the test kills the node.
-func passes() []int {
-	if long.Enabled() {
+func passes(t *testing.T) []int {
+	if long.Enabled(t) {
 		return []int{1, 2, 5}
 	}
 	return []int{1}
@@ -181,7 +181,7 @@ func (s *shift) trap(part string) (set []*nodetest.Trap) {
 		if strings.HasPrefix(point, "leader.") { // only a leader passes it
 			only = nil
 		}
-		set = append(set, s.CrashAt(point, passes(), only, who...))
+		set = append(set, s.CrashAt(point, passes(s.t), only, who...))
 	}
 	return set
 }

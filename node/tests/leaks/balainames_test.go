@@ -79,7 +79,7 @@ func (c nameCheck) read(a *atlas, routes string, readers ...*account) {
 	wanted, opened := patternsOf(routes), map[string]int{}
 	for i := 0; i < len(a.addresses); i++ {
 		page := a.addresses[i]
-		if door(page.route) != "page" || !wanted.match(page.route) || isSampled(page.route, opened[page.route]) {
+		if door(page.route) != "page" || !wanted.match(page.route) || c.isSampled(page.route, opened[page.route]) {
 			continue
 		}
 		for _, by := range readers {
@@ -98,8 +98,8 @@ func (c nameCheck) read(a *atlas, routes string, readers ...*account) {
 }
 
 // isSampled reports whether enough pages of a route were read. All letters and referrals are.
-func isSampled(route string, opened int) bool {
-	return opened >= 6 && !long.Enabled() && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
+func (c nameCheck) isSampled(route string, opened int) bool {
+	return opened >= 6 && !long.Enabled(c.w.t) && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
 }
 
 var (

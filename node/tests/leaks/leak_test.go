@@ -22,7 +22,7 @@ func testNoMarkerGetsOut(t *testing.T) {
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)
 	for i, f := range fates {
 		for turn, withNIK := range []bool{false, true} {
-			if long.Enabled() || i%2 == turn {
+			if long.Enabled(t) || i%2 == turn {
 				w.bring(f, withNIK)
 				w.stopIfFailed()
 			}

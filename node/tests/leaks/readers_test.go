@@ -147,7 +147,7 @@ func hasTurn(by *account, at address) bool {
 	switch {
 	case byLot(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
 		return true
-	case !long.Enabled():
+	case !long.Enabled(by.t):
 		return false
 	case near && ofAFate:
 		return byLot("NIK "+key+at.of.fate.name, 2) == (at.of.knows["nik"] == "")
@@ -210,7 +210,9 @@ func (r round) search(by *account) {
 				return by.get("/kasus?cari=1")
 			},
 		} {
-			if refused[seen] || !long.Enabled() && !byLot(by.name+seen+word, 12) && !(seen == "search by listCases" && m.written == "name") {
+			isMainSearch := seen == "search by listCases" && m.written == "name"
+			isDrawn := long.Enabled(by.t) || isMainSearch || byLot(by.name+seen+word, 12)
+			if refused[seen] || !isDrawn {
 				continue
 			}
 			got := find()
