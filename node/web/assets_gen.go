@@ -4,7 +4,7 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.6e322afdca89.css"
+	styleFile  = "/aset/app.3a5ac72bcd80.css"
 	scriptFile = "/aset/app.670ead89bf9e.js"
 )
 
@@ -37,12 +37,12 @@ var PartFiles = map[string]string{
 	"roster.css":        "/aset/app-roster.09310506eb3c.css",
 	"roster.js":         "/aset/app-roster.26ce65bc8b3d.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
-	"selection.css":     "/aset/app-selection.80b5239c9deb.css",
+	"selection.css":     "/aset/app-selection.b4e98003334b.css",
 	"settings.css":      "/aset/app-settings.595f8e765827.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
-	"story.css":         "/aset/app-story.6ae5a7fbf474.css",
+	"story.css":         "/aset/app-story.408949df9e57.css",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",

@@ -111,7 +111,9 @@ func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
 			more = b.Ailments[1].Title
 		}
 		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, more)
-		row.Phone, row.Dial = b.Phone, "tel:"+format.DialNumber(b.Phone)
+		if b.Phone != "" {
+			row.Phone, row.Dial = v.T("watch.dial", "phone", b.Phone), "tel:"+format.DialNumber(b.Phone)
+		}
 	}
 	if b.Balai == w.Balai {
 		row.Note, row.Phone = words.Dotted(b.Town, v.T("network.here")), ""

@@ -130,7 +130,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Links([]ui.NavItem{
+			templ_7745c5c3_Err = ui.LinkSection(v.T("around.unsure"), []ui.NavItem{
 				{Href: v.CasePath("tanya"), Label: v.T("around.go")},
 				{Href: "/direktori", Label: v.T("directory.title")},
 			}).Render(ctx, templ_7745c5c3_Buffer)

@@ -78,12 +78,12 @@ func todayBody(v *visit, day waits.Day, own ownDay, tasks []care.Due) templ.Comp
 				return templ_7745c5c3_Err
 			}
 			if v.usesFieldPage() {
-				templ_7745c5c3_Err = ui.Link(fieldPagePath, v.T("fieldwork.title")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Button(ui.GoTo(fieldPagePath, v.T("fieldwork.title"))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			} else if field.Key != "" {
-				templ_7745c5c3_Err = ui.Link(paths.FieldVisit, v.T("today.work.visit")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Button(ui.GoTo(paths.FieldVisit, v.T("today.work.visit"))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
