@@ -56,10 +56,7 @@ func newModemFederation(t *testing.T, program string) *internet {
 		w.sites[n.Code].modem.Set(goodModem)
 		w.startAtSite(n)
 	}
-	w.until("a relay to lead", func() bool {
-		leader := w.status("SRK").Raft.Leader
-		return leader == "SRK" || leader == "BTR"
-	})
+	w.relays()
 	w.follow()
 	return w
 }

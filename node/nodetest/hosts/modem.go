@@ -18,6 +18,7 @@ type Quality struct {
 	Delay  time.Duration // in each direction
 	UpKbit int           // 0: no limit
 	Loss   float64       // share of the packets in each direction
+	UpLoss float64       // a further share of those that are sent
 	MTU    int           // larger packets vanish without ICMP; 0: no limit
 }
 
@@ -105,7 +106,11 @@ func (m *Modem) enqueue(from *os.File, queue chan<- delayedFrame, isUp bool) {
 		}
 		q, size := m.quality.Load(), n-ethernetHeader
 		isIPv4 := b[12] == 8 && b[13] == 0 // ARP would not cross a real modem, so it is never lost
-		isLost := q.MTU > 0 && size > q.MTU || rand.Float64() < q.Loss
+		loss := q.Loss
+		if isUp {
+			loss += q.UpLoss
+		}
+		isLost := q.MTU > 0 && size > q.MTU || rand.Float64() < loss
 		if isIPv4 && isLost {
 			continue
 		}

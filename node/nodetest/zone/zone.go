@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/miekg/dns"
+
+	"serasi/node/nodetest/hosts"
 )
 
 // A Zone answers over UDP and TCP.
@@ -82,4 +84,24 @@ func (z *Zone) ServeDNS(w dns.ResponseWriter, question *dns.Msg) {
 		reply.Truncate(dns.MinMsgSize)
 	}
 	_ = w.WriteMsg(reply)
+}
+
+// ServeAsResolver also answers in a namespace, at the address that its programs read from resolv.conf.
+func (z *Zone) ServeAsResolver(internet *hosts.Internet, ns hosts.Namespace) {
+	z.t.Helper()
+	config, err := dns.ClientConfigFromFile("/etc/resolv.conf")
+	if err != nil || len(config.Servers) == 0 {
+		config = &dns.ClientConfig{Servers: []string{"127.0.0.1"}} // as Go's resolver assumes
+	}
+	internet.Run(ns, "ip address replace %s dev lo", config.Servers[0])
+	server := &dns.Server{Handler: z}
+	err = ns.Inside(func() (err error) {
+		server.PacketConn, err = net.ListenPacket("udp", net.JoinHostPort(config.Servers[0], "53"))
+		return err
+	})
+	if err != nil {
+		z.t.Fatal(err)
+	}
+	go func() { _ = server.ActivateAndServe() }() // ends with its socket
+	z.t.Cleanup(func() { _ = server.PacketConn.Close() })
 }
