@@ -2,7 +2,6 @@ package today
 
 import (
 	"context"
-	"strconv"
 
 	"serasi/node/waits"
 	"serasi/node/web"
@@ -16,9 +15,6 @@ func Tasks(index *waits.Index) web.Tasks { return taskparts.Source{Index: index}
 // TaskWords says who waits and for what, and then what it is about, for the command line.
 func TaskWords(ctx context.Context, e waits.Errand) (what, about string) {
 	what = words.Code(ctx, "errand", e.Kind)
-	if e.Stage != 0 { // the pages' words for a task whose case is not at hand
-		what = words.T(ctx, "today.stage", "stage", words.T(ctx, "front.stage."+strconv.Itoa(int(e.Stage))))
-	}
 	balai, more := words.Balai(ctx, e.Balai), e.Words
 	switch {
 	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant
