@@ -50,7 +50,7 @@ var caseworkParts = []string{
 // node/trace uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
 	"github.com/go-json-experiment/json":  {"node/store"},
-	"go.etcd.io/bbolt":                    {"node/store", "replication/internal/fsm", "replication/internal/disk"},
+	"go.etcd.io/bbolt":                    {"node/store", "replication/internal/fsm", "replication/internal/disk", "replication/pages"},
 	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication/internal/storage"},
 	"github.com/hashicorp/memberlist":     {"federation"},
