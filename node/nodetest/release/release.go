@@ -106,3 +106,20 @@ func Program(t testing.TB, release string) string {
 	}
 	return filepath.Join(dir, "serasi")
 }
+
+// Packages runs `make dist` of a release for amd64, and returns the folder that it fills.
+func Packages(t testing.TB, release string) string {
+	t.Helper()
+	dir := t.TempDir()
+	const script = `git clone -q --shared --no-checkout "$1" .
+		git checkout -q "$2"
+		mkdir bin
+		cp "$1"/bin/nfpm-* bin || true
+		make -s dist ARCHES=amd64 LAPTOPS=`
+	build := exec.CommandContext(t.Context(), "sh", "-ec", script, "sh", root(t), release)
+	build.Dir = dir
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("the packages of %s: %v\n%s", release, err, out)
+	}
+	return filepath.Join(dir, "bin", "dist")
+}

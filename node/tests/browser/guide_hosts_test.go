@@ -19,14 +19,15 @@ import (
 
 // A pilot is the smallest federation that the guide allows, on machines that share only a network.
 type pilot struct {
-	t        *testing.T
-	dist     string // what make dist has built
-	guide    string
-	internet *hosts.Internet
-	mail     mailServer
-	officers []*laptop
-	steps    []string // commands and forms since the last reset
-	asked    int      // questions answered in those commands
+	t                   *testing.T
+	dist                string // what make dist has built
+	guide               string
+	internet            *hosts.Internet
+	mail                mailServer
+	officers            []*laptop
+	officersFingerprint string   // as another balai has read it out
+	steps               []string // commands and forms since the last reset
+	asked               int      // questions answered in those commands
 }
 
 // A pilotBalai has a server and a computer with a browser, behind its own router.

@@ -105,6 +105,7 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"Newest backup file", ""},
 		{"File of the invitation (Enter: I have none)", b.code + ".undangan"},
 		{"File of a new invitation", ""},
+		{"Fingerprint of the", b.officersFingerprint},
 		{"Go on?", "yes"},
 		{"Has that happened to this machine?", "no"},
 		{"Do both have their link?", "no"},

@@ -144,6 +144,14 @@ func (b *pilotBalai) awaitAllGreen() {
 
 // handOver has one head register a person and offer them, and the other accept and receive them.
 func (b *pilotBalai) handOver(name string, to *pilotBalai) {
+	const needsNoBed = "0"
+	handoff := b.offer(name, to, needsNoBed)
+	to.accept(handoff)
+	to.receive(handoff, name)
+}
+
+// offer returns the page of the handoff.
+func (b *pilotBalai) offer(name string, to *pilotBalai, residential string) string {
 	b.step(b.code + ": hand a person over to " + to.code)
 	p := b.browse(b.head, "/kasus")
 	p.click("Daftarkan orang baru")
@@ -157,23 +165,36 @@ func (b *pilotBalai) handOver(name string, to *pilotBalai) {
 	p.pick("to", to.code)
 	p.pick("givenBy", "person")
 	p.pick("how", "written")
-	p.pick("residential", "0")
+	p.pick("residential", residential)
 	p.submit()
 	b.head.prove()
-	handoff := "/rujukan/" + p.part(2)
-	offers := func(button string) func() bool {
-		return func() (there bool) {
-			to.browse(to.head, handoff).must("!!document.querySelector("+quote(button)+")", &there)
-			return there
-		}
-	}
-	b.until("the offer", offers("main .step"))
-	to.head.tab.click("Terima")
-	to.head.prove()
-	b.until("the file", offers(`main a[href$="/serah-terima"]`))
-	to.browse(to.head, handoff+"/serah-terima").submit()
-	to.head.prove()
-	b.until("the case at "+to.code, func() bool { return to.browse(to.head, "/kasus").says(name) })
+	return "/rujukan/" + p.part(2)
+}
+
+// awaitControl reloads a page as the head.
+func (b *pilotBalai) awaitControl(page, selector string) {
+	b.until(selector+" at "+b.code, func() (there bool) {
+		b.browse(b.head, page).must("!!document.querySelector("+quote(selector)+")", &there)
+		return there
+	})
+}
+
+func (b *pilotBalai) accept(handoff string) {
+	b.awaitControl(handoff, "main .step")
+	b.head.tab.click("Terima")
+	b.head.prove()
+}
+
+// submitStep waits until the handoff offers a step, and sends its form as it is.
+func (b *pilotBalai) submitStep(handoff, step string) {
+	b.awaitControl(handoff, `main a[href$="`+step+`"]`)
+	b.browse(b.head, handoff+step).submit()
+	b.head.prove()
+}
+
+func (b *pilotBalai) receive(handoff, name string) {
+	b.submitStep(handoff, "/serah-terima")
+	b.until("the case at "+b.code, func() bool { return b.browse(b.head, "/kasus").says(name) })
 }
 
 // burn destroys the server. Its replacement gets only the sheet from the safe, and at first the wrong one.
