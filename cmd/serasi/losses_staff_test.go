@@ -90,7 +90,14 @@ func (k *desk) workFor(d time.Duration) {
 	for range 8 {
 		k.d.Revive()
 		k.work()
-		virtual.Sleep(d / 8)
+		virtual.Sleep(min(d/8, 2*time.Minute))
+		k.d.Revive() // a node that finds itself behind opens again
+		virtual.Sleep(max(0, d/8-2*time.Minute))
+	}
+	if d > time.Hour {
+		for _, desk := range k.d.desks {
+			desk.RenewTokens()
+		}
 	}
 }
 

@@ -99,15 +99,26 @@ func TestDrawnLosses(t *testing.T) {
 			defer func() { <-turns }()
 			virtual.Run(t, "loss", func(t *testing.T) {
 				l, strike := drawLoss(seed)
-				t.Logf("%+v", l)
-				d := prepareDisaster(t, l)
-				strike(d)
-				d.bringAllBack()
-				d.checkSaves()
-				d.checkStaffWork()
+				playLoss(t, l, strike)
 			})
 		})
 	}
+}
+
+// The drawn losses have their servers off at night. Here the daily jobs run on a node that is behind its peers.
+func TestARevertedNodeStaysOnForADay(t *testing.T) {
+	long.ProofOnly(t)
+	l := loss{kind: "unnoticed revert", members: 3, victim: 1, hasPeers: true, scripted: true, connected: true, unnoticed: 26 * time.Hour}
+	virtual.Test(t, func(t *testing.T) { playLoss(t, l, (*disaster).revert) })
+}
+
+func playLoss(t *testing.T, l loss, strike func(*disaster)) {
+	t.Logf("%+v", l)
+	d := prepareDisaster(t, l)
+	strike(d)
+	d.bringAllBack()
+	d.checkSaves()
+	d.checkStaffWork()
 }
 
 func TestAnOlderCommandNamesTheWayBackForAnotherLoss(t *testing.T) {
@@ -307,7 +318,7 @@ func (d *disaster) bringAllBack() {
 
 func (d *disaster) checkSaves() {
 	for _, desk := range d.desks {
-		if d.nights > 0 { // the last tokens may be in a folder that was set aside
+		if d.nights > 0 || d.unnoticed > time.Hour { // the last tokens may be in a folder that was set aside
 			desk.RenewTokens()
 		}
 		desk.checkSaves()
