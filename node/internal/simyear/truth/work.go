@@ -107,7 +107,7 @@ func (t *tally) countAftercareDue(e *Episode) {
 		due := min(month.First+e.Left-e.Left.Month(0).First, month.Last)
 		isBack := slices.ContainsFunc(later, func(next *Episode) bool {
 			wentHome := next.Left < due && next.Exit != Died && next.Exit != Transferred
-			return next.Balai == e.Balai && next.Admitted <= due && !wentHome
+			return next.Balai == e.Balai && next.Came <= due && !wentHome
 		})
 		t.addIf(t.Has(due) && !isBack, "aftercare.due")
 	}
