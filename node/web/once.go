@@ -214,10 +214,11 @@ func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 		return v.answerResent(old, whole())
 	}
 	o, route := once.Outcome{State: once.Unknown}, v.route
-	v.lastCommit, _ = auditbatch.Begin[casework.Tx](v.Ctx)
-	defer func() { // also if p panics
+	lastCommit, _ := auditbatch.Begin[casework.Tx](v.Ctx)
+	v.lastCommit = lastCommit // a form that waited for the password runs inside p, and replaces the field
+	defer func() {            // also if p panics
 		o.Route, o.Digest = route, whole()
-		if err := v.site.cfg.Once.Settle(v.lastCommit, user, number, o); err != nil {
+		if err := v.site.cfg.Once.Settle(lastCommit, user, number, o); err != nil {
 			v.Log.Error("what came of a form was not stored", "request", v.RequestID, "err", err)
 		}
 	}()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/web/internal/webtest"
@@ -57,6 +58,23 @@ func TestAFormCountsOnce(t *testing.T) {
 	}
 	if n := w.Notes(); n != 4 {
 		t.Errorf("there are %d notes, want 4", n)
+	}
+}
+
+func TestAFormThatWaitedForThePasswordIsKnownAsDone(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	at := w.At + "/catatan"
+	note := w.Ask(at).Filled(t, "kind", "progress", "text", "Sesudah kata sandi")
+	w.Fail(webtest.ErrStepUp, casework.AddToCase)
+	asked := w.Do(w.Request(at, note))
+	w.Fail(nil)
+	password := asked.Filled(t, "untuk", asked.Request.URL.Query().Get("untuk"), "password", "benar")
+	w.Do(w.Request("/masuk/ulang", password))
+
+	w.Now = w.Now.Add(10 * time.Minute)
+	w.Do(w.Request(at, w.Ask(at).Filled(t, "kind", "progress", "text", "Yang lain"))) // which drops old answers from memory
+	if a := w.Do(w.Request("/masuk/ulang", password)); a.Request.URL.Path != w.At || w.Notes() != 2 {
+		t.Errorf("sent again, it led to %s (%d) with %d notes", a.Request.URL, a.StatusCode, w.Notes())
 	}
 }
 
