@@ -185,15 +185,22 @@ func (b *pilotBalai) accept(handoff string) {
 	b.head.prove()
 }
 
-// submitStep waits until the handoff offers a step, and sends its form as it is.
-func (b *pilotBalai) submitStep(handoff, step string) {
+// submitStep waits until the handoff offers a step, and sends its form with these fields.
+func (b *pilotBalai) submitStep(handoff, step string, fields map[string]string) {
 	b.awaitControl(handoff, `main a[href$="`+step+`"]`)
-	b.browse(b.head, handoff+step).submit()
+	p := b.browse(b.head, handoff+step)
+	for name, text := range fields {
+		p.fill(name, text)
+	}
+	p.submit()
 	b.head.prove()
+	if p.where() != handoff {
+		b.t.Fatalf("%s has led to %s:\n%s", step, p.where(), p.text())
+	}
 }
 
 func (b *pilotBalai) receive(handoff, name string) {
-	b.submitStep(handoff, "/serah-terima")
+	b.submitStep(handoff, "/serah-terima", nil)
 	b.until("the case at "+b.code, func() bool { return b.browse(b.head, "/kasus").says(name) })
 }
 

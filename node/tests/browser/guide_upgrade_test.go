@@ -23,7 +23,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	gwa.join(srk, 0)
 	handoff := mgl.offer(name, gwa, needsABed)
 	gwa.accept(handoff)
-	mgl.submitStep(handoff, "/berangkat")
+	mgl.submitStep(handoff, "/berangkat", map[string]string{"form.handedBy": "Dewi Contoh", "form.belongings": "satu tas"})
 	w.until("the departure", func() bool { return gwa.browse(gwa.head, handoff).says("Dalam perjalanan") })
 
 	version := srk.publish(newDist)
@@ -35,9 +35,6 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	for _, b := range all {
 		w.until("the handover in the ledger of "+b.code, func() bool { return strings.Contains(b.server.Run("serasi ledger log"), "received") })
 		b.server.Run("serasi ledger verify")
-	}
-	for _, b := range all {
-		t.Log(b.doctor())
 	}
 }
 
