@@ -49,10 +49,12 @@ func (m *merger) addenda(a Addenda) error {
 			return err
 		}
 	}
-	if a.NewDeath == nil {
-		return nil
+	if a.NewDeath != nil {
+		if err := m.takeDeath(*a.NewDeath, m.from); err != nil {
+			return err
+		}
 	}
-	return m.takeDeath(*a.NewDeath, m.from)
+	return m.takeDeathEntry(a.ToldDeath)
 }
 
 // Adopt puts a case that another balai sends into the store, as arriving, with

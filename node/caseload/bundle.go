@@ -98,6 +98,7 @@ type Addenda struct {
 	NewDeath  *casework.Day      `json:"-"` // an empty day takes a death back
 
 	ToldGroups []casework.Secrecy `json:"-"` // those that the other end of an open transfer has from this balai
+	ToldDeath  DeathEntry         `json:"-"` // also if the death itself came earlier, by another route
 }
 
 // Empty reports whether there is nothing to send.

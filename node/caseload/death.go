@@ -25,6 +25,7 @@ const ofDeath = "death" // in the audit trail
 type deathRow struct {
 	Noted time.Time          `json:"noted"`
 	From  casework.BalaiCode `json:"from,omitempty"` // the balai that told of it
+	First time.Time          `json:"first,omitzero"` // when that day was recorded before Noted, here or at another balai
 }
 
 // A DeathReport says that the person of a case has died.
@@ -102,7 +103,15 @@ func (f *caseTx) takeBackDeath(why string) error {
 
 // noteDeath is for a death that somebody has written down in this case.
 func (f *caseTx) noteDeath(day casework.Day, noted time.Time) error {
-	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{Noted: noted}); err != nil || f.c.Died == day {
+	earlier, err := FirstDeathEntry(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	row := deathRow{Noted: noted}
+	if earlier.Day == day {
+		row.First = earlier.Written
+	}
+	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), row); err != nil || f.c.Died == day {
 		return err
 	}
 	if f.c.Died != "" { // only the day is corrected, which ends nothing more

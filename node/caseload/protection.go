@@ -221,7 +221,7 @@ func (p personFile) deathNoted() (time.Time, error) {
 		}
 		row, err := stored.Row[deathRow](p.Rows, table.Deaths, c.ID, c.ID)
 		if err != nil || !row.Noted.IsZero() {
-			return row.Noted, err
+			return row.firstWritten(), err
 		}
 	}
 	return time.Time{}, nil

@@ -202,6 +202,24 @@ func TestADeathOnTheRoadIsInTheFileAndCanBeTakenBack(t *testing.T) {
 	})
 }
 
+func TestADeathThatIsHeardLateCountsFromItsEntry(t *testing.T) {
+	withAcceptedTransfer(t, func(s acceptedTransfer) {
+		s.sender.add(order("Metformin", "1", "05:10"))
+		s.sender.Act(s.id, "depart", nil)
+		s.next.WaitStage(s.id, "departed")
+		s.waitMissing()
+		arrival := referral.NewHandoffNote{Kind: referral.NoteArrived, Text: "lelah"}
+		s.next.Must("worker", http.MethodPost, "/handoffs/"+string(s.id)+"/notes", arrival, nil)
+		s.Cut("TMG")
+		s.sender.post("/death", object{"day": "2027-01-02"}, nil)
+		time.Sleep(time.Until(jan(2, 5, 12)))
+		s.Heal("TMG")
+		s.WaitFor("the death", func() bool { return s.next.died() == "2027-01-02" })
+		slots := slotsOf(s.next.chart(""))
+		s.next.same(count(slots, func(slot care.Slot) bool { return slot.Name == "Metformin" && slot.State == "away" }), "1")
+	})
+}
+
 func TestConfidentialityFollowsWithTheEntriesThatNeedIt(t *testing.T) {
 	withAcceptedTransfer(t, func(s acceptedTransfer) {
 		s.sender.GrantAllToHead()

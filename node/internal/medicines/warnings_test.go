@@ -126,6 +126,17 @@ func TestADeathLeavesThatMorningsChart(t *testing.T) {
 	})
 }
 
+func TestASecondEntryOfADeathMakesNoDoseMissed(t *testing.T) {
+	withResident(t, func(r resident) {
+		r.add(order("Metformin", "1", "07:00 15:00"))
+		r.clock(jan(2, 12, 0))
+		r.post("/death", object{"day": "2027-01-02"}, nil)
+		r.clock(jan(2, 21, 0))
+		r.post("/death", object{"day": "2027-01-02", "note": "Surat dokter sudah ada."}, nil)
+		r.wantFlags("", "07:00 missed[], 15:00 away[]")
+	})
+}
+
 func TestAnAbsenceWithoutHoursFlagsNoDoseAndExcusesNone(t *testing.T) {
 	withResident(t, func(r resident) {
 		line := r.add(order("Metformin", "1", "07:00 10:00"))

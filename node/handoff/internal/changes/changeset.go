@@ -33,6 +33,9 @@ type changeSet struct {
 	LostGroups int                `json:"lostGroups,omitempty"` // Groups is a guess: see casework.Case.GroupsBeforeRestore
 
 	Unrestricted bool `json:"unrestricted,omitempty"` // see restriction.go
+
+	// DeathWritten is no part of Death, which every release must give the same fingerprint.
+	DeathWritten time.Time `json:"deathWritten,omitzero"`
 }
 
 // journey is how far the transfer has come, as the author of a set knows it without the ledger.
@@ -163,11 +166,24 @@ func (svc *Service) collect(
 	if err := svc.holdIfUnprotected(&out, transfer{rec, p}, b.Case, to); err != nil {
 		return out, err
 	}
+	if err := out.set.addDeathWritten(tx, release.Case()); err != nil {
+		return out, err
+	}
 	out.sent = entriesOf(out.set, to)
 	isWithheld := len(out.all.without(out.sent.fingerprints()).without(p.Changes.Arrived)) > 0
 	isAwaited, err := svc.awaitsEarlierBalai(tx, id, to)
 	out.set.Partial = isWithheld || isAwaited || out.isHeld
 	return out, err
+}
+
+// addDeathWritten adds nothing unless the death itself may leave.
+func (s *changeSet) addDeathWritten(tx casework.Tx, c casework.Case) error {
+	if s.Death.Day == "" {
+		return nil
+	}
+	entry, err := caseload.FirstDeathEntry(tx, c)
+	s.DeathWritten = entry.Written
+	return err
 }
 
 // setOf returns all changes of the exported case b.

@@ -47,7 +47,12 @@ func FuzzChangeSet(f *testing.F) {
 	if err != nil || len(set.Notes) != 1 || len(set.Groups) != 1 || set.Death.Version != 1 || !set.Partial || !hasJourney {
 		f.Fatalf("%+v: %v", set, err)
 	}
+	withTime := bytes.Replace(golden, []byte(`"partial": true`), []byte(`"deathWritten": "2027-01-03T04:00:00Z"`), 1)
+	if set, err := readJSON(withTime); err != nil || set.DeathWritten.Hour() != 4 {
+		f.Fatalf("%+v: %v", set, err)
+	}
 	f.Add(golden)
+	f.Add(withTime)
 	f.Add(bytes.Replace(golden, []byte("2027-01-03"), []byte("kemarin"), 1))
 	f.Add(bytes.Replace(golden, []byte(`"partial": true`), []byte(`"NewDeath": "2027-01-03", "NewGroups": ["HIV"]`), 1))
 	f.Fuzz(func(t *testing.T, text []byte) {

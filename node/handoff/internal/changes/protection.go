@@ -100,6 +100,7 @@ func (s *changeSet) noteNews(c casework.Case, taken *record.Protection, authorCa
 			taken.Groups, s.NewGroups = append(taken.Groups, group), append(s.NewGroups, group)
 		}
 	}
+	s.ToldDeath.Day, s.ToldDeath.Written = s.Death.Day, s.DeathWritten
 	isOwnDeath := c.Died != "" && c.Died != taken.Death.Day
 	if s.Death.Outranks(taken.Death.Of(c)) && (authorCares || !isOwnDeath) {
 		taken.Death, s.NewDeath = s.Death, &s.Death.Day
