@@ -212,6 +212,17 @@ func TestAReadmissionIsImportedAndCanBeUndone(t *testing.T) {
 	}
 }
 
+func TestAReadmissionThatIsHeldBackSaysThatNobodyWasTold(t *testing.T) {
+	withRegistry(t, func(r registry) {
+		old := registerRow{name: "Paimin Sutarjo", born: "13-05-1961", came: "20-03-2022", left: "21-04-2023", why: "reunifikasi"}
+		present := registerRow{name: old.name, born: old.born, came: "22-05-2026", risk: "putus sekolah"}
+		r.RunImport(r.Upload(registerFile(old)))
+		done := r.run(r.Upload(registerFile(old, present)), client.RunImportInput{OnlyReady: true})
+		said := strings.Join(done.Findings(r.rows("head", done)[1], casework.English), "\n")
+		r.same([]any{len(r.states()), strings.Contains(said, "nobody is told"), strings.Contains(said, "gets a task")}, "[1 true false]")
+	})
+}
+
 func TestAnUndoKeepsALinkedCase(t *testing.T) {
 	withRegistry(t, func(r registry) {
 		sister := r.Open("Sumi Sutarjo", nil).ID
@@ -292,7 +303,8 @@ func (r registry) checkImport(file string, choice client.RunImportInput) {
 		if imports != (result[i].State == exchange.RowOpened) {
 			r.t.Fatalf("row %d was %+v, and is %+v", row.No, row, result[i])
 		}
-		if choice.OnlyReady && row.For == "" {
+		isNewsOfACase := row.For != "" && row.State == exchange.RowDouble
+		if choice.OnlyReady && !isNewsOfACase {
 			row = result[i]
 		}
 		promise := strings.Join(u.Findings(row, casework.English), "\n")
