@@ -244,6 +244,7 @@ func (g *Gossip) spread() {
 	beat := time.NewTicker(g.timing.Beat / 2)
 	defer beat.Stop()
 	last := time.Now().Add(-rand.N(g.timing.Spread)) // nodes that started together do not all speak in one minute of each hour
+	spreadFlags := g.at.Load().Flags
 	for round := 1; ; round++ {
 		select {
 		case <-g.ctx.Done():
@@ -258,8 +259,9 @@ func (g *Gossip) spread() {
 		if round%2 == 0 {
 			g.beatAfar()
 		}
-		if g.spreadIsDue(time.Since(last)) {
-			last = time.Now()
+		flags := g.at.Load().Flags // a node that starts believes memberlist's copy of them
+		if flags != spreadFlags || g.spreadIsDue(time.Since(last)) {
+			last, spreadFlags = time.Now(), flags
 			g.updateMeta()
 		}
 	}

@@ -40,6 +40,43 @@ func testMembersFindEachOther(t *testing.T) {
 	}
 }
 
+// A node that starts first gets memberlist's copy of each meta, which may be hours old.
+func TestAStartingNodeHearsOfNoFlagThatHasEnded(t *testing.T) {
+	virtual.Test(t, testAStartingNodeHearsOfNoFlagThatHasEnded)
+}
+
+func testAStartingNodeHearsOfNoFlagThatHasEnded(t *testing.T) {
+	all := start(t, "SOE", "ANT", "GAU")
+	all.allSee(t)
+	restored, starting := all[0], all[2]
+	restart := func(n *node) {
+		n.close(t)
+		if err := n.port.Close(); err != nil {
+			t.Fatal(err)
+		}
+		n.listen(t)
+		all.know(t)
+		c := n.config()
+		c.Incarnation = 2
+		n.open(t, c)
+	}
+	restored.move(federation.Position{Flags: federation.Restored})
+	restart(restored)
+	all.allSee(t)
+	caughtUp := federation.Position{Event: 42}
+	restored.move(caughtUp)
+	virtual.Sleep(2 * shipped.Beat)
+
+	soe, gau := virtual.Network(t).Host("SOE"), virtual.Network(t).Host("GAU")
+	soe.Set(gau, memnet.Down)
+	gau.Set(soe, memnet.Down)
+	restart(starting)
+	wait.For(t, "news of SOE from ANT", func() bool { return starting.sees("SOE").Incarnation == 2 })
+	if got := starting.sees("SOE").Position; got != caughtUp {
+		t.Errorf("SOE is taken to be at %+v", got)
+	}
+}
+
 // Both sides of a cut have forgotten each other; only the rejoin loop brings
 // them together again.
 func TestGossipHealsAfterACut(t *testing.T) { virtual.Test(t, testGossipHealsAfterACut) }

@@ -161,6 +161,9 @@ func (f Facts) afterRevert(n Node) (p Plan, isOpen bool) {
 
 func (f Facts) byLedger(n Node) Plan {
 	isSettled := f.Watched >= settleTime
+	if f.Done[Fetch] && !isSettled { // a majority has just approved the keys, and the node may not hear it yet
+		n.NoMajority = false
+	}
 	// A voter that answers may still be of no use, for example one that has found itself reverted.
 	n.NoMajority = n.NoMajority || n.HasLedger && !n.HasLeader && isSettled
 	isAloneAndDamaged := n.Members == 0 && (n.Damaged || n.DamagedAgain)

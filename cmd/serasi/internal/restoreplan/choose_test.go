@@ -85,6 +85,14 @@ func TestEachLossHasItsStep(t *testing.T) {
 			Facts{Folder: Intact, Node: deadlocked, Watched: settleTime, Said: notReverted(said{RecoverAnyway: true})},
 			Plan{Case: LostMajority, Action: Request},
 		},
+		"the voters that approved a fetch get time to be heard": {
+			Facts{Folder: Intact, Node: &Node{Members: 2, FindsLedger: true, NoMajority: true}, Done: done{Fetch: true}},
+			Plan{Action: Watch, Awaits: TheNode},
+		},
+		"but only until the node has settled": {
+			Facts{Folder: Intact, Node: &Node{Members: 2, FindsLedger: true, NoMajority: true}, Done: done{Fetch: true}, Watched: settleTime},
+			Plan{Case: LostMajority, Action: Stop, Awaits: Majority},
+		},
 		"nobody has a ledger": {Facts{Folder: Intact, Node: restored}, Plan{Case: AllLost, Action: Ask, Question: AllAreLost}},
 		"another balai has founded anew": {
 			Facts{Folder: Intact, Node: &Node{Members: 1, KeysRefused: true}, Invitation: &Invitation{IsToNewFederation: true}},
