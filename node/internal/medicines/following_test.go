@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
+	"serasi/node/internal/medicines"
 	"serasi/node/nodetest"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/waits"
@@ -234,6 +235,11 @@ func TestConfidentialityFollowsWithTheEntriesThatNeedIt(t *testing.T) {
 }
 
 func TestARestoredDestinationGetsTheChangesAgain(t *testing.T) {
+	t.Run("started as it is", func(t *testing.T) { revertDestination(t, func(*nodetest.Balai) {}) })
+	t.Run("after a rejoin", func(t *testing.T) { revertDestination(t, func(b *nodetest.Balai) { b.Rejoin() }) })
+}
+
+func revertDestination(t *testing.T, beforeStart func(*nodetest.Balai)) {
 	withAcceptedTransfer(t, func(s acceptedTransfer) {
 		s.next.Stop()
 		disk := s.next.Image()
@@ -243,7 +249,16 @@ func TestARestoredDestinationGetsTheChangesAgain(t *testing.T) {
 		s.waitMissing()
 		s.next.Stop()
 		s.next.PutBack(disk)
+		beforeStart(s.next.Balai)
 		s.next.Start()
-		s.WaitFor("the allergy again", func() bool { return s.next.allergicTo() == "amoksisilin" })
+		s.WaitFor("the allergy again", func() bool {
+			if s.next.Gone() { // a voter has noticed the older disk, and the admin does as the node says
+				s.next.Rejoin()
+				s.next.Start()
+			}
+			var chart medicines.MedicineChart
+			err := s.next.Do("worker", http.MethodGet, s.next.path("/medicines"), nil, &chart)
+			return err == nil && chart.Allergies != nil && chart.Allergies.Data.To == "amoksisilin"
+		})
 	})
 }
