@@ -33,7 +33,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	gwa.browse(gwa.head, "/").see("Dalam perjalanan dari")
 	gwa.receive(handoff, name)
 	for _, b := range all {
-		w.until("the handover in the ledger of "+b.code, func() bool { return strings.Contains(b.server.Run("serasi ledger log"), "received") })
+		w.until("the handover in the ledger of "+b.code, func() bool { return strings.Contains(b.server.Run("serasi ledger log"), " receive ") })
 		b.server.Run("serasi ledger verify")
 	}
 }
