@@ -146,7 +146,7 @@ func (f *requestForwarder) record(tx casework.Tx, c casework.Case, origin access
 	}
 	open := slices.DeleteFunc(all, func(q access.SubjectRequest) bool { return !q.Done.IsZero() })
 	if len(open) >= maxOpenRequests {
-		return casework.Conflict
+		return casework.Conflict.Because("this balai does not take this message")
 	}
 	at := asked.At.UTC()
 	q := access.SubjectRequest{
@@ -176,7 +176,7 @@ func (f *requestForwarder) sendResult(tx casework.Tx, q access.SubjectRequest) e
 
 func (f *requestForwarder) receiveResult(tx casework.Tx, from casework.BalaiCode, m resultMessage) error {
 	if m.State != access.ForwardCorrected && m.State != access.ForwardRefused {
-		return casework.Invalid
+		return casework.Invalid.Because("this balai does not take this message")
 	}
 	return eachAwaited(tx, courier.Thing{With: from, ID: m.ID}, func(q access.SubjectRequest) error {
 		q.Forwarded.State = m.State

@@ -8,6 +8,9 @@ import (
 	"serasi/node/casework/table"
 )
 
+// errMalformed has words, because a bare kind counts as a fault of this node, and the sender would try again.
+var errMalformed = casework.Invalid.Because("this balai does not take this message")
+
 // A question names no child. Its receiver stores nothing of it.
 type question struct {
 	Carers []asked `json:"carers"`
@@ -27,7 +30,7 @@ type answer struct {
 func (s *Service) receiveQuestion(tx casework.Tx, from casework.BalaiCode, q question) error {
 	malformed := func(a asked) bool { return !casework.IsID(a.Handle) || !casework.IsID(a.Proof) }
 	if len(q.Carers) > maxAsked || slices.ContainsFunc(q.Carers, malformed) {
-		return casework.Invalid
+		return errMalformed
 	}
 	a, err := s.answerTo(tx, q)
 	if err != nil {
@@ -95,7 +98,7 @@ func (s *Service) casesByHandle(tx casework.Tx, q question) (map[string]casework
 // receiveAnswer believes only the balai that serves the carer now.
 func (s *Service) receiveAnswer(tx casework.Tx, from casework.BalaiCode, a answer) error {
 	if len(a.Shown)+len(a.Refused) > maxAsked {
-		return casework.Invalid
+		return errMalformed
 	}
 	links, err := linksToCarers(tx)
 	if err != nil {
