@@ -213,7 +213,7 @@ func TestADeathThatIsHeardLateCountsFromItsEntry(t *testing.T) {
 		s.next.Must("worker", http.MethodPost, "/handoffs/"+string(s.id)+"/notes", arrival, nil)
 		s.Cut("TMG")
 		s.sender.post("/death", object{"day": "2027-01-02"}, nil)
-		time.Sleep(time.Until(jan(2, 5, 12)))
+		virtual.Sleep(time.Until(jan(2, 5, 12)))
 		s.Heal("TMG")
 		s.WaitFor("the death", func() bool { return s.next.died() == "2027-01-02" })
 		slots := slotsOf(s.next.chart(""))
