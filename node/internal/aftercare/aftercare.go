@@ -51,12 +51,30 @@ func (v Visit) FellDue(tx casework.Tx, balai casework.BalaiCode) (bool, error) {
 		if err != nil {
 			return false, err
 		}
+		if !v.IsReplacedBy(beforeMerger(other, steps)) {
+			continue
+		}
 		steps = slices.DeleteFunc(steps, func(s casework.Step) bool { return s.Balai != balai })
 		if returnedAt(v.After, other, steps).Before(v.Due.AddDate(0, 0, 1)) {
 			return false, nil
 		}
 	}
 	return true, err
+}
+
+// beforeMerger returns a closed case that a merger has moved away as closed. Its person was handed over to nobody.
+func beforeMerger(c casework.Case, steps []casework.Step) casework.Case {
+	var lastEnding casework.Step
+	for _, s := range steps {
+		ends := s.Dated() && (s.What == casework.WasClosed || s.What == casework.WentAway)
+		if ends && !s.At.Before(lastEnding.At) {
+			lastEnding = s
+		}
+	}
+	if c.State == casework.HandedOver && lastEnding.What == casework.WasClosed {
+		c.State = casework.Closed
+	}
+	return c
 }
 
 // returnedAt allows for an older case that was reopened, or that came back from another balai.

@@ -147,3 +147,35 @@ func TestOnlyReadersOfAConfidentialCaseSeeAftercareEnd(t *testing.T) {
 	b.wantVisits(confidant, first, 0)
 	b.wantVisits(lead, first, 0)
 }
+
+// moveAway hands a case over as a merger does, which leaves a closed case its dates.
+func (b *balai) moveAway(id casework.CaseID) {
+	handoff := casework.HandoffID(id)
+	must(0, b.Store.Update(b.t.Context(), func(tx casework.Tx) error {
+		must(0, caseload.BeginSuccession(tx, id, handoff, b.now))
+		must(b.Cases.Freeze(tx, head.User, id, must(b.Cases.MarkOf(tx, id)), handoff, "MGL"))
+		_, err := b.Cases.HandOver(tx, caseload.Stub{Case: id, Handoff: handoff, To: "MGL", Epoch: 1, At: b.now})
+		return err
+	}))
+}
+
+func TestAMergerLeavesTheVisitsOfEarlierMonthsAlone(t *testing.T) {
+	for _, reason := range []string{"mengundurkan diri", casework.EndedReferred} {
+		b := newBalai(t)
+		first := b.discharge(b.open(""))
+		b.wait(1)
+		second := b.open(first)
+		in := care.Discharge{Reason: reason, Outcome: "tercapai", Destination: "RSUD Contoh", After: "Puskesos"}
+		must(b.Cases.Care().Discharge(t.Context(), lead, second, b.version(second), in))
+		b.wait(3)
+		third := b.open(second)
+		b.wait(3)
+		b.wantCounted("2027-04", 1)
+		b.wantCounted("2027-07", 0)
+		for _, id := range []casework.CaseID{second, third, first} {
+			b.moveAway(id)
+			b.wantCounted("2027-04", 1)
+			b.wantCounted("2027-07", 0)
+		}
+	}
+}
