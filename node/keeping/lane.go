@@ -277,6 +277,8 @@ func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
 var errOwnDamage = errors.New("keeping: a file of this node is damaged, and is being repaired")
 
 func (l *lane) replaceOwnCopy(o *offer) error {
+	l.service.offerMu.Lock()
+	defer l.service.offerMu.Unlock()
 	if l.service.offer.Load().isOf(o) { // else the piece was only tidied away
 		l.service.folder.NoteRepair(ownFolder)
 	}

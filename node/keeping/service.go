@@ -68,6 +68,8 @@ type Service struct {
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	failing atomic.Bool   // the last cut failed
 
+	offerMu loop.Mutex // held from deleting the pieces of an offer until the next offer is stored
+
 	cutter  *cutter           // used by Run, and then by Flush
 	newBase chan chan<- error // holds a request for a new base
 
@@ -232,6 +234,8 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil && !handoff) {
 		return err
 	}
+	s.offerMu.Lock()
+	defer s.offerMu.Unlock()
 	last := s.offer.Load()
 	if c.chain.Base != before.Base || c.chain.N%64 == 0 && time.Since(c.tidiedAt) >= 60*s.every {
 		last, err = nil, errors.Join(err, c.tidy())
