@@ -385,6 +385,11 @@ func (o *offer) batch(n uint64) (link, bool) {
 	return link{}, false
 }
 
+func (o *offer) names(piece name) bool {
+	return slices.ContainsFunc(o.pieces, func(p wanted) bool { return p.name == piece }) ||
+		slices.ContainsFunc(o.batches, func(l link) bool { return l.Body == piece })
+}
+
 func (o *offer) has(p position) bool {
 	return o.includes(p, func(chain, n uint64) (name, bool) {
 		l, found := o.batch(n)

@@ -268,7 +268,7 @@ func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
 	}
 	content, err := o.shelf.read(p.name)
 	if err != nil {
-		return nil, nil, l.replaceOwnCopy(o)
+		return nil, nil, l.replaceOwnCopy(o, p.name)
 	}
 	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), nil
 }
@@ -276,20 +276,20 @@ func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
 // errOwnDamage is no fault of a keeper.
 var errOwnDamage = errors.New("keeping: a file of this node is damaged, and is being repaired")
 
-func (l *lane) replaceOwnCopy(o *offer) error {
+func (l *lane) replaceOwnCopy(o *offer, unreadable name) error {
 	l.service.offerMu.Lock()
 	defer l.service.offerMu.Unlock()
-	if l.service.offer.Load().isOf(o) { // else the piece was only tidied away
+	if newest := l.service.offer.Load(); newest.isOf(o) && newest.names(unreadable) { // else the piece was only tidied away
 		l.service.folder.NoteRepair(ownFolder)
+		l.service.breakChain(o, o.Rank+1)
 	}
-	l.service.breakChain(o, o.Rank+1)
 	return errOwnDamage
 }
 
 // checkOwn reads a piece of this node from the device. The error is fs.ErrNotExist for a document that is gone.
 func (l *lane) checkOwn(o *offer, p wanted) error {
 	if !p.document && !o.shelf.sound(p.name) {
-		return l.replaceOwnCopy(o)
+		return l.replaceOwnCopy(o, p.name)
 	}
 	if !p.document {
 		return nil
