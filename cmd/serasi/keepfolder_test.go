@@ -14,12 +14,14 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 	"go.etcd.io/bbolt"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/casework/referral"
 	"serasi/node/client"
 	"serasi/node/nodetest/wait"
 )
@@ -32,6 +34,7 @@ func keepFolder(t *testing.T, to, program string) {
 	options := demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }}
 	_, stop := playDemo(t, options)
 	writeSlips(t, readDemo(t, dir))
+	writeReturn(t, readDemo(t, dir))
 	charts := writeChart(t, readDemo(t, dir))
 	said := inquire(t, readDemo(t, dir))
 	said.addCharts(t, readDemo(t, dir), charts)
@@ -71,6 +74,17 @@ func writeSlips(t *testing.T, d demoFile) {
 	bothReach("accepted")
 	to.ok(to.head.ActOnHandoff(ctx, offer.ID, "receive", client.Said{}))
 	bothReach("received")
+}
+
+// writeReturn adds the note that somebody is back, whose handover nobody signed before the deadline.
+func writeReturn(t *testing.T, d demoFile) {
+	from, to := neighbourIn(t, d, "GWA"), neighbourIn(t, d, "BTR")
+	x := arrive(from, to, "Wartini Prawiro", 45*time.Second)
+	x.awaitLapse()
+	to.ok(to.head.AddHandoffNote(t.Context(), x.handoff, client.NewHandoffNote{Kind: "returned"}))
+	for _, n := range []neighbour{from, to} {
+		n.awaitHandoff(x.handoff, "the return", func(h referral.Handoff) bool { return h.AfterLapse == referral.LapseReturned })
+	}
 }
 
 const largestArchive = 7 << 20

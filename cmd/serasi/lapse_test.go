@@ -31,7 +31,7 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 	today, older := f.staffOf("SRK"), f.staffOf("MGL")
 	today.awaitReady()
 	older.awaitReady()
-	fromOlder, toOlder := arrive(older, today, "Wartini Prawiro"), arrive(today, older, "Rosmala Harahap")
+	fromOlder, toOlder := arrive(older, today, "Wartini Prawiro", time.Hour), arrive(today, older, "Rosmala Harahap", time.Hour)
 	last := today.awaitHandoff(toOlder.handoff, "the arrival", func(h referral.Handoff) bool { return !h.Arrived.IsZero() })
 	f.must(f.StopAll())
 	f.must(f.SetClocks(last.Deadline.Add(time.Minute)))
@@ -63,14 +63,14 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 	}
 }
 
-func arrive(from, to neighbour, name string) lapsingTransfer {
+func arrive(from, to neighbour, name string, term time.Duration) lapsingTransfer {
 	ctx := from.t.Context()
 	house, err := to.head.AddHouse(ctx, client.HousePlan{Name: "Wisma Tenggat", Beds: []client.Bed{{Name: "1"}}})
 	to.ok(nil, err)
 	x := lapsingTransfer{from: from, to: to, here: from.opens(name), house: house.ID}
 	from.prescribes(x.here, "Insulin")
 	terms := client.Terms{To: to.code, Reason: "uji", Wanted: "asrama", Basis: "vital interest", BasisWhy: "darurat", Residential: true}
-	terms.ArriveIn = int(time.Hour.Seconds())
+	terms.ArriveIn = int(term.Seconds())
 	offer, err := from.head.OfferTransfer(ctx, x.here, terms)
 	from.ok(nil, err)
 	x.handoff = offer.ID
