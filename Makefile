@@ -25,7 +25,7 @@ QUICK_GO := GOGC=400 $(GO)
 export RAPID_SEED ?= 1
 
 # Each tool is built once, as bin/NAME-VERSION.
-golangci-lint := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+golangci-lint := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 gotestsum     := gotest.tools/gotestsum@v1.13.0
 govulncheck   := golang.org/x/vuln/cmd/govulncheck@v1.1.4
 nfpm          := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.44.0
@@ -36,11 +36,12 @@ GOVULNCHECK   := $(call tool,govulncheck)
 NFPM          := $(call tool,nfpm)
 
 SUITES := test gate proof histories axe parts screenshots golden
-.PHONY: $(SUITES) demo help build install check lint generate fresh vuln fuzz mutants bench bench-peers dist release clean linter nfpm
+.PHONY: $(SUITES) demo help build install check times lint generate fresh vuln fuzz mutants bench bench-peers dist release clean linter nfpm
 
 ## demo: run five balai with invented people on this machine, until Ctrl-C
 # A real node speaks Indonesian unless it is told otherwise. The demo's visitor may come from anywhere.
 DEMO_LANG = $(if $(filter id%,$(firstword $(SERASI_LANG) $(LC_ALL) $(LC_MESSAGES) $(LANG))),id,en)
+demo: export BUILD_LANG = $(DEMO_LANG)
 demo: build
 	$(PROGRAM) demo --lang $(DEMO_LANG) --year --dir $(DEMO)
 
@@ -49,7 +50,7 @@ help:
 
 ## build: build bin/serasi
 build:
-	$(QUICK_GO) build -ldflags '$(LDFLAGS)' -o $(PROGRAM) ./cmd/serasi
+	@GOGC=400 .ci/build ./cmd/serasi -ldflags '$(LDFLAGS)' -o $(PROGRAM)
 
 ## install: copy the program to PREFIX/bin
 install: build
@@ -76,6 +77,10 @@ gate-%: $(GOTESTSUM)
 	@$(RUN_SUITE)
 prove-%: $(GOTESTSUM)
 	@$(RUN_SUITE)
+
+## times: print the processor time of each step and of the most expensive tests, from the last runs
+times:
+	@$(GO) run ./cmd/testtimes print bin/results
 
 ## lint: run the linter, with stricter limits for new code
 commit_that_added = $$(git log -1 --diff-filter=A --format=%H -- $1)
@@ -138,7 +143,8 @@ linter: $(LINTER)
 nfpm: $(NFPM)
 $(LINTER) $(GOTESTSUM) $(GOVULNCHECK) $(NFPM): name = $(firstword $(subst -v, ,$(@F)))
 $(LINTER) $(GOTESTSUM) $(GOVULNCHECK) $(NFPM):
-	GOBIN=$(CURDIR)/bin $(QUICK_GO) install -ldflags=-s $($(name))
+	@echo 'Building the tool $(name). This happens once.'
+	@GOBIN=$(CURDIR)/bin $(QUICK_GO) install -ldflags=-s $($(name))
 	@mv bin/$(name) $@
 
 # Only downloads a tool, so that CI can tell a missing network from a failing build.

@@ -19,7 +19,7 @@ if [[ $line = gotestsum* ]]; then
 fi
 [[ -z $FAIL || ! $line =~ $FAIL ]] || exit 1
 case $line in
-sleep*) exit 1 ;;
+sleep* | micromamba*) exit 1 ;;
 'go list -f'*) printf 'serasi/a/same\nserasi/b/same\nserasi/slow\n' ;;
 'go install -ldflags'*) name=${line##*/}; cp "$0" "$GOBIN/${name%@*}" ;;
 'npm ci'*) mkdir -p node_modules/.bin; cp "$0" node_modules/.bin/tsc; cp "$0" node_modules/.bin/biome ;;
@@ -34,7 +34,7 @@ func ciCheckout(t *testing.T) string {
 		cd "$0"
 		mkdir bin replication
 		echo 'exec go dist' >deploy/dist.sh
-		for name in go gofmt apt-get dpkg debootstrap curl npm sleep serasi; do printf %s "$1" >bin/$name; done
+		for name in go gofmt apt-get dpkg debootstrap curl npm micromamba sleep serasi; do printf %s "$1" >bin/$name; done
 		chmod +x bin/*
 		git init -q`
 	tool(t, "..", "sh", "-c", copyScripts, dir, standIn)
