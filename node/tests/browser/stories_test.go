@@ -77,7 +77,7 @@ func (demo *runningDemo) awaitAll(t *testing.T) {
 }
 
 // TestTheStoriesOfTheDemo knows no story. It does what the start page prints: in Indonesian as soon as the page
-// offers it, and in English after all is ready.
+// offers it, and in English after all is ready. Loading the demo costs most, so the sample has each story in one language.
 func TestTheStoriesOfTheDemo(t *testing.T) {
 	long.Test(t)
 	needBrowser(t)
@@ -86,32 +86,54 @@ func TestTheStoriesOfTheDemo(t *testing.T) {
 	if said, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, said)
 	}
-	for _, lang := range []string{"id", "en"} {
-		t.Run(lang, func(t *testing.T) {
-			demo := startDemo(t, program, "--year")
-			v := &visitor{tab: openAt(t, demo.startPage), lang: lang}
-			if lang == "en" {
-				demo.awaitAll(t)
+	if !long.Whole() {
+		playDemo(t, program, func(title string) string {
+			if long.Drawn(title, 2) {
+				return "en"
 			}
-			v.visit("/")
-			var steps []int
-			v.must("[...document.querySelectorAll('.tours ol')].map(list => list.children.length)", &steps)
-			if len(steps) < 4 || len(steps) > 6 {
-				t.Fatalf("the start page has %d stories", len(steps))
-			}
-			for _, story := range v.storyOrder() {
-				t.Run(fmt.Sprint("story ", story+1), func(t *testing.T) {
-					for step := range steps[story] {
-						v.in(t)
-						v.play(story, step)
-					}
-				})
-			}
-			v.in(t)
-			v.visit("/?lang=en")
-			v.awaitWords("Surakarta took a case over from Gowa")
+			return "id"
 		})
+		return
 	}
+	for _, lang := range []string{"id", "en"} {
+		t.Run("all in "+lang, func(t *testing.T) { playDemo(t, program, func(string) string { return lang }) })
+	}
+}
+
+// playDemo starts a demo, and plays each story in the language that goes with its English title.
+func playDemo(t *testing.T, program string, languageOf func(title string) string) {
+	demo := startDemo(t, program, "--year")
+	v := &visitor{tab: openAt(t, demo.startPage)}
+	v.visit("/?lang=en")
+	var stories []struct {
+		Title string
+		Steps int
+	}
+	v.must(`[...document.querySelectorAll('.tours ol')].map(list =>
+		({Title: list.closest('details, section').firstElementChild.textContent, Steps: list.children.length}))`, &stories)
+	if len(stories) < 4 || len(stories) > 6 {
+		t.Fatalf("the start page has %d stories", len(stories))
+	}
+	order := v.storyOrder()
+	for _, v.lang = range []string{"id", "en"} {
+		if v.lang == "en" {
+			demo.awaitAll(t)
+		}
+		for _, story := range order {
+			if languageOf(stories[story].Title) != v.lang {
+				continue
+			}
+			t.Run(fmt.Sprint("story ", story+1, " in ", v.lang), func(t *testing.T) {
+				for step := range stories[story].Steps {
+					v.in(t)
+					v.play(story, step)
+				}
+			})
+		}
+	}
+	v.in(t)
+	v.visit("/?lang=en")
+	v.awaitWords("Surakarta took a case over from Gowa")
 }
 
 // storyOrder puts a story last that cuts the power, because it waits until the demo has loaded.

@@ -156,8 +156,8 @@ func newShift(t *testing.T) *shift {
 }
 
 // passes says on which visits to a point the test kills the node.
-func passes(t *testing.T) []int {
-	if long.Enabled(t) {
+func passes(part, point string) []int {
+	if long.InSample(part+" "+point, 4) {
 		return []int{1, 2, 5}
 	}
 	return []int{1}
@@ -181,7 +181,7 @@ func (s *shift) trap(part string) (set []*nodetest.Trap) {
 		if strings.HasPrefix(point, "leader.") { // only a leader passes it
 			only = nil
 		}
-		set = append(set, s.CrashAt(point, passes(s.t), only, who...))
+		set = append(set, s.CrashAt(point, passes(part, point), only, who...))
 	}
 	return set
 }
@@ -384,7 +384,7 @@ func (s *shift) counted() {
 }
 
 // A node may be killed at any named point: each handoff goes on, and takes no step twice. The
-// test kills at the first pass, and with LONG=1 also at the second and the fifth.
+// test kills at the first pass of each point. At a sample of the points it also kills at the second and the fifth.
 func TestCrashAtEachPoint(t *testing.T) {
 	long.Test(t)
 	long.SkipWithRace(t)

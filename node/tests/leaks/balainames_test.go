@@ -99,7 +99,7 @@ func (c nameCheck) read(a *atlas, routes string, readers ...*account) {
 
 // isSampled reports whether enough pages of a route were read. All letters and referrals are.
 func (c nameCheck) isSampled(route string, opened int) bool {
-	return opened >= 6 && !long.Enabled(c.w.t) && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
+	return opened >= 6 && !long.Whole() && !strings.HasPrefix(route, "/surat/_") && route != "/rujukan/_"
 }
 
 var (

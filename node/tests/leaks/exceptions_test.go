@@ -92,7 +92,7 @@ func judge(t *testing.T, h *hits, ofTwoWorlds bool) {
 		return strings.HasPrefix(l.text, absence) != ofTwoWorlds
 	}))
 	report(t, h.unlisted(exceptions))
-	if long.Enabled(t) {
+	if ofTwoWorlds || long.Whole() {
 		report(t, staleExceptions(exceptions))
 	}
 }

@@ -136,6 +136,9 @@ func (r *extremeRun) try(w *world, c acceptedCall) {
 	for _, f := range w.fieldsOf(s, body) {
 		was, had := f.in[f.name]
 		values, areSizes := f.extremes()
+		if areSizes && !long.InSample(c.Name+"."+f.name, 10) { // the largest size costs ten times as much as all others
+			values = values[1:]
+		}
 		for _, f.in[f.name] = range values {
 			if r.send(c, f.name, body).ok() && areSizes {
 				break

@@ -11,15 +11,24 @@ type fate struct {
 	last         string // after the readers at home have read, and before those of the other balai do
 	ordinary     string // "first" or "second": they also have an ordinary episode, which is handed over at last
 	hiddenFrom   func(by *account, seen string) bool
+
+	// isFoundByName says that the fate must find the person's rows outside the case, which goes another way without a NIK.
+	// So the sample has such a person too. Of the other fates it has only the one with a NIK, who has every field.
+	isFoundByName bool
 }
 
 const wholeStory = "beds, arrival, care, office, abroad, side doors"
 
-// Without LONG=1 the first has no NIK, the second has one, and so on.
 var fates = []*fate{
-	{name: "erased", before: wholeStory + ", tracing, ending, second thoughts", after: "erasure, erasure of the side cases", hiddenFrom: everybody},
+	{
+		name: "erased", before: wholeStory + ", tracing, ending, second thoughts", after: "erasure, erasure of the side cases",
+		hiddenFrom: everybody, isFoundByName: true,
+	},
 	{name: "secret", secretAtOnce: true, before: wholeStory + ", hold", hiddenFrom: everyReader},
-	{name: "later secret", before: wholeStory + ", tracing", after: "secrecy, secrecy of the side cases", hiddenFrom: everyReader},
+	{
+		name: "later secret", before: wholeStory + ", tracing", after: "secrecy, secrecy of the side cases",
+		hiddenFrom: everyReader, isFoundByName: true,
+	},
 	{name: "secret episode after an ordinary one", secretAtOnce: true, ordinary: "first", before: "beds, arrival, care", hiddenFrom: everyReader},
 	{name: "secret episode before an ordinary one", secretAtOnce: true, ordinary: "second", before: "beds, arrival, care, ending", hiddenFrom: everyReader},
 	{name: "restricted", before: "beds, arrival, care, offer, restriction, stopped", hiddenFrom: whereDataLeaves},

@@ -20,9 +20,9 @@ func testNoMarkerGetsOut(t *testing.T) {
 	w := newWorld(t)
 	w.knocked = map[string]bool{}
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)
-	for i, f := range fates {
-		for turn, withNIK := range []bool{false, true} {
-			if long.Enabled(t) || i%2 == turn {
+	for _, f := range fates {
+		for _, withNIK := range []bool{false, true} {
+			if withNIK || f.isFoundByName || long.Whole() {
 				w.bring(f, withNIK)
 				w.stopIfFailed()
 			}

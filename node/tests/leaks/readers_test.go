@@ -2,8 +2,6 @@ package leaks_test
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/binary"
 	"fmt"
 	"maps"
 	"net/http"
@@ -123,9 +121,9 @@ var (
 		"/wisma/_/catatan, getShift")
 )
 
-// hasTurn shares out the addresses, by nothing that differs from run to run. LONG=1 only adds to a
-// reader's share. Then every role opens every list and all of one secret person, and a role near the
-// cases the single things of every fate, with or without NIK.
+// hasTurn shares out the addresses, by nothing that differs from run to run. Every role opens every list, and all of
+// one secret person. Of the other people, a role near the cases opens each route for the one with a NIK or the one
+// without, and the head opens all that has a NIK.
 func hasTurn(by *account, at address) bool {
 	near, wholeList, ofAFate := nearTheCases.match(by.name), at.isList() && at.isPlain(), at.of != nil && at.of.fate != nil
 	key := by.name + at.route
@@ -136,33 +134,25 @@ func hasTurn(by *account, at address) bool {
 		lot += at.of.name
 	}
 	oneIn := uint32(24)
-	if near && wholeList {
-		oneIn = 2
-	} else if near {
+	if near {
 		oneIn = 8
 	}
 	if by.balai.Code == away {
 		oneIn *= 2
 	}
+	hasNIK := ofAFate && at.of.knows["nik"] != ""
 	switch {
-	case byLot(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
+	case long.Whole() && long.Drawn(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
 		return true
-	case !long.Enabled(by.t):
-		return false
-	case near && ofAFate:
-		return byLot("NIK "+key+at.of.fate.name, 2) == (at.of.knows["nik"] == "")
+	case hasNIK && (at.of.fate.name == "secret" || strings.HasPrefix(by.name, "head")):
+		return true
 	case ofAFate:
-		return at.of.fate.name == "secret" && at.of.knows["nik"] != ""
+		return near && long.Drawn("NIK "+key+at.of.fate.name, 2) != hasNIK
 	}
-	return near || wholeList || !at.isList() || byLot(lot, 8)
+	return near || wholeList || !at.isList() || long.Drawn(lot, 8)
 }
 
 var aDayWithin = regexp.MustCompile(`\d{4}[-\d]*`)
-
-func byLot(key string, oneIn uint32) bool {
-	sum := sha256.Sum256([]byte(key))
-	return binary.BigEndian.Uint32(sum[:])%oneIn == 0
-}
 
 // readAll lets the readers read, a few at a time and each with an atlas of their own.
 func (r round) readAll(readers []*account, a *atlas) {
@@ -211,7 +201,7 @@ func (r round) search(by *account) {
 			},
 		} {
 			isMainSearch := seen == "search by listCases" && m.written == "name"
-			isDrawn := long.Enabled(by.t) || isMainSearch || byLot(by.name+seen+word, 12)
+			isDrawn := isMainSearch || long.InSample(by.name+seen+word, 4)
 			if refused[seen] || !isDrawn {
 				continue
 			}
