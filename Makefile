@@ -126,9 +126,9 @@ LAPTOPS ?= windows-amd64 darwin-arm64 darwin-amd64
 dist: $(NFPM)
 	@VERSION='$(VERSION)' MADE='$(MADE)' GO_LDFLAGS='$(LDFLAGS)' sh deploy/dist.sh $(NFPM) '$(ARCHES)' '$(LAPTOPS)'
 
-## release: write a branch for go install; MODULE=HOST/PATH is the repository's address
+## release: write the branch and the next tag for go get; MODULE=HOST/PATH is the repository's address, and TAG names another tag
 release:
-	deploy/release.sh $(MODULE) $(TAG)
+	@deploy/release.sh '$(MODULE)' '$(TAG)'
 
 ## clean: delete bin, with the tools and the linked test programs
 clean:

@@ -4,6 +4,16 @@
 # `make dist` calls it, and sets GO, GO_LDFLAGS, VERSION and MADE.
 set -eu
 nfpm=$1 arches=$2 laptops=$3
+
+# Go's patch releases fix weaknesses in TLS and HTTP, which become part of the program. go.mod does not ask for one,
+# so that the demo and the tests work with any.
+oldest_go=go1.26.8
+installed_go=$("$GO" env GOVERSION)
+if ! printf '%s\n' "$oldest_go" "$installed_go" | LC_ALL=C sort -V -C; then
+    echo "dist: a release needs $oldest_go or later, and this is $installed_go. Run: GOTOOLCHAIN=$oldest_go make dist" >&2
+    exit 1
+fi
+
 export GOAMD64=v1 GOARM64=v8.0
 epoch=$(git log -1 --format=%ct 2>/dev/null || echo 0)
 deb_version=${DEB_VERSION:-$(sh deploy/debian/version)}
@@ -11,7 +21,7 @@ deb_version=${DEB_VERSION:-$(sh deploy/debian/version)}
 rm -rf bin/dist
 mkdir -p bin/dist
 printf 'SERASI release 1\nversion %s\ncommit %s\nmade %s\ngo %s\n' \
-    "$VERSION" "$(git rev-parse HEAD)" "$MADE" "$("$GO" env GOVERSION)" >bin/dist/RELEASE
+    "$VERSION" "$(git rev-parse HEAD)" "$MADE" "$installed_go" >bin/dist/RELEASE
 
 for arch in $arches; do
     program=bin/dist/serasi-linux-$arch

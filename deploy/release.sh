@@ -1,13 +1,12 @@
 #!/bin/sh
-# Writes the branch from which "go install" brings the program:
+# Writes the branch and the tag that "go get" and "go install" use:
 #   deploy/release.sh HOST/PATH [TAG]
 # HOST/PATH is the address of the repository, with .git at its end if the host needs
 # that. Go takes a module only by the path that its go.mod declares, while main keeps
 # "module serasi" for the programs that import it by that name. So the branch has the
 # last commit with its own imports renamed, and the commit's name for serasi version.
-# Nothing else in the repository is touched. Push it, and its tag:
-#   git push ORIGIN release TAG
-#   go install HOST/PATH/cmd/serasi@release
+# TAG is by default the release's number with the next patch, such as v0.9.0.
+# Nothing else in the repository is touched, and nothing is fetched or pushed.
 set -eu
 export LC_ALL=C
 module=${1:-}
@@ -28,7 +27,13 @@ if [ "$(git branch --show-current)" = "$branch" ]; then
     echo "release: $branch is checked out; go to main first" >&2
     exit 1
 fi
-if [ -n "$tag" ] && git rev-parse -q --verify "refs/tags/$tag" >/dev/null; then
+if [ -z "$tag" ]; then
+    version=$(sh deploy/version.sh)
+    number=${version%%+*}
+    last_patch=$(git tag --list "v$number.*" | sed -n "s/^v$number\.\([0-9][0-9]*\)\$/\1/p" | sort -n | tail -1)
+    tag=v$number.$((${last_patch:--1} + 1))
+fi
+if git rev-parse -q --verify "refs/tags/$tag" >/dev/null; then
     echo "release: the tag $tag is there already" >&2
     exit 1
 fi
@@ -38,7 +43,8 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir "$scratch/tree"
-git archive "$from" | tar -x -C "$scratch/tree"
+# Only tests need the earlier releases' data folders, which would be most of a client's download.
+git archive "$from" -- . ':!testdata/golden/releases' | tar -x -C "$scratch/tree"
 (
     cd "$scratch/tree"
     # Only imports: the same letters within other strings are signed, or on the wire.
@@ -55,10 +61,19 @@ export GIT_DIR
 git add -A -f .
 tree=$(git write-tree)
 unset GIT_INDEX_FILE GIT_WORK_TREE
-commit=$(git commit-tree "$tree" -p "$from" -m "release: $module${tag:+ $tag}")
+# The earlier release is a parent too, so that the push needs no force. A new clone has it only as a remote branch.
+earlier=$(git for-each-ref --format='%(objectname)' "refs/heads/$branch" "refs/remotes/*/$branch")
+set -- -p "$from"
+for parent in ${earlier:+$(git merge-base --independent $earlier)}; do
+    set -- "$@" -p "$parent"
+done
+commit=$(git commit-tree "$tree" "$@" -m "release: $module $tag")
+git tag "$tag" "$commit"
 git update-ref "refs/heads/$branch" "$commit"
-if [ -n "$tag" ]; then
-    git tag "$tag" "$commit"
-fi
-echo "$branch is $commit${tag:+, tagged $tag}. Next: git push ORIGIN $branch${tag:+ $tag}"
-echo "Then anybody with Go: go install $module/cmd/serasi@${tag:-$branch}"
+cat <<END
+$branch is $commit, tagged $tag. Publish both:
+  git push --atomic origin $branch $tag
+Then anybody with Go gets the client, or the program:
+  go get $module/node/client@$tag
+  go install $module/cmd/serasi@$tag
+END
