@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 
@@ -101,6 +102,7 @@ func strange(expr string, known map[string][]string) (all []string) {
 type rule struct {
 	Record, Alert, Expr string
 	Labels, Annotations map[string]string
+	KeepFiringFor       time.Duration `yaml:"keep_firing_for"`
 }
 
 func rules(t *testing.T) (all []rule) {

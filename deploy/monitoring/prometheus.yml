@@ -3,6 +3,7 @@
 # needs to be scraped. Give no target a label "balai".
 global:
   scrape_interval: 30s
+  evaluation_interval: 30s
 rule_files:
   - serasi.rules.yml
 alerting:

@@ -1,6 +1,9 @@
 # Recording and alert rules of a SERASI federation. Each alert carries its first
 # steps, in Indonesian and English. the .test.yml files beside it test them:
 # promtool test rules serasi.test.yml serasi.days.test.yml
+#
+# keep_firing_for needs Prometheus 2.42. It carries an alert over a restart of the node, which ends all its series.
+# An alert that mutes others in alertmanager.yml is kept longer than they are, so that none is mailed as it ends.
 groups:
   - name: serasi-figures
     rules:
@@ -17,6 +20,7 @@ groups:
       - alert: SerasiDown
         expr: 'up{job="serasi"} == 0'
         for: 5m
+        keep_firing_for: 15m
         labels:
           severity: critical
         annotations:
@@ -27,6 +31,7 @@ groups:
       - alert: SerasiNotReady
         expr: 'serasi_ready == 0 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -37,6 +42,7 @@ groups:
       - alert: SerasiHealthCritical
         expr: 'serasi_health_check{severity="critical"} == 1'
         for: 2m
+        keep_firing_for: 15m
         labels:
           severity: critical
         annotations:
@@ -47,6 +53,7 @@ groups:
       - alert: SerasiHealthWarning
         expr: 'serasi_health_check{severity="warning",code!~"(peer|voter).silent"} == 1'
         for: 30m
+        keep_firing_for: 15m
         labels:
           severity: warning
         annotations:
@@ -57,6 +64,7 @@ groups:
       - alert: SerasiReadinessOpen
         expr: 'max by (instance, item) (serasi_readiness_item{state=~"ok|not-applicable"}) == 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -67,6 +75,7 @@ groups:
       - alert: SerasiNoLeader
         expr: 'serasi_raft_has_leader == 0 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 2m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -77,6 +86,7 @@ groups:
       - alert: SerasiNoSpareVoter
         expr: '(serasi_raft_voters_reachable - floor(serasi_raft_voters / 2) - 1) == 0 and serasi_raft_voters >= 3 unless serasi_raft_voters_reachable + serasi_raft_voters_off >= serasi_raft_voters'
         for: 10m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -87,6 +97,7 @@ groups:
       - alert: SerasiVoterAway
         expr: 'serasi_raft_voters_reachable < serasi_raft_voters unless serasi_raft_voters_reachable + serasi_raft_voters_off >= serasi_raft_voters'
         for: 10m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -97,6 +108,7 @@ groups:
       - alert: SerasiElections
         expr: 'serasi_raft_elections_last_hour > 3'
         for: 10m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -107,6 +119,7 @@ groups:
       - alert: SerasiLeaderFar
         expr: 'serasi_raft_last_contact_seconds > 5 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 2m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -117,6 +130,7 @@ groups:
       - alert: SerasiLagging
         expr: 'serasi_ledger_lag_entries > 1000'
         for: 15m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -127,6 +141,7 @@ groups:
       - alert: SerasiUnread
         expr: 'serasi_ledger_unread_events > 100'
         for: 15m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -137,6 +152,7 @@ groups:
       - alert: SerasiCommitSlow
         expr: 'serasi_ledger_commit_p99_seconds > 2'
         for: 15m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -146,6 +162,7 @@ groups:
           runbook: 'The voters'' disks (SerasiSlowDisk) or the lines between them.'
       - alert: SerasiDiverged
         expr: 'serasi_ledger_diverged == 1'
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -156,6 +173,7 @@ groups:
       - alert: SerasiHalted
         expr: 'serasi_ledger_halted == 1'
         for: 1m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -166,6 +184,7 @@ groups:
       - alert: SerasiOutboxOld
         expr: 'serasi_outbox_oldest_seconds > 4 * 3600 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -176,6 +195,7 @@ groups:
       - alert: SerasiOutboxStuck
         expr: 'serasi_outbox_oldest_seconds > 24 * 3600 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -186,6 +206,7 @@ groups:
       - alert: SerasiOutboxUndecided
         expr: 'serasi_outbox_undecided > 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -196,6 +217,7 @@ groups:
       - alert: SerasiPacketSlow
         expr: 'serasi_packets_oldest_seconds > 4 * 3600'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -206,6 +228,7 @@ groups:
       - alert: SerasiAnswersOverdue
         expr: 'serasi_answers_overdue > 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -216,6 +239,7 @@ groups:
       - alert: SerasiSplitView
         expr: 'serasi_gossip_members_alive + 1 < serasi_raft_voters_reachable'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -226,6 +250,7 @@ groups:
       - alert: SerasiClock
         expr: 'abs(serasi_clock_offset_seconds) > 30'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -236,6 +261,7 @@ groups:
       - alert: SerasiClockFar
         expr: 'abs(serasi_clock_offset_seconds) >= 60'
         for: 1m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -246,6 +272,7 @@ groups:
       - alert: SerasiBackupOld
         expr: 'serasi_backup_age_seconds > 26 * 3600 or serasi_backup_age_seconds < 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -256,6 +283,7 @@ groups:
       - alert: SerasiBackupUnproven
         expr: 'serasi_backup_tested_age_seconds > 8 * 24 * 3600 or serasi_backup_tested_age_seconds < 0'
         for: 6h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -266,6 +294,7 @@ groups:
       - alert: SerasiDiskLow
         expr: 'serasi_disk_free_bytes / serasi_disk_total_bytes < 0.20'
         for: 10m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -276,6 +305,7 @@ groups:
       - alert: SerasiDiskVeryLow
         expr: 'serasi_disk_free_bytes / serasi_disk_total_bytes < 0.10'
         for: 5m
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -286,6 +316,7 @@ groups:
       - alert: SerasiDiskFills
         expr: 'predict_linear(serasi_disk_free_bytes[12h], 7 * 24 * 3600) < 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -296,6 +327,7 @@ groups:
       - alert: SerasiSlowDisk
         expr: 'serasi_raft_log_append_p99_seconds > 0.5'
         for: 15m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -305,6 +337,7 @@ groups:
           runbook: 'A backup or scanner at work? The disk''s SMART? A voter with a slow disk had better not vote.'
       - alert: SerasiStoreStopped
         expr: 'serasi_store_stopped == 1'
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -314,6 +347,7 @@ groups:
           runbook: 'serasi doctor; journalctl -u serasi -n 50; broken disk: serasi restore.'
       - alert: SerasiStoreDamaged
         expr: 'serasi_store_damaged_places > 0'
+        keep_firing_for: 10m
         labels:
           severity: critical
         annotations:
@@ -323,6 +357,7 @@ groups:
           runbook: 'serasi doctor; serasi restore.'
       - alert: SerasiRestarts
         expr: 'serasi_starts_last_hour > 3'
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -333,6 +368,7 @@ groups:
       - alert: SerasiVersions
         expr: 'count(count by (version) (serasi_balai_info{version!=""})) > 1'
         for: 7d
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -343,6 +379,7 @@ groups:
       - alert: SerasiSealKeyOld
         expr: 'serasi_sealing_key_age_seconds > 8 * 24 * 3600'
         for: 6h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -353,6 +390,7 @@ groups:
       - alert: SerasiApprovals
         expr: 'serasi_approvals_pending > 0'
         for: 24h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -362,6 +400,7 @@ groups:
           runbook: 'serasi member list; officers: serasi approve CODE --officer officer.key after comparing the fingerprint by telephone.'
       - alert: SerasiSignInsRefused
         expr: 'increase(serasi_sign_ins_total{outcome=~"refused|throttled"}[15m]) > 30'
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -371,6 +410,7 @@ groups:
           runbook: 'serasi audit; somebody guesses passwords, or a token has expired.'
       - alert: SerasiStrangers
         expr: 'increase(serasi_port_refused_total{reason="stranger"}[1h]) > 100'
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -381,6 +421,7 @@ groups:
       - alert: SerasiPagesSlow
         expr: 'serasi:request_seconds:p95 > 0.5'
         for: 15m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -396,6 +437,7 @@ groups:
       - alert: SerasiBalaiIll
         expr: 'max by (balai, code) (label_replace(serasi_incident_member{severity="critical"}, "balai", "$1", "member", "(.+)")) == 1'
         for: 5m
+        keep_firing_for: 15m
         labels:
           severity: critical
         annotations:
@@ -406,6 +448,7 @@ groups:
       - alert: SerasiBalaiToMend
         expr: 'max by (balai, code) (label_replace(serasi_incident_member{severity="warning"}, "balai", "$1", "member", "(.+)")) == 1'
         for: 30m
+        keep_firing_for: 15m
         labels:
           severity: warning
         annotations:
@@ -416,6 +459,7 @@ groups:
       - alert: SerasiBalaiHandoffsLate
         expr: 'max by (balai) (serasi_balai_handoffs_late) > 0'
         for: 30m
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
@@ -426,6 +470,7 @@ groups:
       - alert: SerasiBalaiUnready
         expr: 'min by (balai) (serasi_balai_readiness) == 0'
         for: 1h
+        keep_firing_for: 10m
         labels:
           severity: warning
         annotations:
