@@ -7,6 +7,9 @@
 // how names are searched, who decides about permissions, or what a ledger is:
 // it meets those through the small interfaces of Config.
 //
+// DESIGN.md follows a save, an undo and a row from another balai through the files, and says who may change whose row.
+// Read it before you change retract*.go, removal*.go, version*.go, ownership.go or a merge.
+//
 // Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go) and
 // Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
 // serve node/handoff. Subjects such as drafts, numbers and withdrawals have packages of

@@ -288,3 +288,48 @@ func TestASignOfDangerIsTheSameInEitherOrder(t *testing.T) {
 		same(t, string(surely(json.Marshal(got))), string(surely(json.Marshal(signs))))
 	}
 }
+
+func TestABalaiThatIsNotResponsibleMarksOnlyItsOwnEntries(t *testing.T) {
+	sender, destination := arrivedCopies(t)
+	line := id[care.ID]("1")
+	sender.orders(line, line, 1)
+	destination.hears(sender)
+	_, err := destination.Retract(ctx, supervisor, destination.c, inError(line))
+	kind(t, err, casework.Conflict)
+
+	destination.apply(t, destination.takeOver(destination.c, h1, 2))
+	surely(destination.Retract(ctx, supervisor, destination.c, inError(line)))
+}
+
+func TestNoFormerHolderUndoesWhatWasRetractedHereSince(t *testing.T) {
+	srk, mgl := newDesk(t, "SRK", wib), newDesk(t, "MGL", wib)
+	c := opened(t, srk, named("Lestari")).ID
+	note := surely(srk.AddNote(ctx, worker, c, casework.Note{Kind: "progress", Text: "Ibu datang"})).ID
+	responsible := caseCopy{mgl, t, moved(t, srk, mgl, c, h1, 2)}
+	responsible.passDays(1)
+	surely(responsible.Retract(ctx, supervisor, responsible.c, inError(note)))
+	undone := responsible.changes().Retractions[0]
+	undone.Undone = responsible.now()
+	responsible.update(func(tx casework.Tx) error {
+		_, err := responsible.TakeRetraction(tx, responsible.c, undone)
+		return err
+	})
+	equal(t, len(rowsAt[casework.Note](responsible, table.Notes)), 0)
+}
+
+func TestStaffAreToldWhenAnotherBalaiRemovesAnOrder(t *testing.T) {
+	sender, destination := arrivedCopies(t)
+	isTold := func() bool {
+		notices := surely(stored.In(destination.store.View, func(tx casework.Tx) ([]caseload.RemovalNotice, error) {
+			return caseload.RemovalNotices(tx, destination.c)
+		}))
+		return slices.ContainsFunc(notices, func(n caseload.RemovalNotice) bool { return n.Kind == caseload.RemovedMedicine })
+	}
+	line := id[care.ID]("1")
+	sender.orders(line, line, 1)
+	destination.hears(sender)
+	equal(t, isTold(), false)
+	surely(sender.Retract(ctx, worker, sender.c, inError(line)))
+	destination.hears(sender)
+	equal(t, isTold(), true)
+}
