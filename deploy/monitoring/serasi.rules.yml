@@ -46,7 +46,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The check {{ $labels.code }} tells of a grave cause'
+          summary: 'The check {{ $labels.code }} has found a critical fault'
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan gangguan kritis'
           langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
           runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
@@ -57,7 +57,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The check {{ $labels.code }} has told of a cause for half an hour'
+          summary: 'The check {{ $labels.code }} has warned for half an hour'
           ringkasan: 'Pemeriksaan {{ $labels.code }} menemukan sebab selama setengah jam'
           langkah: 'serasi doctor menyebut langkah pertama; tidak perlu malam ini.'
           runbook: 'serasi doctor names the first step; it can wait until morning.'

@@ -70,7 +70,7 @@ tests:
               instance: 'a'
               severity: 'critical'
             exp_annotations:
-              summary: 'The check disk.full tells of a grave cause'
+              summary: 'The check disk.full has found a critical fault'
               ringkasan: 'Pemeriksaan disk.full menemukan gangguan kritis'
               langkah: 'serasi doctor; halaman /pantau memperlihatkan sebab, dampak, dan langkah pertama.'
               runbook: 'serasi doctor; the page /pantau shows cause, impact and first step.'
@@ -97,7 +97,7 @@ tests:
               instance: 'a'
               severity: 'warning'
             exp_annotations:
-              summary: 'The check disk.low has told of a cause for half an hour'
+              summary: 'The check disk.low has warned for half an hour'
               ringkasan: 'Pemeriksaan disk.low menemukan sebab selama setengah jam'
               langkah: 'serasi doctor menyebut langkah pertama; tidak perlu malam ini.'
               runbook: 'serasi doctor names the first step; it can wait until morning.'
