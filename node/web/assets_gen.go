@@ -43,6 +43,7 @@ var PartFiles = map[string]string{
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"story.css":         "/aset/app-story.408949df9e57.css",
+	"tick.js":           "/aset/app-tick.60cae89e22b5.js",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",

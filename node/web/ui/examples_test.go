@@ -211,6 +211,7 @@ func formExamples(f *ui.Form) []example {
 			with(ui.PostForm(f), ui.DefaultButton("cara", "simpan"), ui.Hidden("_versi", "1"),
 				with(ui.Pair(), ui.Field(f, "nama", "Nama", plain), ui.Picks(f, "cara", "Cara", ways, plain)),
 				ui.TextArea(f, "perlu", "Kebutuhan", ui.FieldProps{Rows: 2}), ui.NotKnownYet(f, "belum", "Belum tahu", "Kebutuhan"),
+				ui.Field(f, "barang", "Barang bawaan", plain), ui.NoneBox(f, "barang", "Tidak ada barang"), ui.TickProposed("Centang semua"),
 				with(ui.Pair(), ui.Radios(f, "satu", "Pilih satu", ways, plain), ui.Checks(f, "semua", "Pilih semua", ways, plain)),
 				with(ui.FormFold(f, "Data lain"), ui.DateField(f, "lahir", "Lahir", plain), ui.Check(f, "wali", "Ada wali", plain)),
 				with(ui.Rows(f, "barang", "Bawaan", plain), with(ui.Row("barang.0", "Barang 1"), ui.Field(f, "jenis", "Jenis", plain)))),

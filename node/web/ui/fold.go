@@ -48,7 +48,7 @@ const maxOptionalMarks = 2
 // mark on every label hides the labels. It sends back the version that f was made from, unless the page names one.
 func fieldsOf(f *Form) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		fields, err := renderChildren(ctx)
+		fields, err := renderChildren(context.WithValue(ctx, savingFormKey{}, true))
 		if err != nil {
 			return err
 		}

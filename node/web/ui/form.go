@@ -188,6 +188,7 @@ type FieldProps struct {
 	Inline       bool   // choices stand beside each other
 	Capture      string // of a file: "environment" opens the camera of a telephone
 	Beside       Act    // a button at the end of a line of text
+	ProposeFirst bool   // a Select starts at its first option; only for a time, a place or a name
 }
 
 func (p FieldProps) kind() string {
@@ -196,10 +197,11 @@ func (p FieldProps) kind() string {
 
 // An Option is one choice of a list.
 type Option struct {
-	Value string
-	Label string
-	Hint  string
-	shows string // see Showing
+	Value    string
+	Label    string
+	Hint     string
+	Proposed bool   // TickProposed ticks it
+	shows    string // see Showing
 }
 
 // choiceID is the id of the nth choice; the first has the id of the field, so

@@ -1,0 +1,1 @@
+(()=>{for(let e of document.querySelectorAll("[data-tick]")){let t=e.form;e.hidden=!1,e.addEventListener("click",()=>{for(let o of t.querySelectorAll("[data-proposed]"))o.type==="radio"&&[...t.elements].some(n=>n.name===o.name&&n.checked)||(o.checked=!0);t.dispatchEvent(new Event("input"))})}})();
