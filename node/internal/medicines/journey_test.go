@@ -62,14 +62,15 @@ func withOrdinaryTransfer(t *testing.T, test func(*transfer, *walk)) {
 	})
 }
 
-func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyClicks(t *testing.T) {
+func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyTwoClicks(t *testing.T) {
 	withOrdinaryTransfer(t, func(x *transfer, w *walk) {
 		w.do(x.sender, "worker", "/", following("Atur keberangkatan"),
 			pressing("Catat keberangkatan", "form.handedBy", "Endah Pratiwi", "form.belongings", "Satu tas"))
 		x.next.WaitStage(x.id, "departed")
 		x.WaitFor("a complete copy", func() bool { return x.next.Handoff(x.id).Copy.State == referral.CopyComplete })
 		w.do(x.next, "worker", "/", following("Catat serah terima"), func(b *browser) {
-			b.says("Tiba, berita acara menyusul", "!Obat dan aturan pakai").press("Catat serah terima")
+			b.says("Tiba, berita acara menyusul", "!Obat dan aturan pakai", "mencatat: Satu tas")
+			b.press("Catat serah terima", "form.condition.none", "1", "check.belongings", "same")
 		})
 		x.next.WaitStage(x.id, "received")
 		w.do(x.next, "worker", "/", following("Pilih tempat tidur"), pressing("Beri tempat tidur"))
@@ -79,7 +80,7 @@ func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyClicks(t *testing.T) {
 		chart := x.next.chart("")
 		x.next.same([]any{x.next.takenBeds(), chart.Status.Sheet, chart.Status.Lines[0].Holds}, "[1  []]")
 		x.T.Log(len(w.pages), "pages,", w.clicks, "clicks")
-		if len(w.pages) > 12 || w.clicks > 20 {
+		if len(w.pages) > 12 || w.clicks > 22 {
 			x.T.Errorf("%d clicks, and the pages %v", w.clicks, w.pages)
 		}
 	})

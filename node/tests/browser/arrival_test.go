@@ -10,8 +10,8 @@ import (
 )
 
 // The sender writes at the departure who and what goes along. The receiver then records
-// the arrival, with a whole handover record and a worker, in two clicks and types nothing.
-func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
+// the arrival, with a whole handover record and a worker, in four clicks and types nothing.
+func TestAnArrivalWithARecordTakesFourClicks(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
@@ -41,13 +41,18 @@ func TestAnArrivalWithARecordTakesTwoClicks(t *testing.T) {
 	mgl.WaitStage(h.ID, "departed")
 
 	to.signIn("head")
-	to.fromToday(2, "/rujukan/"+string(h.ID)+"/serah-terima", func() { to.click("Catat serah terima") })
+	to.fromToday(4, "/rujukan/"+string(h.ID)+"/serah-terima", func() {
+		to.see("mencatat: satu koper")
+		to.press("Tidak ada keluhan")
+		to.press("Sesuai daftar")
+		to.click("Catat serah terima")
+	})
 	srk.WaitStage(h.ID, "received")
 	mgl.WaitStage(h.ID, "received")
 	h = mgl.Handoff(h.ID)
 	record := h.Talk[len(h.Talk)-1].Form
 	if record["handedBy"] != "Budi, pekerja sosial" || record["belongings"] != "satu koper" ||
-		record["condition"] != "Baik, tanpa keluhan" {
+		record["condition"] != "Tanpa keluhan" {
 		t.Errorf("the handover record is %v", record)
 	}
 	if here, err := mgl.Case(h.Case); err != nil || here.Case.Lead != mgl.Worker() {

@@ -82,25 +82,31 @@ func TestAGroupOf15FromAnswerToArrivalInFewClicks(t *testing.T) {
 		p.fill(name, text)
 		p.clicks = max(p.clicks, before+1)
 	}
-	to.fromToday(2, s.path+"/jawab", func() {
+	to.fromToday(3, s.path+"/jawab", func() {
 		to.see("Perlu 15 tempat tidur", "24 tempat tidur kosong", "Anaknya: W. B.")
 		to.inspectGroupPage("group-answer")
+		to.press("Pilih “Terima”")
 		to.click("Kirim jawaban")
 	})
 	s.wait("accepted", s.made...)
-	from.fromToday(4, s.path+"/berangkat", func() {
+	from.fromToday(5, s.path+"/berangkat", func() {
 		typeIn(from, "form.handedBy", "Pak Darto")
 		typeIn(from, "text", "Bus dinas")
 		from.inspectGroupPage("group-departure")
+		from.press("Pilih “Ikut”")
 		from.click("Catat keberangkatan")
 	})
 	s.wait("departed", s.made...)
 	to.visit("/hunian")
 	to.see("9 tempat tidur kosong", "15 dijanjikan", "W. O.")
 	to.shootBoth("group-beds")
-	to.fromToday(3, s.path+"/tiba", func() {
+	to.fromToday(4+len(s.made), s.path+"/tiba", func() {
 		typeIn(to, "form.belongings", "Satu tas")
 		to.inspectGroupPage("group-arrival")
+		to.press("Pilih “Tiba”")
+		for _, h := range s.made {
+			to.pick(referral.PersonField(h.ID)+".form.condition.none", "1")
+		}
 		to.click("Catat serah terima")
 	})
 	s.wait("received", s.made...)
@@ -123,6 +129,7 @@ func TestThePagesAskWhyAFamilyIsParted(t *testing.T) {
 	to.see("Mereka satu keluarga", "Orang tuanya: W. A.")
 	to.click("Jawab untuk semuanya")
 	to.pick(referral.PersonField(baby.ID)+".act", "decline")
+	to.press("Pilih “Terima”")
 	to.fill("reason", "penuh")
 	to.click("Kirim jawaban")
 	to.proveAgain()
@@ -138,6 +145,7 @@ func TestThePagesAskWhyAFamilyIsParted(t *testing.T) {
 	worker.visit(s.path + "/berangkat")
 	worker.fill("form.handedBy", "Pak Darto")
 	worker.fill("clock", "23.00")
+	worker.press("Pilih “Ikut”")
 	worker.click("Jadwalkan")
 	worker.see("Jadwal dicatat untuk 2 orang")
 	from.visit(s.path + "/berangkat")

@@ -185,12 +185,15 @@ func (b *pilotBalai) accept(handoff string) {
 	b.head.prove()
 }
 
-// submitStep waits until the handoff offers a step, and sends its form with these fields.
-func (b *pilotBalai) submitStep(handoff, step string, fields map[string]string) {
+// submitStep waits until the handoff offers a step, and sends its form with these fields and the choices of these labels.
+func (b *pilotBalai) submitStep(handoff, step string, fields map[string]string, choices ...string) {
 	b.awaitControl(handoff, `main a[href$="`+step+`"]`)
 	p := b.browse(b.head, handoff+step)
 	for name, text := range fields {
 		p.fill(name, text)
+	}
+	for _, label := range choices {
+		p.press(label)
 	}
 	p.submit()
 	b.head.prove()
@@ -199,8 +202,8 @@ func (b *pilotBalai) submitStep(handoff, step string, fields map[string]string) 
 	}
 }
 
-func (b *pilotBalai) receive(handoff, name string) {
-	b.submitStep(handoff, "/serah-terima", nil)
+func (b *pilotBalai) receive(handoff, name string, choices ...string) {
+	b.submitStep(handoff, "/serah-terima", nil, choices...)
 	b.until("the case at "+b.code, func() bool { return b.browse(b.head, "/kasus").says(name) })
 }
 

@@ -31,7 +31,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 		b.upgradeTo(version)
 	}
 	gwa.browse(gwa.head, "/").see("Dalam perjalanan dari")
-	gwa.receive(handoff, name)
+	gwa.receive(handoff, name, "Tidak ada keluhan", "Sesuai daftar")
 	for _, b := range all {
 		w.until("the handover in the ledger of "+b.code, func() bool { return strings.Contains(b.server.Run("serasi ledger log"), " receive ") })
 		b.server.Run("serasi ledger verify")

@@ -29,6 +29,9 @@ var planLabels = map[string]string{"belongings": "Barang bawaan: ", "documents":
 // tooLongForRecord stands in the record, which is Indonesian, for a list that does not fit.
 const tooLongForRecord = "Sesuai daftar dalam berkas kasus"
 
+// leftEmpty stands in a plan for a list of the case that the sender has cleared.
+const leftEmpty = "-"
+
 // plannedRecord splits the newest plan of the journey into fields of the handover record and the rest of its text.
 func plannedRecord(h referral.Handoff) (record map[string]string, rest string) {
 	note := h.LastNote(referral.NotePlanned)
@@ -85,6 +88,11 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 	return v.showAboutHandoff(f, h, departSlug, body)
 }
 
+// luggageHint names the source of a list that the departure proposes.
+func (v *visit) luggageHint(f *ui.Form, name string) string {
+	return v.WordsIf(f.Trim(name) != "" && !f.Bad() && !f.Found, "departure.proposed")
+}
+
 // travelSheetPath is "" unless somebody of this balai is about to be transferred, or on the way.
 func travelSheetPath(h referral.Handoff) string {
 	if h.Box != referral.Out || h.Kind != referral.Transfer || h.Case == "" || h.Died {
@@ -135,7 +143,7 @@ func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string
 	lines, known := []string{vehicle}, knownRecord(summary)
 	for _, key := range luggageFields {
 		if text := parts.LongText(f, "form."+key); text != known[key] {
-			lines = append(lines, planLabels[key]+cmp.Or(strings.ReplaceAll(text, "\n", "; "), "-"))
+			lines = append(lines, planLabels[key]+cmp.Or(strings.ReplaceAll(text, "\n", "; "), leftEmpty))
 		}
 	}
 	return strings.TrimSpace(strings.Join(lines, "\n")), err
@@ -145,6 +153,10 @@ func (v *visit) planJourney(h referral.Handoff) error {
 	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
 	f.Set("form.handedBy", f.Value("escort")) // an open page of an earlier release
 	f.SetDate("day", f.Date("when"))
+	v.resolveNone(f, "form.belongings", nothingBrought)
+	if f.Bad() {
+		return v.showDeparture(f, h)
+	}
 	text, err := v.planText(f, h, f.Trim("text"))
 	if err != nil {
 		return err

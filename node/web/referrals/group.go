@@ -48,7 +48,8 @@ type groupView struct {
 // A groupRow is one person of a group.
 type groupRow struct {
 	referral.Handoff
-	who string
+	who      string
+	proposed bool // the button above the rows ticks the usual answer
 }
 
 func (r groupRow) field(name string) string { return referral.PersonField(r.ID) + "." + name }
@@ -146,11 +147,17 @@ func (v *visit) groupActs(g groupView) []ui.Act {
 	return []ui.Act{ui.Press("jadwal", "0", v.T("handoff.step.berangkat")).Filled(), plan}
 }
 
+func isProposed(row groupRow) bool { return row.proposed }
+
+// lacksBelongings reports whether the sender has listed no belongings of somebody.
+func lacksBelongings(row groupRow) bool { return listed(row.Handoff, "belongings") == "" }
+
 // groupChoices are what can be said of one person. The last leaves them as they are.
 func (v *visit) groupChoices(phase referral.Phase, row groupRow) (options []ui.Option) {
 	for _, act := range phase.Acts() {
 		if act != "redirect" && (act == "depart" || slices.Contains(row.Actions, act)) {
-			options = append(options, ui.Option{Value: act, Label: v.T("group.choice." + act)})
+			isUsual := act == phase.Acts()[0]
+			options = append(options, ui.Option{Value: act, Label: v.T("group.choice." + act), Proposed: isUsual && row.proposed})
 		}
 	}
 	return append(options, ui.Option{Value: notNow, Label: v.T("group.later." + string(phase))})

@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -41,12 +42,8 @@ func (v *visit) fillGroup(f *ui.Form, g *groupView) (err error) {
 
 func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 	g.workers = v.carers(f, g.rows[0].ID)
-	for _, row := range g.rows {
-		choice := notNow
-		if row.Stage == "offered" && slices.Contains(row.Actions, "accept") {
-			choice = "accept"
-		}
-		f.Set(row.field("act"), choice)
+	for i, row := range g.rows {
+		g.rows[i].proposed = row.Stage == "offered" && slices.Contains(row.Actions, "accept")
 		if !row.Ticks.Read.IsZero() {
 			continue
 		}
@@ -65,7 +62,7 @@ func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
 			next = row.Handoff
 		}
 	}
-	for _, row := range g.rows {
+	for i, row := range g.rows {
 		summary, err := v.travellerSummary(row.Handoff)
 		if err != nil {
 			return err
@@ -75,14 +72,10 @@ func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
 		for _, key := range luggageFields {
 			f.Set(row.field("form."+key), cmp.Or(planned[key], known[key]))
 		}
-		choice := notNow
-		if row.Planned.Equal(next.Planned) {
-			choice = "depart"
-		}
-		f.Set(row.field("act"), choice)
+		g.rows[i].proposed = row.Planned.Equal(next.Planned)
 	}
 	// A plan's text may be about one person, so it is repeated only for those who have it already.
-	travellers := chosenRows(f, g.rows)
+	travellers := sliceutil.Filter(g.rows, isProposed)
 	f.Set("text", sharedValue(travellers, func(h referral.Handoff) string {
 		_, text := plannedRecord(h)
 		return text
@@ -98,24 +91,14 @@ func (v *visit) fillGroupArrival(f *ui.Form, g *groupView) {
 		return h.Stage == "departed" || h.Stage == "received" || !h.Arrived.IsZero()
 	}
 	anySetOut := slices.ContainsFunc(g.Handoffs, setOut)
-	for _, row := range g.rows {
-		choice := notNow
-		if !row.Died && (setOut(row.Handoff) || !anySetOut && row.Stage == "accepted") {
-			choice = "receive"
-		}
-		f.Set(row.field("act"), choice)
-		f.Set(row.field("form.condition"), row.LastNote(referral.NoteArrived).Text)
-		sent := departureRecord(row.Handoff)
-		for _, key := range luggageFields {
-			f.Set(row.field("form."+key), sent[key])
-		}
+	for i, row := range g.rows {
+		isExpected := setOut(row.Handoff) || !anySetOut && row.Stage == "accepted"
+		g.rows[i].proposed = isExpected && !row.Died
+		fillStatements(f, row.field(""), row.Handoff)
 	}
-	f.Set("form.handedBy", sharedValue(chosenRows(f, g.rows), func(h referral.Handoff) string { return departureRecord(h)["handedBy"] }))
-	v.fillRecord(f, referral.Handoff{Arrived: g.rows[0].Arrived, Residential: g.rows[0].Residential})
-}
-
-func chosenRows(f *ui.Form, rows []groupRow) []groupRow {
-	return slices.DeleteFunc(slices.Clone(rows), func(r groupRow) bool { return f.Value(r.field("act")) == notNow })
+	expected := sliceutil.Filter(g.rows, isProposed)
+	f.Set("form.handedBy", sharedValue(expected, func(h referral.Handoff) string { return departureRecord(h)["handedBy"] }))
+	v.fillTimeAndPlace(f, g.rows[0].Arrived)
 }
 
 // sharedValue is empty unless all rows have the same.
@@ -139,6 +122,10 @@ func (v *visit) saveGroup(page referral.Phase) error {
 	if page == referral.PhaseDeparture && f.Value("jadwal") == "1" {
 		phase = referral.PhasePlan
 	}
+	v.resolveGroupAnswers(f, g, page)
+	if f.Bad() {
+		return v.showGroup(f, page)
+	}
 	step, err := v.readGroupStep(f, g, phase)
 	if err == nil {
 		_, err = v.handoffs.ActOnGroup(v.Ctx, v.By, g.ID, phase, step)
@@ -148,6 +135,28 @@ func (v *visit) saveGroup(page referral.Phase) error {
 	}
 	again := func(f *ui.Form) error { return v.showGroup(f, page) }
 	return v.Finish(f, err, again, overviewPath(g), v.N("group.done."+string(phase), len(step.People)))
+}
+
+// resolveGroupAnswers turns the ticks of those who were chosen into the texts of their records. It puts faults into f.
+func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page referral.Phase) {
+	v.resolveNone(f, "form.belongings", nothingBrought)
+	anybodyChosen := false
+	for _, h := range g.Handoffs {
+		prefix := referral.PersonField(h.ID) + "."
+		if act := f.Value(prefix + "act"); act == "" || act == notNow {
+			continue
+		}
+		anybodyChosen = true
+		switch {
+		case page == referral.PhaseDeparture:
+			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
+		case page == referral.PhaseArrival && h.Awaits(page):
+			v.resolveReceipt(f, prefix, h)
+		}
+	}
+	if !anybodyChosen {
+		f.Words = v.T("group.unanswered")
+	}
 }
 
 func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referral.Phase) (step referral.GroupStep, err error) {
@@ -191,7 +200,7 @@ var sharedFields = map[string]string{
 	"reason": "reason", "expected": "expected", "worker": "worker", "day": "day", "when": "day", "text": "text",
 	"escort": "form.handedBy", "form.handedBy": "form.handedBy", "form.time": "clock", "form.place": "form.place",
 	"form.receivedBy": "form.receivedBy", "form.witness": "form.witness",
-	"form.condition": "form.condition", "form.belongings": "form.belongings",
+	"form.belongings": "form.belongings",
 }
 
 // placeGroupFaults shows a fault of a shared field once, and every other with the name of its person.
@@ -203,7 +212,9 @@ func placeGroupFaults(f *ui.Form, g groupView) {
 			if !own {
 				continue
 			}
-			if shared := sharedFields[strings.TrimPrefix(rest, ".")]; shared != "" && f.Trim(x.Field) == "" {
+			shared := sharedFields[strings.TrimPrefix(rest, ".")]
+			correctsList := shared == "form.belongings" && !lacksBelongings(row)
+			if shared != "" && f.Trim(x.Field) == "" && !correctsList {
 				x.Field = shared
 				break
 			}

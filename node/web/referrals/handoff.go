@@ -139,15 +139,15 @@ func (v *visit) stepPage() error {
 		return v.Redirect("/rujukan/" + string(h.ID) + "?jawab=" + s.Slug)
 	}
 	f := v.stepForm(h, s.Slug)
-	if s.Act == "receive" {
-		v.fillRecord(f, h)
-	}
 	return v.showStep(f, h, s)
 }
 
 func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if s.Slug == departSlug {
 		return v.showDeparture(f, h)
+	}
+	if s.Act == "receive" {
+		v.fillRecord(f, h)
 	}
 	show := func(f *ui.Form) error { return v.showAboutHandoff(f, h, s.Slug, stepBody(v, f, h, s)) }
 	fields := map[string]string{"form.time": "clock", "separation": separationName(s.Slug)}
@@ -162,7 +162,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 // showAboutHandoff shows the form of a step or of a note.
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
 	v.Subject, v.MenuPath = v.NamedHandoffSubject(h), listOf(h)
-	lead := words.Dotted(v.direction(h), parts.BedWords(v.Visit, h.Kind, h.Residential))
+	lead := words.Dotted(v.direction(h), v.bedWords(h))
 	return v.Show(ui.PageProps{Title: v.T("handoff.step." + slug), Lead: lead, Form: f}, body)
 }
 
@@ -207,11 +207,23 @@ func (v *visit) step() error {
 	return v.ShowFaults(f, err, func(f *ui.Form) error { return v.showStep(f, h, s) })
 }
 
+// checkStep returns the faults that only the page can find, because the use case would take a blank for an answer.
+func (v *visit) checkStep(f *ui.Form, h referral.Handoff, s stepLink) error {
+	switch s.Act {
+	case "receive":
+		return v.checkHandover(f, h, s)
+	case "depart":
+		v.resolveNone(f, "form.belongings", nothingBrought)
+		return casework.Faulty(f.Faults...)
+	case "onward":
+		return casework.Faulty(bedFaults(f)...)
+	}
+	return nil
+}
+
 func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error) {
-	if s.Act == "receive" {
-		if err := askIfSureOfArrival(f, h); err != nil {
-			return err
-		}
+	if err := v.checkStep(f, h, s); err != nil {
+		return err
 	}
 	switch {
 	case s.Act == "onward":
@@ -261,6 +273,7 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if err != nil {
 		return err
 	}
+	o.Residential = f.Value(bedField) == bedAnswer(true)
 	return v.sendReferral(f, referral.NewPrepared{Offer: &o})
 }
 

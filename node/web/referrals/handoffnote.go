@@ -50,7 +50,7 @@ func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) err
 		when := cmp.Or(last.When, v.Now()).In(v.Zone)
 		f.SetDate("when", when.Format(time.DateOnly))
 		f.Set("clock", when.Format("15.04"))
-		f.Set("text", last.Text)
+		f.Set("text", notedCondition(h))
 	}
 	return v.showHandoffNote(f, h, kind)
 }
@@ -64,6 +64,10 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 		return v.planJourney(h)
 	}
 	f, path := v.Form(), "/rujukan/"+string(h.ID)
+	v.resolveNone(f, "text", noComplaints)
+	if f.Bad() {
+		return v.showHandoffNote(f, h, kind)
+	}
 	in := referral.NewHandoffNote{Kind: kind, Text: f.Trim("text")}
 	if kind.OfJourney() {
 		typed := f.Date("when") + " " + parts.TypedTimeOfDay(f.Trim("clock"))

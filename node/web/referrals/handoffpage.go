@@ -100,7 +100,7 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
-	lead := words.Dotted(v.T("handoff.kind."+string(h.Kind)), parts.BedWords(v.Visit, h.Kind, h.Residential))
+	lead := words.Dotted(v.T("handoff.kind."+string(h.Kind)), v.bedWords(h))
 	if v.Subject != "" { // the line above says who it is
 		return lead
 	}

@@ -2,6 +2,7 @@ package referrals
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"serasi/node/casework"
@@ -31,6 +32,32 @@ func preparedName(v *visit, p referral.Prepared) string {
 	return v.T("prepared.offer", "balai", cmp.Or(p.Partner, v.BalaiName(p.To)))
 }
 
+// bedWords are empty where nobody was asked about a bed, or the answer is hidden.
+func (v *visit) bedWords(h referral.Handoff) string {
+	if h.Merger || h.Secret {
+		return ""
+	}
+	return parts.BedWords(v.Visit, h.Kind, h.Residential)
+}
+
+// basisWords are empty for a basis that is not known.
+func (v *visit) basisWords(b casework.Basis) string {
+	if b == "" {
+		return ""
+	}
+	return parts.BasisName(v.Visit, b)
+}
+
+// groundsOf returns each legal ground on which somebody of an offer is sent, once.
+func groundsOf(o referral.NewOffer) (grounds []referral.Ground) {
+	for _, id := range o.Cases {
+		if g := o.WithDefaults().Ground(id); !slices.Contains(grounds, g) {
+			grounds = append(grounds, g)
+		}
+	}
+	return grounds
+}
+
 // handoffFacts are what few need beside standingFacts.
 func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f parts.Facts
@@ -42,7 +69,7 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 	if h.Conditional {
 		f.Add(v.T("handoff.fact.conditional"), v.T("handoff.yes"))
 	}
-	f.Bed(v.Visit, h.Kind, h.Residential)
+	f.Add(v.T("handoff.bed"), v.bedWords(h))
 	f.Add(v.T("handoff.fact.packet"), v.packetWords(h))
 	f.Add(v.T("handoff.fact.staff"), web.NameOf(staff, h.Staff))
 	if h.Group != "" {
@@ -74,7 +101,7 @@ func (v *visit) summaryFacts(h referral.Handoff) []ui.Fact {
 	f.Prose(v.T("f7.health.dated", "day", v.Day(v.DayOf(h.Created))), letterHealth(h))
 	f.Letter(v.Visit, "", "", "", "", s.Journey, s.Contact)
 	f.Bidang(v.Visit, s.Bidang)
-	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, s.Basis))
+	f.Add(v.T("field.basis"), v.basisWords(s.Basis))
 	if s.Pages > 0 {
 		f.Add(v.T("f7.pages"), v.N("f7.pages.n", s.Pages))
 	}
@@ -109,17 +136,24 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		}
 		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.Add(v.T("refer.kind"), v.T("handoff.kind."+string(o.Kind)))
+		if o.Reason == "" { // every letter has one, so its terms are hidden from this reader
+			break
+		}
 		f.Bed(v.Visit, o.Kind, o.Residential)
 		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 		f.Bidang(v.Visit, o.Bidang)
-		basis(o.Basis, o.BasisWhy)
+		for _, g := range groundsOf(*o) {
+			basis(g.Basis, g.Why)
+		}
 	case w.Outside != nil:
 		o := w.Outside
 		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(p.Case))
 		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
 		f.Bidang(v.Visit, o.Bidang)
 		f.Add(v.T("outside.due"), v.Day(o.AnswerBy))
-		basis(o.Basis, o.BasisWhy)
+		if o.Reason != "" { // likewise
+			basis(cmp.Or(o.Basis, casework.ByConsent), o.BasisWhy)
+		}
 	default:
 		f.Link(v.T("handoff.one"), v.T("handoff.open"), "/rujukan/"+string(w.Handoff))
 		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, w.Said.Reason))

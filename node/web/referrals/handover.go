@@ -2,36 +2,169 @@ package referrals
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/copies"
+	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
-// arrivedWell is the condition that the form proposes. The record is Indonesian whatever the language of the page.
-const arrivedWell = "Baik, tanpa keluhan"
+// What the record says for the answer "none". It is Indonesian whatever the language of the page.
+const (
+	noComplaints   = "Tanpa keluhan"
+	nothingBrought = "Tidak ada"
+)
 
-// fillRecord begins the handover record with what is known: time, place and receiver, and
-// what the sender wrote at the departure.
+// The receiver's answers to something that the sender has listed.
+const (
+	asListed   = "same"
+	differs    = "differs"
+	notBrought = "none"
+)
+
+// Before one of the luggageFields, these name the receiver's answer, and a digest of the list that it is about.
+const (
+	checkField  = "check."
+	listedField = "_listed."
+)
+
+// fillRecord proposes the time, the place and the names, and what somebody has written already.
 func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
-	came := cmp.Or(h.Arrived, v.Now()).In(v.Zone)
+	v.fillTimeAndPlace(f, h.Arrived)
+	f.Set("form.handedBy", departureRecord(h)["handedBy"])
+	fillStatements(f, "", h)
+}
+
+func (v *visit) fillTimeAndPlace(f *ui.Form, arrived time.Time) {
+	came := cmp.Or(arrived, v.Now()).In(v.Zone)
 	f.SetDate("day", came.Format(time.DateOnly))
 	f.Set("clock", came.Format("15.04"))
 	f.Set("form.place", v.SiteName)
 	f.Set("form.receivedBy", v.By.Name)
-	condition := h.LastNote(referral.NoteArrived).Text
-	if condition == "" && h.Residential {
-		condition = arrivedWell
+}
+
+// fillStatements proposes the condition that was noted at the arrival. It also fills in the sender's lists, so that
+// they can be corrected; they count only with the receiver's answer.
+func fillStatements(f *ui.Form, prefix string, h referral.Handoff) {
+	f.Set(prefix+"form.condition", notedCondition(h))
+	for _, key := range luggageFields {
+		f.Set(prefix+"form."+key, listed(h, key))
 	}
-	f.Set("form.condition", condition)
-	sent := departureRecord(h)
-	for _, k := range senderFields {
-		f.Set("form."+k, sent[k])
+}
+
+// notedCondition is empty if no arrival was noted, if it was taken back, or if the reader may not see its text.
+func notedCondition(h referral.Handoff) string {
+	text := h.LastNote(referral.NoteArrived).Text
+	if h.Arrived.IsZero() || text == copies.Withheld {
+		return ""
 	}
+	return text
+}
+
+// listed is what the sender wrote in one of the luggageFields.
+func listed(h referral.Handoff, key string) string {
+	if text := departureRecord(h)[key]; text != leftEmpty {
+		return text
+	}
+	return ""
+}
+
+func listDigest(list string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(list))) }
+
+// conditionHint says what was written about the person's health before, by whom and when.
+func (v *visit) conditionHint(h referral.Handoff) string {
+	var wrote, noted string
+	if h.Summary != nil && letterHealth(h) != "" {
+		wrote = v.T("handover.wrote", "balai", v.BalaiName(h.From), "day", v.Day(v.DayOf(h.Created)), "text", letterHealth(h))
+	}
+	if notedCondition(h) != "" {
+		noted = v.T("handover.noted", "time", words.Time(v.Ctx, h.Arrived))
+	}
+	return strings.TrimSpace(wrote + " " + noted)
+}
+
+func (v *visit) checkOptions(key string) []ui.Option {
+	return []ui.Option{
+		{Value: asListed, Label: v.T("handover.same." + key)},
+		ui.Option{Value: differs, Label: v.T("handover.differs")}.Showing(checkNumber(key)),
+		{Value: notBrought, Label: v.T("handover.none." + key)},
+	}
+}
+
+// checkNumber ties the answer about one of the luggageFields to the field for its correction.
+func checkNumber(key string) int { return 1 + slices.Index(luggageFields, key) }
+
+// timeAndPlaceFold shows the proposed answers while it is closed.
+func (v *visit) timeAndPlaceFold(f *ui.Form) ui.FoldProps {
+	return ui.FoldProps{
+		Note: format.JoinNonEmpty(v.Day(casework.Day(f.Date("day"))), f.Trim("clock"), f.Trim("form.place"), f.Trim("form.receivedBy")),
+		Open: f.Fault("day")+f.Fault("clock")+f.Fault("form.place")+f.Fault("form.receivedBy") != "",
+	}
+}
+
+// resolveNone writes the answer "none" into its text field, if that was ticked.
+func (v *visit) resolveNone(f *ui.Form, name, none string) {
+	if f.Value(ui.NoneField(name)) == "" {
+		return
+	}
+	text := f.TextOrNone(v.Ctx, name, none)
+	if f.Fault(name) == "" {
+		f.Values.Set(name, text)
+		f.Values.Del(ui.NoneField(name))
+	}
+}
+
+// resolveReceipt turns the receiver's answers about one person into the texts of the record. It puts faults into f.
+func (v *visit) resolveReceipt(f *ui.Form, prefix string, h referral.Handoff) {
+	condition := prefix + "form.condition"
+	v.resolveNone(f, condition, noComplaints)
+	if h.Residential && f.Trim(condition) == "" {
+		f.AddFault(condition, v.T("handover.condition.missing"))
+	}
+	for _, key := range luggageFields {
+		if list := listed(h, key); list != "" {
+			v.resolveCheck(f, prefix, key, list)
+		} else {
+			v.resolveNone(f, prefix+"form."+key, nothingBrought)
+		}
+	}
+}
+
+func (v *visit) resolveCheck(f *ui.Form, prefix, key, list string) {
+	check, text := prefix+checkField+key, prefix+"form."+key
+	if shown := f.Value(listedField + prefix + key); shown != "" && shown != listDigest(list) {
+		f.Values.Del(check)
+		f.AddFault(check, v.T("handover.list.changed"))
+		return
+	}
+	switch f.Value(check) {
+	case asListed:
+		f.Values.Set(text, list)
+	case notBrought:
+		f.Values.Set(text, nothingBrought)
+	case differs:
+		if typed := parts.LongText(f, text); typed == "" || typed == strings.ReplaceAll(list, "\r\n", "\n") {
+			f.AddFault(text, v.T("handover.differs.missing"))
+		}
+	default:
+		f.AddFault(check, v.T("ui.chooseone"))
+	}
+}
+
+// checkHandover returns all that is wrong with the form of a handover, so that the worker is told only once.
+func (v *visit) checkHandover(f *ui.Form, h referral.Handoff, s stepLink) error {
+	v.resolveReceipt(f, "", h)
+	others := slices.Concat(v.readStep(f, s).Check(s.Act, h), casework.Faults(askIfSureOfArrival(f, h)))
+	others = slices.DeleteFunc(others, func(x casework.Fault) bool { return f.Fault(x.Field) != "" })
+	return casework.Faulty(slices.Concat(f.Faults, others)...)
 }
 
 // departureRecord is the sender's part of the handover record, from the departure or else from its plan. It may be nil.

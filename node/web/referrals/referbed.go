@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/directory"
 	"serasi/node/web/internal/caseparts"
 	"serasi/node/web/ui"
 )
@@ -18,6 +19,14 @@ func bedAnswer(needed bool) string {
 		return "1"
 	}
 	return "0"
+}
+
+// bedHint names what has been said about a bed before.
+func (v *visit) bedHint(a directory.Advice) string {
+	if a.After != "" {
+		return v.T("refer.residential.before")
+	}
+	return v.WordsIf(a.Wish.Residential, "refer.residential.plan")
 }
 
 func bedFaults(f *ui.Form) []casework.Fault {

@@ -88,8 +88,10 @@ var transferTour = demoTour{[2]string{"Nursiah pindah ke dekat adiknya", "Nursia
 		"Catat serah terima, yang membuat Gowa bertanggung jawab.",
 		"Record the handover, which makes Gowa responsible.",
 	}, Do: [2]string{
-		"‹Nursiah› sudah tiba. Di barisnya tekan {today.act.travels}, lalu {handoff.step.serah-terima}.",
-		"‹Nursiah› has come. In her row press {today.act.travels}, and then {handoff.step.serah-terima}.",
+		"‹Nursiah› sudah tiba. Di barisnya tekan {today.act.travels}. Centang {handover.none.condition}, pilih {handover.same.belongings}, " +
+			"lalu tekan {handoff.step.serah-terima}.",
+		"‹Nursiah› has come. In her row press {today.act.travels}. Tick {handover.none.condition}, choose {handover.same.belongings}, " +
+			"and press {handoff.step.serah-terima}.",
 	}},
 	{As: "GWA peksos /kasus", Who: [2]string{"Lihat berkasnya di Gowa", "See her file at Gowa"}, Story: [2]string{
 		"Buka kasusnya: catatan dari Magelang sudah ikut.",
@@ -120,8 +122,10 @@ var outageTour = demoTour{[2]string{"Server mati di tengah perpindahan", "A serv
 		"Tidak ada yang hilang, jadi catat serah terima Sangkala untuk menyelesaikan perpindahan.",
 		"Nothing was lost, so record Sangkala's handover to complete the transfer.",
 	}, Do: [2]string{
-		"Di baris ‹Sangkala› tekan {today.act.travels}, lalu {handoff.step.serah-terima}.",
-		"In the row of ‹Sangkala› press {today.act.travels}, and then {handoff.step.serah-terima}.",
+		"Di baris ‹Sangkala› tekan {today.act.travels}. Centang {handover.none.condition}, pilih {handover.same.belongings} " +
+			"dan {handover.same.documents}, lalu tekan {handoff.step.serah-terima}.",
+		"In the row of ‹Sangkala› press {today.act.travels}. Tick {handover.none.condition}, choose {handover.same.belongings} " +
+			"and {handover.same.documents}, and press {handoff.step.serah-terima}.",
 	}},
 }}
 
