@@ -41,26 +41,42 @@ func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
 // PutGoal adds a goal to the draft, or changes the one with its id. The errors
 // are those of Cases.Edit.
 func (k *Care) PutGoal(ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, g care.Goal) (care.Record[care.Plan], error) {
+	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error { return f.putGoal(p, g) })
+}
+
+// RevisePlan is PutGoal for the first change to an approved plan. The revision does not inherit with whom
+// the plan was made: with says so, and its conference is ignored.
+func (k *Care) RevisePlan(
+	ctx context.Context, by casework.Actor, id casework.CaseID, version uint64, g care.Goal, with care.PlanHead,
+) (care.Record[care.Plan], error) {
 	return k.editPlan(ctx, by, id, version, func(f *caseTx, p *care.Plan) error {
-		if err := casework.Faulty(g.Check()...); err != nil {
+		p.WithPerson, p.WithFamily = with.WithPerson, with.WithFamily
+		if err := f.putGoal(p, g); err != nil {
 			return err
 		}
-		if g.ID == "" {
-			g.ID = care.ID(f.cfg.NewID())
-			p.Goals = append(slices.Clone(p.Goals), g)
-			return nil
-		}
-		i := slices.IndexFunc(p.Goals, func(have care.Goal) bool { return have.ID == g.ID })
-		if i < 0 {
-			return casework.NotFound.Because("there is no such goal in the plan")
-		}
-		if g.Outcome == "" { // rewording a goal keeps its result
-			g.Outcome, g.Result = p.Goals[i].Outcome, p.Goals[i].Result
-		}
-		p.Goals = slices.Clone(p.Goals)
-		p.Goals[i] = g
-		return nil
+		return casework.Faulty(p.ToApprove()...)
 	})
+}
+
+func (f *caseTx) putGoal(p *care.Plan, g care.Goal) error {
+	if err := casework.Faulty(g.Check()...); err != nil {
+		return err
+	}
+	if g.ID == "" {
+		g.ID = care.ID(f.cfg.NewID())
+		p.Goals = append(slices.Clone(p.Goals), g)
+		return nil
+	}
+	i := slices.IndexFunc(p.Goals, func(have care.Goal) bool { return have.ID == g.ID })
+	if i < 0 {
+		return casework.NotFound.Because("there is no such goal in the plan")
+	}
+	if g.Outcome == "" { // rewording a goal keeps its result
+		g.Outcome, g.Result = p.Goals[i].Outcome, p.Goals[i].Result
+	}
+	p.Goals = slices.Clone(p.Goals)
+	p.Goals[i] = g
+	return nil
 }
 
 // DropGoal takes a goal out of the draft. The errors are those of Cases.Edit.

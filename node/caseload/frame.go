@@ -3,6 +3,7 @@ package caseload
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -18,6 +19,7 @@ type Frame struct {
 	Counts  Counts
 
 	ConsentWithdrawn bool        // the consent to be served, and no other holds
+	ConsentUnasked   bool        // the file holds no answer about being served
 	Withdrawal       *Withdrawal // nil: none waits for a decision
 }
 
@@ -40,6 +42,13 @@ func (cs *Cases) Frame(ctx context.Context, by casework.Actor, id casework.CaseI
 		if _, f.ConsentWithdrawn, err = lastWithdrawn(tx, c); err != nil {
 			return err
 		}
+		consents, err := stored.Rows[casework.Consent](tx, table.Consents, id)
+		if err != nil {
+			return err
+		}
+		f.ConsentUnasked = !slices.ContainsFunc(consents, func(one casework.Consent) bool {
+			return one.Scope == casework.ForProcessing && !one.IsVoid()
+		})
 		if f.Withdrawal, err = UndecidedWithdrawal(tx, c); err != nil {
 			return err
 		}

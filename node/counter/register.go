@@ -131,14 +131,11 @@ func (svc *Service) openCase(
 			Again:   row.Earlier,
 			Secrecy: secrecy,
 			Urgency: t.Urgency,
-			Basis:   casework.ByConsent,
+			Basis:   IntakeBasis("", t.Urgency),
 			Need:    row.Need,
 			Alert:   row.Alert,
 		},
 		People: []caseload.Newcomer{{Claims: row.claims(t.Came.In(svc.cfg.Zone).Year())}},
-	}
-	if t.Urgency == casework.Within24h {
-		r.Basis = casework.ByVitalInterest
 	}
 	r.AnswerIfAsked(intakeForm, "penerimaan", "loket", desk.Name)
 	r.AnswerIfAsked(intakeForm, "pelapor", "nama", row.BroughtBy)
@@ -149,6 +146,18 @@ func (svc *Service) openCase(
 		return none, err
 	}
 	return opened[0], nil
+}
+
+// IntakeBasis returns the legal basis of a new case. chosen may be empty. An emergency cannot wait for
+// a consent, so it rests on vital interest, which gives the consent a deadline.
+func IntakeBasis(chosen casework.Basis, urgency casework.Urgency) casework.Basis {
+	if chosen != "" && chosen != casework.ByConsent {
+		return chosen
+	}
+	if urgency == casework.Within24h {
+		return casework.ByVitalInterest
+	}
+	return casework.ByConsent
 }
 
 // claims are what v said of the person in a year.

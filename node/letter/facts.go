@@ -83,7 +83,6 @@ func (svc *Service) ofCase(f facts, c casework.Case, p casework.Person) {
 		"region":      casework.Place(p.Value(casework.ClaimRegion)),
 		"found":       p.Value(casework.ClaimFound),
 		"marks":       p.Value(casework.ClaimMarks),
-		"basis":       basisWords[c.Basis],
 		"source":      c.Source,
 		"opened":      svc.day(c.Opened),
 	} {
@@ -218,8 +217,8 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 			f.set("form."+key, v)
 		}
 	}
-	f.set("form.medicines", "Sesuai lembar jalan") // unless a program or an earlier release has listed them
-	for _, r := range slices.Backward(h.Talk) {    // the last word counts
+	f.set("form.medicines", "Lihat lembar jalan") // unless a program or an earlier release has listed them
+	for _, r := range slices.Backward(h.Talk) {   // the last word counts
 		if r.By == svc.cfg.Balai && answerWords[r.Act] != "" {
 			f.set("said", r.Text)
 		}
@@ -256,6 +255,7 @@ func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error 
 	if err != nil {
 		return err
 	}
+	f.set("basis", caseBasisText(*c, list, svc.cfg.Clock()))
 	slices.SortFunc(list, func(a, b casework.Consent) int { return b.At.Compare(a.At) })
 	for _, v := range list {
 		if v.Valid(svc.cfg.Clock()) && v.Scope == casework.ForSharing {
@@ -264,6 +264,20 @@ func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error 
 		}
 	}
 	return nil
+}
+
+// caseBasisText names consent only while one holds. It is "" for a consent that was refused or has ended.
+func caseBasisText(c casework.Case, consents []casework.Consent, now time.Time) string {
+	answers := slices.DeleteFunc(slices.Clone(consents), func(v casework.Consent) bool {
+		return v.Scope != casework.ForProcessing || v.IsVoid()
+	})
+	switch {
+	case c.Basis != casework.ByConsent, slices.ContainsFunc(answers, func(v casework.Consent) bool { return v.Valid(now) }):
+		return basisWords[c.Basis]
+	case len(answers) == 0:
+		return "Persetujuan: belum ditanyakan"
+	}
+	return ""
 }
 
 var giverWords = map[string]string{

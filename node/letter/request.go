@@ -17,7 +17,7 @@ func requestText(c casework.Case, h *referral.Handoff) string {
 	case h != nil && h.Residential:
 		asked = "menerima alih layanannya dan menyediakan satu tempat tidur"
 	case h != nil && h.Kind == referral.Transfer:
-		asked = "menerima alih layanannya, tanpa layanan residensial"
+		asked = "menerima alih layanannya" // that no bed was asked for does not say that none is needed
 	}
 	const opening = "Bersama ini kami merujuk penerima manfaat (PM) tersebut di bawah ini. Kami mohon kesediaan Saudara "
 	return strings.TrimSpace(opening + asked + ". " + urgencyText(c, h))

@@ -16,7 +16,7 @@ func TestAReferralLetterSaysWhatItAsksAndHowUrgently(t *testing.T) {
 	}{
 		{func(h *referral.Handoff) { h.Residential = true }, []string{"Sifat: Biasa", "menyediakan satu tempat tidur"}},
 		{func(h *referral.Handoff) { h.Kind = referral.Referral }, []string{"Sifat: Biasa", "memberikan layanan"}},
-		{func(h *referral.Handoff) { h.Summary.Dangers = []danger.Kind{danger.Threat} }, []string{"Sifat: Segera", "mendesak", "tanpa layanan"}},
+		{func(h *referral.Handoff) { h.Summary.Dangers = []danger.Kind{danger.Threat} }, []string{"Sifat: Segera", "mendesak", "layanannya."}},
 	} {
 		h := w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "queued")
 		tt.change(&h)

@@ -78,7 +78,7 @@ func trainingBody(v *Visit, f *ui.Form, on bool, roles []ui.Option) templ.Compon
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Select(f, "role", v.T("training.role"), roles, ui.FieldProps{Hint: v.T("training.role.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(f, "role", v.T("training.role"), roles, ui.FieldProps{Hint: v.T("training.role.hint"), ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -67,10 +67,13 @@ func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
-// BasisWords name the legal basis of a case, and say so if that is a consent which was withdrawn.
+// BasisWords name the legal basis of a case, and say so if that is a consent which was withdrawn or never asked for.
 func (v *Visit) BasisWords(f CaseFile) string {
 	if f.ConsentWithdrawn && f.Case.Basis == casework.ByConsent {
 		return v.T("withdrawal.title")
+	}
+	if f.ConsentUnasked && f.Case.Basis == casework.ByConsent {
+		return v.T("basis.unasked")
 	}
 	return v.Code("basis", string(f.Case.Basis))
 }

@@ -127,6 +127,7 @@ func (p *tab) registerAndUpload() casework.CaseID {
 	file := filepath.Join(p.t.TempDir(), "surat.txt")
 	p.check(os.WriteFile(file, []byte("Surat pengantar"), 0o600))
 	p.visit("/kasus/" + string(id) + "/dokumen")
+	p.fill("kind", "letter")
 	p.fill("title", "Surat")
 	p.check(p.driver.chooseFile("document.querySelector('input[type=file]')", file))
 	p.submit()

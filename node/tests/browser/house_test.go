@@ -325,11 +325,12 @@ func (h *fullHouse) attendance() {
 	h.Must("head", http.MethodPost, "/workplaces/"+course.ID+"/staff", access.NewAssignments{Staff: []access.Assignee{teacher}}, nil)
 	p := h.phone("gunawan")
 	p.followLink(`main a[href$="/hadir"]`)
+	p.press("Centang semua yang ada di balai")
 	p.pick("present", h.people[3])
 	p.pick("present", h.people[4])
 	p.submit()
-	p.wantClicks(5)
-	absent := 3 // those two, and the one in hospital, whom the page did not tick
+	p.wantClicks(6)
+	absent := 3 // those two, and the one in hospital, whom the button did not tick
 	if len(class) == h.size {
 		absent++ // the one who left without permission
 	}

@@ -115,6 +115,7 @@ func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id casewor
 	worker.see("Uji maya sudah mengisi dan menandatangani")
 	worker.click("Buka asesmen")
 	worker.see("Uji maya · psikolog", "untuk bagian Psikologis")
+	worker.fill("profession", "psikolog")
 	worker.fill("name", "Siapa Saja")
 	worker.click("Catat tanda tangan")
 	worker.see("Nama Siapa Saja (psikolog) diketik oleh Uji worker")

@@ -17,6 +17,7 @@ var districtPages = []pageRow{
 		p.fill("partner", "M00001")
 		p.fill("number", "7/RS")
 		p.fill("need", "Tongkat")
+		p.pick("urgency", "normal")
 		p.submit()
 	}},
 	{name: "scans of a partner", as: "head", path: "/mitra/M00001/berkas", says: "Tambah pindaian"},
@@ -116,6 +117,7 @@ func (p *tab) draftAsAgent() {
 	p.visit("/meja/kirim")
 	p.fill("name", "Wagiman")
 	p.fill("need", "Tongkat")
+	p.pick("urgency", "normal")
 	p.clickText("agent.do.draft")
 }
 
@@ -133,6 +135,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	volunteer.click("Rujuk seseorang")
 	volunteer.fill("name", "Sutinah")
 	volunteer.fill("need", "Sulit berjalan setelah jatuh")
+	volunteer.pick("urgency", "normal")
 	volunteer.pick("agrees", "person")
 	volunteer.pick("recommends", "1")
 	volunteer.click("Ajukan untuk diperiksa")

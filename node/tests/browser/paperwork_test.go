@@ -30,6 +30,7 @@ func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
 	id := p.part(2)
 	p.fill("given", "Alat bantu")
 	p.fill("component", "K7")
+	p.fill("destination", "pulang")
 	p.fill("item", "Kursi roda")
 	p.fill("value", "1.850.000")
 	p.submit()

@@ -34,6 +34,7 @@ func TestTheUploadOffersToShrinkAPhoto(t *testing.T) {
 	for _, shrinks := range []bool{true, false} {
 		id := tmg.Open("Sulastri", nil).ID
 		p.visit("/kasus/" + string(id) + "/dokumen?kamera=1")
+		p.fill("kind", "photo")
 		p.fill("title", "Rumah")
 		p.do(chromedp.SetUploadFiles(`input[type=file]`, []string{file}))
 		p.waitFor("the offer", `!document.querySelector('[data-shrink]').hidden`)

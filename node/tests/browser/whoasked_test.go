@@ -100,6 +100,7 @@ func TestAFamilyInBekasiFollowsAFatherToABedInGowa(t *testing.T) {
 		deskThere.see("sering jatuh", "pemohon mengenalnya sebagai "+number)
 	}
 	deskThere.follow(c, "Baca dan jawab")
+	deskThere.pick("urgency", "normal")
 	deskThere.click("Buka kasus")
 	search(deskThere, "/kotak", "nomor")
 	deskThere.see("sudah menjadi kasus")

@@ -209,7 +209,7 @@ func (u *user) takeBack(name, path, title string) error {
 	if u.at.Query().Get("entri") == "" || clicks > mostClicks || !strings.Contains(dom.Text(u.page), name) {
 		return u.explain(fmt.Errorf("%d clicks lead to no form that names the person", clicks))
 	}
-	return u.pressMain("")
+	return u.pressMain("reason=wrong-content")
 }
 
 func TestEveryFormDeclaresItsWayBack(t *testing.T) {

@@ -154,6 +154,7 @@ func (v *visit) showUser(f *ui.Form) error {
 	if err := cmp.Or(errLogins, errTokens); err != nil {
 		return err
 	}
+	f.Action = "/pengguna/" + string(u.ID) // the page has an older address too
 	if !f.Bad() {
 		ui.Fill(f, u, "name", "unit", "roles", "disabled", "outgoing")
 	}

@@ -172,11 +172,11 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Select(f, "to", v.T("ask.to"), colleagues, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, "to", v.T("ask.to"), colleagues, ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Select(f, "section", v.T("ask.section"), sections, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, "section", v.T("ask.section"), sections, ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

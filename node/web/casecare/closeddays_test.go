@@ -72,15 +72,16 @@ func TestStaffAreAskedAboutAClosedDay(t *testing.T) {
 func TestTwoAtAPartnerLoseNothingOfOneDraft(t *testing.T) {
 	staff, public := webtest.TwoPorts(t)
 	front, back := webtest.NewAgent(staff, public, "M00001", "depan", district.FrontOffice), webtest.NewAgent(staff, public, "M00001", "belakang", district.BackOffice)
-	edit := front.Post("/meja/kirim", "need", "kursi roda").Request.URL.Path + "/ubah"
+	edit := front.Post("/meja/kirim", "need", "kursi roda", "urgency", "normal").Request.URL.Path + "/ubah"
 	version := func(a webtest.Answer) string {
 		return regexp.MustCompile(`name="_versi" value="(\d+)"`).FindStringSubmatch(a.HTML)[1]
 	}
 	seen := version(back.Get(edit))
-	front.Post(edit, "_versi", seen, "need", "Sering kejang", "phone", "0800 1")
-	stale := back.Post(edit, "_versi", seen, "need", "kursi roda", "address", "Jebres")
+	front.Post(edit, "urgency", "normal", "_versi", seen, "need", "Sering kejang", "phone", "0800 1")
+	stale := back.Post(edit, "urgency", "normal", "_versi", seen, "need", "kursi roda", "address", "Jebres")
 	back.See(stale, "belum disimpan", "Sering kejang", `value="0800 1"`, `value="Jebres"`)
-	back.See(back.Post(edit, "_versi", version(stale), "need", "Sering kejang; kursi roda", "address", "Jebres"), "Tersimpan", "Jebres")
+	merged := back.Post(edit, "urgency", "normal", "_versi", version(stale), "need", "Sering kejang; kursi roda", "address", "Jebres")
+	back.See(merged, "Tersimpan", "Jebres")
 	if body := public.Get("/minta").HTML; !strings.Contains(webtest.Between(body, "<main", "<h1"), "Sentra") {
 		t.Errorf("the public page begins %s", webtest.Between(body, "<main", "<h1"))
 	}

@@ -118,7 +118,6 @@ func (v *visit) settlePage() error {
 	}
 	f := v.DraftForm("selesai", v.CaseID())
 	f.SetVersion(o.Case.Version)
-	f.Set("destination", v.T("care.settle.home"))
 	return v.showSettle(f)
 }
 

@@ -216,14 +216,21 @@ func (v *visit) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui
 
 func (v *visit) setAllergies() error {
 	f := v.Form()
-	_, err := v.medicines().SetAllergies(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("to"), care.ID(f.Value("coret")))
+	to, struckOut := f.Trim("to"), care.ID(f.Value("coret"))
+	if struckOut == "" { // striking a mention out sends the list as it is, which may be empty
+		to = f.TextOrNone(v.Ctx, "to", "")
+	}
+	if f.Bad() {
+		return v.showMedicines(f)
+	}
+	_, err := v.medicines().SetAllergies(v.Ctx, v.By, v.CaseID(), v.Version(), to, struckOut)
 	if both, stale := casework.BothVersions(err); stale {
 		now, _ := both.Current.(care.Allergies)
 		web.Rebase(f, now.Step, v.T("medicine.stale"))
 		return v.showMedicines(f)
 	}
 	told := v.T("care.saved")
-	if f.Trim("to") != "" {
+	if to != "" {
 		told = words.Sentences(v.T("house.allergy.saved"), v.T("house.allergy.limits"))
 	}
 	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.Visit, "obat"), told)

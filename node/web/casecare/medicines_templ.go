@@ -499,13 +499,13 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = ui.Field(allergies, "to", v.T("medicine.allergy.ask"), ui.FieldProps{Hint: v.T("medicine.allergy.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Field(allergies, "to", v.T("medicine.allergy.ask"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.PostForm(allergies, ui.Press("", "", v.T("medicine.allergy.save"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.PostForm(allergies, ui.Press("", "", v.T("medicine.allergy.save")), ui.Press(ui.NoneField("to"), "1", v.T("medicine.allergy.saynone"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

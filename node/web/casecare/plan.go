@@ -116,7 +116,7 @@ func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
 		catalogue: true,
 	}
 	if file.Plan.Draft == nil && file.Plan.Current != nil {
-		p.head = "care.goal.next"
+		p.head, p.revises = "care.goal.next", true
 	}
 	if row != "" {
 		p.title = v.T("care.goal.edit")
@@ -148,12 +148,25 @@ func (v *visit) saveGoal() error {
 	g, err := careparts.Read[care.Goal](f, goalInputs)
 	if err == nil {
 		g.ID = row
-		_, err = v.care.PutGoal(v.Ctx, v.By, v.CaseID(), v.Version(), g)
+		err = v.putGoal(f, g)
 	}
 	if _, stale := casework.BothVersions(err); stale {
 		return v.goalPage(f, v.goalPairs(err, g))
 	}
 	return v.Finish(f, err, func(f *ui.Form) error { return v.goalPage(f, nil) }, v.CasePath("rencana"), v.T("care.saved"))
+}
+
+// fieldRevises marks the form of a goal that also asks with whom the revision was made.
+const fieldRevises = "_revisi"
+
+func (v *visit) putGoal(f *ui.Form, g care.Goal) (err error) {
+	if f.Value(fieldRevises) == "" {
+		_, err = v.care.PutGoal(v.Ctx, v.By, v.CaseID(), v.Version(), g)
+		return err
+	}
+	with := ui.Read[care.PlanHead](f, "withPerson", "withFamily")
+	_, err = v.care.RevisePlan(v.Ctx, v.By, v.CaseID(), v.Version(), g, with)
+	return err
 }
 
 // goalPairs is what differs between a goal as it was typed and as it stands in

@@ -131,6 +131,7 @@ type careFormProps struct {
 	inputs    []careparts.Input
 	version   uint64               // of what is stored now
 	both      []web.Difference     // a stale edit: what differs
+	revises   bool                 // the goal begins a revision of the approved plan
 	catalogue bool                 // show the services to choose from
 	services  []care.CatalogueLine // careForm reads them for the catalogue
 	earlier   []care.ReceivedAid   // when the person got the item that was typed

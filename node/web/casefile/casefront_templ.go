@@ -382,7 +382,7 @@ func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Select(note, "kind", v.T("casefile.note.kind"), v.noteKinds(), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(note, "kind", v.T("casefile.note.kind"), v.noteKinds(), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

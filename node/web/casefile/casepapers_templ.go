@@ -529,7 +529,7 @@ func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Select(form, "kind", v.T("doc.kind"), v.Options("doc", casework.DocumentKinds...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(form, "kind", v.T("doc.kind"), v.Options("doc", casework.DocumentKinds...), ui.FieldProps{Required: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

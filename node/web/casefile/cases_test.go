@@ -253,11 +253,12 @@ func TestConsentOnItsPage(t *testing.T) {
 	if a := w.Ask(w.At + "/privasi"); !a.Has("Belum ada persetujuan") {
 		t.Error("an empty list says nothing")
 	}
-	bad := w.Post(w.At+"/persetujuan", "scope", "sharing", "purpose", "rujukan", "how", "written", "givenBy", "person")
+	bad := w.Post(w.At+"/persetujuan", "answer", "agrees", "scope", "sharing", "purpose", "rujukan", "how", "written", "givenBy", "person")
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.Has(`href="#f-recipient"`) {
 		t.Fatalf("sharing with nobody: %d", bad.StatusCode)
 	}
-	a := w.Send(w.At+"/persetujuan", w.At+"/privasi", "scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
+	a := w.Send(w.At+"/persetujuan", w.At+"/privasi", "answer", "agrees",
+		"scope", "sharing", "recipient", "MGL", "purpose", "fisioterapi", "how", "thumbprint", "givenBy", "guardian",
 		"name", "Nenek", "witness", "TKSK", "language", "Jawa", "means", "speech", "until.d", "31", "until.m", "12", "until.y", "2026")
 	for _, s := range []string{"Berbagi data dengan Sentra Antasena", "fisioterapi", "cap jempol", "saksi TKSK",
 		"sampai 31 Desember 2026", "Berlaku"} {
@@ -265,7 +266,8 @@ func TestConsentOnItsPage(t *testing.T) {
 			t.Errorf("the list lacks %q", s)
 		}
 	}
-	w.Send(w.At+"/persetujuan", w.At, "scope", "processing", "recipient", "MGL", "purpose", "layanan", "how", "written", "givenBy", "person")
+	w.Send(w.At+"/persetujuan", w.At, "answer", "agrees",
+		"scope", "processing", "recipient", "MGL", "purpose", "layanan", "how", "written", "givenBy", "person")
 	for _, to := range []casework.Stage{casework.Agreement, casework.Assessment} {
 		if a = w.Ask(w.At + "/berkas"); !a.Has("Calon penerima manfaat") {
 			t.Error("the person is a beneficiary before the month counts them")

@@ -30,9 +30,6 @@ func (v *visit) showDanger(form *ui.Form) error {
 	if !d.Reads {
 		return v.Redirect(paths.Danger(d.Case))
 	}
-	if len(form.Values) == 0 {
-		form.Values["signs"] = web.SignIDs(d.Mark)
-	}
 	f, err := v.CaseFile()
 	return v.Present(err, ui.PageProps{Title: v.T("danger.title"), Form: form}, dangerBody(v, form, f, d))
 }

@@ -100,7 +100,6 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	page := ui.PageProps{Title: v.T("undo.entry"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
-		form.Set("reason", revocation.WrongContent)
 		return v.Show(page, retractBody(v, form, f, entries.Items[0]))
 	}
 	if query.About != nil || !query.Since.IsZero() {
@@ -119,6 +118,10 @@ func (v *visit) showRetractions(form *ui.Form) error {
 
 func (v *visit) retract() error {
 	form := v.Form()
+	form.RequireChoice(v.Ctx, "reason")
+	if form.Bad() {
+		return v.showRetractions(form)
+	}
 	in := caseload.NewRetraction{Entry: v.Query("entri"), Reason: form.Value("reason"), Why: form.Trim("why"), MoveTo: form.Trim("moveTo")}
 	if in.MoveTo != "" {
 		target, err := v.cases.PreviewMove(v.Ctx, v.By, v.CaseID(), in)

@@ -359,7 +359,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if clerk {
-				templ_7745c5c3_Err = ui.Select(f, "desk", v.T("counter.desk"), openDeskOptions(c.queues), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "desk", v.T("counter.desk"), openDeskOptions(c.queues), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -406,7 +406,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = ui.Select(f, "desk", v.T("counter.desk"), openDeskOptions(c.queues), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "desk", v.T("counter.desk"), openDeskOptions(c.queues), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -34,7 +34,6 @@ const intakeDraft = "daftar"
 
 func setIntakeDefaults(form *ui.Form) {
 	form.Set("urgency", string(casework.NotUrgent))
-	form.Set("basis", string(casework.ByConsent))
 	form.Set("standing", string(casework.Stated))
 }
 
@@ -181,6 +180,7 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
 	r := caseload.Registration{Intake: caseparts.CaseFieldsOf(form)}
 	r.Alert = form.Trim("alert")
+	r.Basis = counter.IntakeBasis(r.Basis, r.Urgency)
 	r.Again, r.Mother = casework.CaseID(form.Value("_lagi")), casework.CaseID(form.Value("_ibu"))
 	if r.Again != "" {
 		r.Mother = ""

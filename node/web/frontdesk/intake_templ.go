@@ -676,7 +676,7 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Select(form, "basis", v.T("field.basis"), parts.BasisOptions(v.Visit), ui.FieldProps{Hint: v.T("casefile.basis.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Select(form, "basis", v.T("field.basis"), v.WithEmpty(parts.BasisOptions(v.Visit)), ui.FieldProps{Hint: v.T("casefile.basis.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

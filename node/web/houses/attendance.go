@@ -16,7 +16,10 @@ import (
 	"serasi/node/web/words"
 )
 
-const fieldPresent = "present"
+const (
+	fieldPresent = "present"
+	fieldNobody  = "nobody" // confirms a new list without a tick
+)
 
 func (v *visit) attendeeOption(p caseload.Assisted) ui.Option {
 	option := ui.Option{Value: string(p.Case), Label: words.Dotted(p.Name, p.Number)}
@@ -26,7 +29,7 @@ func (v *visit) attendeeOption(p caseload.Assisted) ui.Option {
 	return option
 }
 
-// showAttendance ticks everybody who was at the balai on a new day, so that only the absent take a click.
+// showAttendance shows the recorded ticks. On a new list, one button ticks everybody who was at the balai.
 func (v *visit) showAttendance(f *ui.Form) error {
 	list, err := v.shifts.Attendance(v.Ctx, v.By, v.placeID(), v.paperDay())
 	if err != nil {
@@ -39,8 +42,9 @@ func (v *visit) showAttendance(f *ui.Form) error {
 		if !a.Away || option.Hint == "" || list.Day != v.Today() { // the person's own absence is today's
 			option.Hint = v.WordsIf(a.Away, "house.attendance.away")
 		}
+		option.Proposed = len(recorded) == 0 && !a.Away
 		options = append(options, option)
-		if v.Request.Method != http.MethodPost && (a.Present || len(recorded) == 0 && !a.Away) {
+		if v.Request.Method != http.MethodPost && a.Present {
 			f.Values.Add(fieldPresent, string(a.Person.Case))
 		}
 	}
@@ -57,6 +61,11 @@ func (v *visit) showAttendance(f *ui.Form) error {
 func (v *visit) recordAttendance() error {
 	f := v.Form()
 	in := shift.Attendance{Day: v.paperDay(), Present: ui.Chosen[casework.CaseID](f, fieldPresent)}
+	isNewAndEmpty := len(in.Present) == 0 && !f.Values.Has(fieldShown)
+	if isNewAndEmpty && f.Value(fieldNobody) == "" {
+		f.AddFault(fieldNobody, v.T("house.attendance.nobody.ask"))
+		return v.showAttendance(f)
+	}
 	isPresent := func(id casework.CaseID) bool { return slices.Contains(in.Present, id) }
 	in.Absent = slices.DeleteFunc(ui.Chosen[casework.CaseID](f, fieldShown), isPresent)
 	err := v.shifts.RecordAttendance(v.Ctx, v.By, v.placeID(), in)
@@ -80,13 +89,13 @@ func (v *visit) showGroupSession(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	for _, p := range people {
-		if v.Request.Method != http.MethodPost && f.Value("wisma") != "" && p.Away == nil {
-			f.Values.Add(fieldPresent, string(p.Case))
-		}
-	}
+	options := sliceutil.Map(people, func(p caseload.Assisted) ui.Option {
+		option := v.attendeeOption(p)
+		option.Proposed = f.Value("wisma") != "" && p.Away == nil
+		return option
+	})
 	f.Set("day", cmp.Or(f.Value("day"), string(v.Today())))
-	return v.Show(ui.PageProps{Title: v.T("house.session"), Form: f}, groupSessionForm(v, f, sliceutil.Map(people, v.attendeeOption)))
+	return v.Show(ui.PageProps{Title: v.T("house.session"), Form: f}, groupSessionForm(v, f, options))
 }
 
 func (v *visit) dayOptions() (options []ui.Option) {

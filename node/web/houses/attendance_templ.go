@@ -10,6 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"slices"
+
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/internal/shift"
@@ -35,6 +37,12 @@ func attendees(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
+		if slices.ContainsFunc(people, func(o ui.Option) bool { return o.Proposed }) {
+			templ_7745c5c3_Err = ui.TickProposed(v.T("house.attendance.all")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		templ_7745c5c3_Err = ui.Checks(f, fieldPresent, v.T("house.attendance.who"), people, ui.FieldProps{Hint: v.T("house.attendance.how")}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -94,6 +102,10 @@ func attendanceForm(v *visit, f *ui.Form, day casework.Day, people []ui.Option, 
 					return templ_7745c5c3_Err
 				}
 				templ_7745c5c3_Err = attendees(v, f, people).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+				templ_7745c5c3_Err = ui.Confirm(f, fieldNobody, v.T("house.attendance.nobody")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

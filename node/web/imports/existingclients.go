@@ -19,11 +19,6 @@ func (v *visit) earlierImportsForm(f *ui.Form) error {
 	options := sliceutil.Map(list, func(e caseload.EarlierImport) ui.Option {
 		return ui.Option{Value: string(e.Day), Label: v.Day(e.Day), Hint: v.T("earlier.people", "n", e.People, "uncounted", e.Uncounted)}
 	})
-	if !f.Bad() {
-		for _, e := range list {
-			f.Values.Add("days", string(e.Day))
-		}
-	}
 	return v.Present(err, ui.PageProps{Title: v.T("earlier.title"), Lead: v.T("earlier.lead"), Form: f}, earlierImportsBody(v, f, options))
 }
 

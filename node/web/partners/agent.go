@@ -189,8 +189,22 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 	return v.showReferralFormBeside(f, both)
 }
 
+// showIncompleteReferral refuses first whoever may not see the draft, as saving would.
+func (v *agentVisit) showIncompleteReferral(f *ui.Form) error {
+	if v.inboundID() != "" {
+		if _, err := v.desk.Get(v.Ctx, v.agent, v.inboundID()); err != nil {
+			return err
+		}
+	}
+	return v.showReferralForm(f)
+}
+
 func (v *agentVisit) saveReferral() (err error) {
 	f := v.Form()
+	f.RequireChoice(v.Ctx, "urgency")
+	if f.Bad() {
+		return v.showIncompleteReferral(f)
+	}
 	in := ui.Read[district.ReferralText](f)
 	in.Born = f.Date("born")
 	version, _ := strconv.Atoi(f.Value("_versi")) // the use case refuses a wrong one

@@ -18,7 +18,7 @@ import (
 func TestEverybodyTriesEveryPageOfPartners(t *testing.T) {
 	staff, stranger := webtest.TwoPorts(t)
 	writer := webtest.NewAgent(staff, stranger, "M00001", "penulis", district.Manager)
-	sent := writer.Post("/meja/kirim", "name", "Wagiman", "need", "kursi roda").Request.URL.Path
+	sent := writer.Post("/meja/kirim", "name", "Wagiman", "need", "kursi roda", "urgency", "normal").Request.URL.Path
 	c := staff.OpenCase(casework.NotUrgent)
 	_, err := staff.Cases.AddConsent(t.Context(), webtest.Ani, c.ID, casework.Consent{
 		Scope: casework.ForSharing, Recipient: "M00001", Purpose: "rujukan", How: "spoken", GivenBy: "person",
@@ -87,7 +87,7 @@ func TestAPartnersWordsOutliveTheSession(t *testing.T) {
 	staff, public := webtest.TwoPorts(t)
 	w := webtest.NewAgent(staff, public, "M00001", "endah", district.Facilitator)
 	w.Post("/meja/keluar")
-	asked := w.Post("/meja/kirim", "need", "kursi roda")
+	asked := w.Post("/meja/kirim", "need", "kursi roda", "urgency", "normal")
 	again := w.Post("/meja/masuk", webtest.WithHiddenFields(asked, "login", "endah", "password", webtest.AgentPassword)...)
 	w.See(again, `action="/meja/kirim"`)
 	w.See(w.Post("/meja/kirim", webtest.WithHiddenFields(again)...), "kursi roda", "Tersimpan")
@@ -96,7 +96,7 @@ func TestAPartnersWordsOutliveTheSession(t *testing.T) {
 func TestAPartnersFormIsDoneOnce(t *testing.T) {
 	staff, public := webtest.TwoPorts(t)
 	w := webtest.NewAgent(staff, public, "M00001", "endah", district.Facilitator)
-	form := w.Get("/meja/kirim").Filled(t, "need", "kursi roda")
+	form := w.Get("/meja/kirim").Filled(t, "need", "kursi roda", "urgency", "normal")
 	send := func() webtest.Answer { return w.Do(w.Request("/meja/kirim", form)) }
 	first := send().Request.URL.Path
 	w.Now = w.Now.Add(5 * time.Minute)

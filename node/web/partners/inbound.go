@@ -81,6 +81,10 @@ func (v *visit) showPaperInbound(f *ui.Form) error {
 
 func (v *visit) enterInbound() error {
 	f := v.Form()
+	f.RequireChoice(v.Ctx, "urgency")
+	if f.Bad() {
+		return v.showPaperInbound(f)
+	}
 	in := ui.Read[district.PaperReferral](f)
 	in.Born = f.Date("born")
 	r, err := v.district.Enter(v.Ctx, v.By, in)

@@ -33,7 +33,6 @@ func (v *visit) consentPage() error {
 		form.Values.Set("answer", caseload.Refuses)
 		form.Values.Set("scope", v.Query("hal"))
 	}
-	form.Set("answer", caseload.Agrees)
 	form.Set("text", consentparts.Text)
 	if to := v.Query("untuk"); to != "" { // also over a draft: it was chosen just now
 		form.Values.Set("recipient", to)
@@ -55,6 +54,10 @@ func (v *visit) showConsent(form *ui.Form) error {
 
 func (v *visit) addConsent() error {
 	form := v.DraftForm("persetujuan", v.CaseID())
+	form.RequireChoice(v.Ctx, "answer")
+	if form.Bad() {
+		return v.showConsent(form)
+	}
 	c := ui.Read[casework.Consent](form, "scope", "recipient", "partner", "purpose", "how", "givenBy",
 		"name", "witness", "text", "language", "means", "why")
 	c = caseload.WithAnswer(form.Value("answer"), c)

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -221,6 +222,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 	})
 }
 
+//go:noinline
 func partings(v *visit, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -787,7 +787,7 @@ func askerForms(v *visit, f *ui.Form, st request.Status) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Select(f, "appointment", v.T("home.book.when"), v.appointmentOptions(st.Free), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(f, "appointment", v.T("home.book.when"), v.appointmentOptions(st.Free), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -74,6 +74,7 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 	family.Get("/minta")
 	code := shownCode.FindStringSubmatch(family.Post("/minta", "need", "kursi roda").HTML)[1]
 	at := regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(staff.Post("/permintaan", "nomor", code).HTML)
+	staff.See(staff.Post(at, "_versi", "1", "buat", "kasus", "name", "Wagiman"), `id="f-urgency-err"`, `value="Wagiman"`)
 	staff.See(staff.Post(at, "_versi", "0", "buat", "balas", "text", "bawa KTP"), "baru saja berubah", "bawa KTP")
 	staff.Post(at, "_versi", "1", "buat", "balas", "text", "bawa KTP", "appointment.time", "9.30",
 		"appointment.day.d", "24", "appointment.day.m", "11", "appointment.day.y", "2026")

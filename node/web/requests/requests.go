@@ -60,7 +60,6 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 	}
 	f.Values.Set("_versi", strconv.FormatUint(r.Version, 10))
 	f.Set("name", r.Said.PersonName())
-	f.Set("urgency", string(casework.NotUrgent))
 	f.Set("bidang", string(r.Bidang))
 	if v.Request.Method == http.MethodGet {
 		f.Set("cancel", "1")
@@ -167,6 +166,10 @@ func (v *visit) showRefusedStep(f *ui.Form, err error) error {
 }
 
 func (v *visit) openCaseFromRequest(f *ui.Form, id request.ID) error {
+	f.RequireChoice(v.Ctx, "urgency")
+	if f.Bad() {
+		return v.showPublicRequest(f)
+	}
 	in := ui.Read[request.CaseFromRequest](f)
 	in.Consent = newsConsentIn(f, "consent.")
 	opened, err := v.requests.OpenCase(v.Ctx, v.By, id, v.Version(), in)

@@ -456,7 +456,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r request.PublicRequest, others 
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Select(f, "to", v.T("requests.pass.to"), v.requestDestinationOptions(others), ui.FieldProps{Hint: v.T("requests.pass.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "to", v.T("requests.pass.to"), v.requestDestinationOptions(others), ui.FieldProps{Hint: v.T("requests.pass.hint"), ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -526,7 +526,7 @@ func requestEndingStep(v *visit, f *ui.Form, r request.PublicRequest) templ.Comp
 				return templ_7745c5c3_Err
 			}
 			if !r.Complaint {
-				templ_7745c5c3_Err = ui.Select(f, "closeBidang", v.T("field.bidang"), parts.BidangOptions(ctx), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "closeBidang", v.T("field.bidang"), parts.BidangOptions(ctx), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -367,7 +367,7 @@ func offlineRule(v *visit, state fieldState) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.Select(f, "visit", v.T("assist.kind.visit"), state.overdue, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(f, "visit", v.T("assist.kind.visit"), state.overdue, ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -188,7 +188,8 @@ type FieldProps struct {
 	Inline       bool   // choices stand beside each other
 	Capture      string // of a file: "environment" opens the camera of a telephone
 	Beside       Act    // a button at the end of a line of text
-	ProposeFirst bool   // a Select starts at its first option; only for a time, a place or a name
+	Required     bool   // of a Select in a Multipart form
+	ProposeFirst bool   // a Select starts at its first option; only for what a form may propose
 }
 
 func (p FieldProps) kind() string {

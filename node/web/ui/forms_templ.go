@@ -114,7 +114,7 @@ func SendForm(f *Form, button string, others ...Act) templ.Component {
 	})
 }
 
-// Multipart is a PostForm with files.
+// Multipart is a PostForm with files. A refusal loses the chosen file, so the browser checks its Required fields.
 //
 //go:noinline
 func Multipart(f *Form, acts ...Act) templ.Component {
@@ -213,9 +213,11 @@ func formOf(f *Form, enc string) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, " novalidate")
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
+			if enc == "" {
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, " novalidate")
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 			}
 			if f.Draft != "" {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, " data-draft=\"/draf\" data-saved=\"")

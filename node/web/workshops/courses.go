@@ -100,6 +100,12 @@ func participantOptions(c workshop.CourseView) (options []ui.Option) {
 
 func (v *visit) setParticipant() (err error) {
 	f := v.Form()
+	if f.Values.Has("peserta") && f.Values.Has("state") { // the form of a result; without a state the use case enrols
+		f.RequireChoice(v.Ctx, "peserta", "state")
+	}
+	if f.Bad() {
+		return v.showCourse(f)
+	}
 	id := casework.CaseID(f.Value("peserta"))
 	if !casework.IsID(string(id)) {
 		id, err = v.caseInField(f)

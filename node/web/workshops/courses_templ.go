@@ -235,7 +235,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Fold(v.T("course.result"), ui.FoldProps{Open: c.Phase == workshop.Over || f.Value("peserta") != ""}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Fold(v.T("course.result"), ui.FoldProps{Open: c.Phase == workshop.Over || f.Values.Has("peserta")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

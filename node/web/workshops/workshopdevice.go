@@ -109,7 +109,6 @@ func (v *visit) showDevice(f *ui.Form) error {
 		f.Set("to", string(d.Order.Balai))
 	}
 	f.SetVersion(d.Version)
-	f.Set("step", nextDeviceStep(d))
 	f.SetDate("day", string(v.Today()))
 	f.SetDate("promised", string(d.Due))
 	ui.Fill(f, d.Work, "appointment", "hour", "measures")
@@ -121,6 +120,10 @@ func (v *visit) showDevice(f *ui.Form) error {
 // changeDevice takes the forms of a device's page, and the button of its line in the list.
 func (v *visit) changeDevice() (err error) {
 	f, id := v.Form(), care.ID(v.Part("row"))
+	if f.Value("cara") == "langkah" && !f.Values.Has("step") { // the answer "no new step" is sent as ""
+		f.RequireChoice(v.Ctx, "step")
+		return v.showDevice(f)
+	}
 	in := ui.Read[workshop.DeviceChange](f, "step", "day", "hour")
 	if f.Values.Has("measures") {
 		in.Measures = new(f.Trim("measures"))

@@ -92,7 +92,8 @@ func (a *demoAgent) sendPeople(staff *client.Client, now time.Time) error {
 // refer takes a referral through the chain; without a number it stops before the signature.
 func (a *demoAgent) refer(number, name, born, sex, need string) (id string) {
 	page := a.post("/meja/kirim", url.Values{
-		"name": {name}, "born.y": {born}, "sex": {sex}, "need": {need}, "agrees": {"person"}, "buat": {"ajukan"},
+		"name": {name}, "born.y": {born}, "sex": {sex}, "need": {need}, "agrees": {"person"},
+		"urgency": {"normal"}, "buat": {"ajukan"},
 	})
 	for step := 1; step < 3 || step == 3 && number != ""; step++ {
 		a.post(page, url.Values{"buat": {"lanjut"}, "langkah": {strconv.Itoa(step)}, "number": {number}})

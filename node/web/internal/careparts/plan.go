@@ -29,8 +29,8 @@ func PlanForm(v *web.Visit, file care.File, f *ui.Form) *ui.Form {
 	if len(file.Proposed) > 0 {
 		f.Set("base", file.Proposed[0].Base)
 	}
-	if r := PlanBase(file.Plan); r != nil && !f.Bad() {
-		ui.Fill(f, r.Data, "withPerson", "withFamily")
+	if draft := file.Plan.Draft; draft != nil && !f.Bad() { // a revision may be made with other people than the plan in force
+		ui.Fill(f, draft.Data, "withPerson", "withFamily")
 	}
 	return f
 }

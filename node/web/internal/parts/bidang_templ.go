@@ -29,6 +29,8 @@ func BidangOptions(ctx context.Context) (options []ui.Option) {
 	return options
 }
 
+// BidangField starts at rehabilitation, under which the reports count a blank too.
+//
 //go:noinline
 func BidangField(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -47,7 +49,7 @@ func BidangField(f *ui.Form) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Select(f, "bidang", words.T(ctx, "field.bidang"), BidangOptions(ctx), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Select(f, "bidang", words.T(ctx, "field.bidang"), BidangOptions(ctx), ui.FieldProps{ProposeFirst: true}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -1,7 +1,6 @@
 package parts
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
@@ -44,8 +43,9 @@ func AsWritten(v *web.Visit, text string) string {
 	return text
 }
 
+// BasisName is "" for a basis that is unknown or hidden from the reader.
 func BasisName(v *web.Visit, b casework.Basis) string {
-	return v.Code("refer.ground", string(cmp.Or(b, casework.ByConsent)))
+	return v.Code("refer.ground", string(b))
 }
 
 // LawDay writes the date of a law in words. If only its year is known, that stands alone.

@@ -10,7 +10,8 @@ import (
 
 func TestAChoiceThatIsMissingIsAskedForInWords(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.See(w.Post(w.At+"/persetujuan", "scope", "sharing"), "Cara menjawab”: pilih salah satu.", "Yang menjawab”: pilih salah satu.")
+	w.See(w.Post(w.At+"/persetujuan", "answer", "agrees", "scope", "sharing"),
+		"Cara menjawab”: pilih salah satu.", "Yang menjawab”: pilih salah satu.")
 	w.See(w.Post(w.At+"/tahap", "_versi", "1"), "tahap”: pilih salah satu.", "Hanya bila layanan berakhir lebih awal")
 }
 
