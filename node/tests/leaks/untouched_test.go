@@ -1,0 +1,324 @@
+package leaks_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+
+	"serasi/node/casework"
+	"serasi/node/internal/batch"
+	"serasi/node/nodetest/dom"
+	"serasi/node/nodetest/virtual"
+	"serasi/node/web"
+	"serasi/testdata/long"
+)
+
+// Whatever a form would send untouched must be the stored value of the record that it edits, or stand in
+// testdata/proposals.txt. deploy/guide/development/pages.md has the rule.
+func TestNoFormProposesAFact(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testNoFormProposesAFact)
+}
+
+func testNoFormProposesAFact(t *testing.T) {
+	w := newWorld(t)
+	check := w.newProposalCheck()
+	s := w.newFormSweep(check.look)
+	tell := func(p *person, titles string) {
+		for _, title := range chapters(titles) {
+			for _, next := range w.story[title] {
+				s.before(p, next)
+				w.take(p, next)
+			}
+			w.stopIfFailed()
+		}
+	}
+	stays := w.newPerson(ordinaryEpisode, "stays", true)
+	tell(stays, "beds, arrival")
+	s.sweepAll(stays, s.users()...) // an empty file shows the defaults that a full one hides
+	s.sweepSecondSteps(stays)
+	tell(stays, "care, office, abroad, side doors, tracing, open work")
+	check.readCases()
+	s.sweepAll(stays, s.users()...)
+	s.sweepAll(stays, w.writers["partner"])
+	tell(stays, "ending, after the ending, second thoughts")
+
+	moves := w.newPerson(ordinaryEpisode, "moves", false)
+	tell(moves, "arrival, offer")
+	s.sweepHandoff(moves)
+	tell(moves, "acceptance")
+	s.sweepHandoff(moves)
+	tell(moves, "journey")
+	s.sweepHandoff(moves)
+	tell(moves, "receipt")
+	s.sweepHandoff(moves)
+
+	report(t, check.faults(), s.unreached(), s.faults)
+	noticesPlantedDefaults(t, s, check)
+	t.Logf("%d forms of %d on %d pages", len(s.reached), len(s.posts), s.pages)
+	w.cluster.Check()
+}
+
+// noticesPlantedDefaults is the control: a check that never fails may not be looking.
+func noticesPlantedDefaults(t *testing.T, s *formSweep, check *proposalCheck) {
+	unreached := len(s.unreached())
+	s.posts = append(s.posts, web.Route{Method: http.MethodPost, Path: "/baru"})
+	if len(s.unreached()) != unreached+1 {
+		t.Error("a new form that no page shows is not noticed")
+	}
+	aCase := "/kasus/" + s.w.cases[home][0]
+	for action, field := range map[string]string{
+		aCase + "/persetujuan": `<input type="radio" name="answer" value="agrees" checked>`,
+		aCase + "/dokumen":     `<input type="hidden" name="kind" value="ktp">`,
+		aCase + "/ubah":        `<textarea name="need">Baik, tanpa keluhan</textarea>`,
+		"/sesi-kelompok":       `<input type="checkbox" name="present" value="` + s.w.cases[home][0] + `" checked>`,
+		"/baru":                `<select name="result"><option value="lulus"></option></select>`,
+	} {
+		check.sent = map[proposal]bool{}
+		page := `<form method="post" action="` + action + `">` + field + `</form>`
+		s.read(s.w.writers["lead"], "/", answer{status: http.StatusOK, header: http.Header{"Content-Type": {"text/html"}}, body: []byte(page)})
+		if len(check.faults()) != 1 {
+			t.Errorf("%s in %s is not noticed", field, action)
+		}
+	}
+}
+
+// sweepHandoff opens the pages of p's transfer at both ends.
+func (s *formSweep) sweepHandoff(p *person) {
+	page := "/rujukan/" + p.knows["handoffs"]
+	for _, by := range []*account{s.w.writers["head"], s.w.writers["head@"+away]} {
+		by.openBrowser()
+		s.known, s.queue = map[string]bool{}, nil
+		maps.DeleteFunc(s.opened, func(shape string, _ bool) bool { return strings.HasPrefix(shape, "/rujukan/") })
+		for _, step := range []string{"jawab", "berangkat", "tiba"} {
+			s.addLink("/rujukan/kelompok/" + p.knows["handoffs"] + "/" + step)
+		}
+		s.addLink(page)
+		s.follow(by)
+	}
+}
+
+// sweepSecondSteps opens the topics of an intake and the forms of a batch.
+func (s *formSweep) sweepSecondSteps(p *person) {
+	for _, topic := range []string{"1", "identitas", "kedatangan", "keluarga", "berkas", "kategori"} {
+		s.submit(s.w.writers["lead"], "/kasus/baru", url.Values{"lengkap": {topic}})
+	}
+	for _, action := range batch.Actions {
+		by := s.w.writers["lead"]
+		if action.Permission == casework.Assign {
+			by = s.w.writers["head"]
+		}
+		s.submit(by, "/kasus/bersama", url.Values{"aksi": {action.Name}, "kasus": {p.knows["cases"]}})
+	}
+}
+
+// A proposalCheck collects what forms would send untouched.
+type proposalCheck struct {
+	w       *world
+	allowed []allowedProposal
+	stored  map[string]bool // "ID FIELD=VALUE", for each record in an answer of REST
+	staff   map[string]bool // the ids and names of accounts
+	sent    map[proposal]bool
+}
+
+// A proposal is one value that a form would send untouched.
+type proposal struct {
+	form, text string // the path of its route, and FIELD=VALUE
+	isHidden   bool
+	stored     string // its key in proposalCheck.stored, if the form edits a record
+}
+
+// An allowedProposal is a line of testdata/proposals.txt.
+type allowedProposal struct {
+	forms, fields patterns
+}
+
+func (w *world) newProposalCheck() *proposalCheck {
+	c := &proposalCheck{w: w, stored: map[string]bool{}, staff: map[string]bool{}, sent: map[proposal]bool{}}
+	for _, l := range linesOf(w.t, "proposals.txt") {
+		columns := l.columns(w.t, 3)
+		c.allowed = append(c.allowed, allowedProposal{patternsOf(columns[0]), patternsOf(columns[1])})
+	}
+	for _, by := range slices.Concat(slices.Collect(maps.Values(w.writers)), w.readers[home], w.readers[away]) {
+		if by.token != "" {
+			c.staff[by.id], c.staff[by.get(rest+"/me").text("name")] = true, true
+		}
+	}
+	for _, by := range w.writers {
+		by.program.Transport = recordReader{by.program.Transport, c}
+	}
+	return c
+}
+
+// A recordReader notes the records that the story stores.
+type recordReader struct {
+	http.RoundTripper
+	check *proposalCheck
+}
+
+func (r recordReader) RoundTrip(req *http.Request) (*http.Response, error) {
+	resp, err := r.RoundTripper.RoundTrip(req)
+	if err != nil {
+		return nil, err
+	}
+	defer resp.Body.Close()
+	body, err := io.ReadAll(resp.Body)
+	if err != nil {
+		return nil, err
+	}
+	var answer any
+	if json.Unmarshal(body, &answer) == nil {
+		r.check.noteStored(editedID(req), "", answer)
+	}
+	copied := *resp
+	copied.Body = io.NopCloser(bytes.NewReader(body))
+	return &copied, nil
+}
+
+// editedID returns the id of the record that a request edits, for an answer that does not repeat it.
+func editedID(req *http.Request) string {
+	if req.Method != http.MethodPut && req.Method != http.MethodPatch {
+		return ""
+	}
+	return lastID(req.URL.Path)
+}
+
+func lastID(address string) string {
+	path, _, _ := strings.Cut(address, "?")
+	ids := append([]string{""}, anID.FindAllString(path, -1)...)
+	return ids[len(ids)-1]
+}
+
+// readCases notes the records that no step has made itself, such as the service of a session.
+func (c *proposalCheck) readCases() {
+	for _, call := range c.w.document.calls {
+		below, isBelow := strings.CutPrefix(call.path, rest+"/cases/{id}/")
+		if !isBelow || call.writes() || strings.Contains(below, "{") {
+			continue
+		}
+		for _, id := range c.w.cases[home] {
+			c.w.writers["lead"].get(rest + "/cases/" + id + "/" + below)
+		}
+	}
+}
+
+// noteStored files each value under the nearest record around it that has an id.
+func (c *proposalCheck) noteStored(id, field string, value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		if own, _ := value["id"].(string); own != "" {
+			id = own
+		}
+		for name, inner := range value {
+			c.noteStored(id, name, inner)
+		}
+	case []any:
+		for _, item := range value {
+			c.noteStored(id, field, item)
+		}
+	case bool:
+		if value {
+			c.stored[id+" "+field+"=1"] = true
+		}
+	default:
+		c.stored[fmt.Sprintf("%s %s=%v", id, field, value)] = true
+	}
+}
+
+// editedRecord returns the id of the record that a form edits, or "" if it makes a new one.
+func (c *proposalCheck) editedRecord(route web.Route, action string) string {
+	edits := slices.ContainsFunc(strings.Fields(route.Calls), func(name string) bool {
+		call := c.w.document.call(name)
+		return call != nil && (call.method == http.MethodPut || call.method == http.MethodPatch)
+	})
+	if !edits {
+		return ""
+	}
+	return lastID(action)
+}
+
+var (
+	frameField = patternsOf("_nomor, _versi, _draf, _kasus, _kotak, _tugas, _dibaca, _listed.*")
+	datePart   = patternsOf("*.d, *.m, *.y")
+	aTime      = regexp.MustCompile(`^(\d{4}-\d\d(-\d\d(T[\d:.Z+-]+)?)?|\d\d[:.]\d\d)$`)
+	aReference = regexp.MustCompile(`^([0-9a-f]{32,}( [0-9a-f]{32})*|/.*)$`)
+	rowNumber  = regexp.MustCompile(`[0-9a-f]{32}|\b\d+\b`)
+)
+
+// needsNoEntry is true for times, tokens, hidden ids and the names of staff. A tick is always a statement.
+func (c *proposalCheck) needsNoEntry(control *html.Node, name, value string) bool {
+	switch {
+	case value == "" || frameField.match(name) || datePart.match(name):
+		return true
+	case control == nil && aReference.MatchString(value):
+		return true
+	case control != nil && dom.Attr(control, "type") == "checkbox":
+		return false
+	}
+	return aTime.MatchString(value) || c.staff[value]
+}
+
+func (c *proposalCheck) look(route web.Route, action string, form *html.Node) {
+	if !saves(route) {
+		return
+	}
+	record := c.editedRecord(route, action)
+	for name, values := range dom.Values(form) {
+		control := controlOf(form, name)
+		for _, value := range values {
+			if name == "" || c.needsNoEntry(control, name, value) {
+				continue
+			}
+			sent := proposal{form: web.FormPath(route.Path), text: rowNumber.ReplaceAllString(name, "N") + "=" + c.spell(value)}
+			sent.isHidden = control == nil
+			if record != "" {
+				sent.stored = record + " " + name[strings.LastIndex(name, ".")+1:] + "=" + value
+			}
+			c.sent[sent] = true
+		}
+	}
+}
+
+// controlOf is nil for a hidden field.
+func controlOf(form *html.Node, name string) *html.Node {
+	control, _ := casework.First(dom.Controls(form), func(n *html.Node) bool { return dom.Attr(n, "name") == name })
+	return control
+}
+
+// spell writes a value as testdata/proposals.txt does. Only a text that somebody has typed holds a marker.
+func (c *proposalCheck) spell(value string) string {
+	if len(c.w.markers.in([]byte(value))) > 0 {
+		return "TYPED"
+	}
+	return anID.ReplaceAllString(strings.Join(strings.Fields(value), " "), "ID")
+}
+
+func (c *proposalCheck) isAllowed(sent proposal) bool {
+	return c.stored[sent.stored] || slices.ContainsFunc(c.allowed, func(a allowedProposal) bool {
+		isListed := a.fields.match(sent.text) || sent.isHidden && a.fields.match("hidden "+sent.text)
+		return isListed && a.forms.match(sent.form)
+	})
+}
+
+func (c *proposalCheck) faults() (faults []string) {
+	for sent := range c.sent {
+		if c.isAllowed(sent) {
+			continue
+		}
+		if sent.isHidden {
+			sent.text = "hidden " + sent.text
+		}
+		faults = append(faults, fmt.Sprintf("sent untouched, and not in testdata/proposals.txt: %s | %.200s", sent.form, sent.text))
+	}
+	return slices.Compact(slices.Sorted(slices.Values(faults)))
+}
