@@ -329,7 +329,7 @@ func (h *fullHouse) attendance() {
 	p.pick("present", h.people[3])
 	p.pick("present", h.people[4])
 	p.submit()
-	p.wantClicks(6)
+	p.wantClicks(5)
 	absent := 3 // those two, and the one in hospital, whom the button did not tick
 	if len(class) == h.size {
 		absent++ // the one who left without permission
