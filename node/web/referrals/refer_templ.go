@@ -277,7 +277,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = bedQuestion(f, r.Wish.Residential).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = bedQuestion(f, v.bedHint(r.Advice)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -683,10 +683,10 @@ func kindFields(f *ui.Form) templ.Component {
 	})
 }
 
-// bedQuestion stands in the open. byPlan says that the plan speaks of residential care.
+// bedQuestion stands in the open.
 //
 //go:noinline
-func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
+func bedQuestion(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -703,14 +703,10 @@ func bedQuestion(f *ui.Form, byPlan bool) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		var props ui.FieldProps
-		if byPlan {
-			props.Hint = words.T(ctx, "refer.residential.plan")
-		}
 		templ_7745c5c3_Err = ui.Picks(f, bedField, words.T(ctx, "refer.residential"), []ui.Option{
 			ui.Option{Value: bedAnswer(true), Label: words.T(ctx, "refer.residential.yes")}.Showing(1),
 			{Value: bedAnswer(false), Label: words.T(ctx, "refer.residential.no")},
-		}, props).Render(ctx, templ_7745c5c3_Buffer)
+		}, ui.FieldProps{Hint: hint}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
