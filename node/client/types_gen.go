@@ -3239,7 +3239,7 @@ type Handoff struct {
 	Case         string            `json:"case,omitempty"`
 	Handle       string            `json:"handle,omitempty"`
 	Group        string            `json:"group,omitempty"`
-	Stage        string            `json:"stage"`
+	Stage        string            `json:"stage"` // queued until the ledger has the offer, then offered, asked, waitlisted or accepted. A transfer goes on to departed or cancelling, and ends as received, cancelled or lapsed. A referral for a service goes on to in-service, on-hold or reported, and ends as closed. An offer can also end as declined, redirected, withdrawn, expired or rejected (it could not be sent). Later releases may add values; ended says whether it is over
 	Ticks        Ticks             `json:"ticks"`
 	Deadline     time.Time         `json:"deadline,omitzero"`
 	Expected     time.Time         `json:"expected,omitzero"`
@@ -3248,13 +3248,13 @@ type Handoff struct {
 	Reason       string            `json:"reason,omitempty"`
 	Redirect     string            `json:"redirect,omitempty"`
 	Epoch        uint64            `json:"epoch,omitempty"`
-	Packet       string            `json:"packet,omitempty"`
+	Packet       string            `json:"packet,omitempty"` // Where the case file is: none, sealed (ready at the sender), fetching (on its way to the destination), here (at the destination, with all documents), gone (erased after its retention period) or lost (with the disk of the sender). Later releases may add values
 	Got          int64             `json:"got,omitempty"`
 	Of           int64             `json:"of,omitempty"`
-	Pending      string            `json:"pending,omitempty"`
+	Pending      string            `json:"pending,omitempty"` // The step of this balai that waits for the ledger: offer, or one of the values of actions. The stage changes only afterwards
 	Trouble      string            `json:"trouble,omitempty"`
-	Actions      []string          `json:"actions,omitempty"`
-	Prepares     []string          `json:"prepares,omitempty"`
+	Actions      []string          `json:"actions,omitempty"`  // The steps that you may take now; some ask you to prove again who you are. The destination has accept, decline, ask, wait, redirect, receive, confirm-cancel, start, hold and report. The sender has answer, withdraw, depart, cancel, close and lay-aside. Each but lay-aside is a value of the path parameter act. Later releases may add values
+	Prepares     []string          `json:"prepares,omitempty"` // The steps that you may only prepare for the head, with the values of actions
 	Created      time.Time         `json:"created"`
 	Ended        time.Time         `json:"ended,omitzero"`
 	Talk         []Remark          `json:"talk,omitempty"`
@@ -6792,8 +6792,8 @@ type Remark struct {
 	By   string            `json:"by"`
 	At   time.Time         `json:"at"`
 	Text string            `json:"text,omitempty"`
-	Form map[string]string `json:"form,omitempty"`
-	Day  string            `json:"day,omitempty"` // When the person set out or came, if it was not the day of At
+	Form map[string]string `json:"form,omitempty"` // With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness. With depart: handedBy, belongings, documents and medicines
+	Day  string            `json:"day,omitempty"`  // When the person set out or came, if it was not the day of At
 }
 
 // RepairEarlierImportsInput is the schema RepairEarlierImportsInBody of the OpenAPI document.
@@ -7118,7 +7118,7 @@ type RunImportInput struct {
 // Said is the schema Said of the OpenAPI document.
 type Said struct {
 	Text        string            `json:"text,omitempty"`        // Goes sealed to the other side: a question, conditions, advice
-	Form        map[string]string `json:"form,omitempty"`        // The handover record (form F8), for receive. With depart: handedBy, belongings, documents and medicines, which the receiver finds filled in
+	Form        map[string]string `json:"form,omitempty"`        // For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown
 	Reason      string            `json:"reason,omitempty"`      // Code of why: decline, redirect, withdraw, cancel, report
 	Redirect    string            `json:"redirect,omitempty"`    // Balai that may help instead, for redirect
 	Expected    time.Time         `json:"expected,omitzero"`     // When a place may come free, for wait

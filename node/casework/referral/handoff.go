@@ -53,7 +53,7 @@ type Handoff struct {
 	Case        casework.CaseID    `json:"case,omitempty"` // the local case, if there is one
 	Handle      string             `json:"handle,omitempty"`
 	Group       string             `json:"group,omitempty"` // 32 hex digits, the same for all of a collective handoff
-	Stage       string             `json:"stage"`           // word of the ledger's table, or "queued" before the ledger has it
+	Stage       string             `json:"stage" doc:"queued until the ledger has the offer, then offered, asked, waitlisted or accepted. A transfer goes on to departed or cancelling, and ends as received, cancelled or lapsed. A referral for a service goes on to in-service, on-hold or reported, and ends as closed. An offer can also end as declined, redirected, withdrawn, expired or rejected (it could not be sent). Later releases may add values; ended says whether it is over"`
 	Ticks       Ticks              `json:"ticks"`
 	Deadline    time.Time          `json:"deadline,omitzero"` // for the next answer, ledger time
 	Expected    time.Time          `json:"expected,omitzero"` // waiting list: likely date
@@ -62,13 +62,13 @@ type Handoff struct {
 	Reason      string             `json:"reason,omitempty"`   // coded reason of the last refusal-like answer
 	Redirect    casework.BalaiCode `json:"redirect,omitempty"` // where the destination points to
 	Epoch       uint64             `json:"epoch,omitempty"`
-	Packet      string             `json:"packet,omitempty"`   // none, sealed, fetching, here, gone
-	Got         int64              `json:"got,omitempty"`      // bytes of the sealed packet that are here, while fetching
-	Of          int64              `json:"of,omitempty"`       // its size, once known
-	Pending     string             `json:"pending,omitempty"`  // act of this balai that waits in the outbox for the ledger
-	Trouble     string             `json:"trouble,omitempty"`  // why this node could not carry out what the ledger says; for people to resolve
-	Actions     []string           `json:"actions,omitempty"`  // acts the caller may take now, some after proving again who they are
-	Prepares    []string           `json:"prepares,omitempty"` // acts the caller may prepare for the head
+	Packet      string             `json:"packet,omitempty" doc:"Where the case file is: none, sealed (ready at the sender), fetching (on its way to the destination), here (at the destination, with all documents), gone (erased after its retention period) or lost (with the disk of the sender). Later releases may add values"`
+	Got         int64              `json:"got,omitempty"` // bytes of the sealed packet that are here, while fetching
+	Of          int64              `json:"of,omitempty"`  // its size, once known
+	Pending     string             `json:"pending,omitempty" doc:"The step of this balai that waits for the ledger: offer, or one of the values of actions. The stage changes only afterwards"`
+	Trouble     string             `json:"trouble,omitempty"` // why this node could not carry out what the ledger says; for people to resolve
+	Actions     []string           `json:"actions,omitempty" doc:"The steps that you may take now; some ask you to prove again who you are. The destination has accept, decline, ask, wait, redirect, receive, confirm-cancel, start, hold and report. The sender has answer, withdraw, depart, cancel, close and lay-aside. Each but lay-aside is a value of the path parameter act. Later releases may add values"`
+	Prepares    []string           `json:"prepares,omitempty" doc:"The steps that you may only prepare for the head, with the values of actions"`
 	Created     time.Time          `json:"created"`
 	Ended       time.Time          `json:"ended,omitzero"`
 	Talk        []Remark           `json:"talk,omitempty"` // what was said along with the acts, readable by both ends only
@@ -164,7 +164,7 @@ type Remark struct {
 	By   casework.BalaiCode `json:"by"`
 	At   time.Time          `json:"at"`
 	Text string             `json:"text,omitempty"`
-	Form map[string]string  `json:"form,omitempty"` // e.g. the fields of the handover record (F8)
+	Form map[string]string  `json:"form,omitempty" doc:"With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness. With depart: handedBy, belongings, documents and medicines"`
 	Day  casework.Day       `json:"day,omitempty" doc:"When the person set out or came, if it was not the day of At"`
 }
 

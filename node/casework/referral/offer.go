@@ -167,7 +167,7 @@ func (o NewOffer) Check(self casework.BalaiCode) []casework.Fault {
 // it; the rest must be empty.
 type Said struct {
 	Text        string             `json:"text,omitempty" doc:"Goes sealed to the other side: a question, conditions, advice"`
-	Form        map[string]string  `json:"form,omitempty" doc:"The handover record (form F8), for receive. With depart: handedBy, belongings, documents and medicines, which the receiver finds filled in"`
+	Form        map[string]string  `json:"form,omitempty" doc:"For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown"`
 	Reason      string             `json:"reason,omitempty" doc:"Code of why: decline, redirect, withdraw, cancel, report"`
 	Redirect    casework.BalaiCode `json:"redirect,omitempty" doc:"Balai that may help instead, for redirect"`
 	Expected    time.Time          `json:"expected,omitzero" doc:"When a place may come free, for wait"`
@@ -266,7 +266,7 @@ func (s Said) checkRecord(f *casework.Checker, act string, residential bool) {
 	}
 	for _, k := range RecordFields[:RecordNeeded] {
 		if residential && casework.Visible(s.Form[k]) == "" {
-			f.Addf("form."+k, "is missing: the person travels and is handed over with a record")
+			f.Addf("form."+k, "is missing")
 		}
 	}
 }
