@@ -31,3 +31,14 @@ func (m *merger) isBedInUse(kind care.Kind, r care.Record[care.Checked]) bool {
 	isOwnStay := kind.Table == table.Stays && r.Balai == m.cfg.Balai
 	return isOwnStay && m.was.AwaitsHandover()
 }
+
+// mustNotLiveElsewhere refuses to close the case of a living person who is at the destination of a lapsed transfer.
+// No balai would have an open case for them.
+func (f *caseTx) mustNotLiveElsewhere(reason string) error {
+	hasDied := f.c.Died != "" || reason == care.EndedByDeath
+	if f.c.Lapsed == "" || f.c.State != casework.Open || hasDied {
+		return nil
+	}
+	return casework.Conflict.Because(
+		"the person is still at the other balai, so case %s stays open; refer them there again, or record their return", f.c.Number)
+}

@@ -23,7 +23,7 @@ func (svc *Service) arrivalTime(rec record.Record, talk []referral.Remark, at ti
 	day := casework.DayOf(at.In(svc.cfg.Zone))
 	for _, r := range talk {
 		if r.Act == ledger.Receive.String() && r.By == rec.To && r.Day != "" && r.Day < day &&
-			r.Day >= casework.DayOf(rec.Created.In(svc.cfg.Zone)) {
+			r.Day >= casework.DayOf(rec.EarliestEvent().In(svc.cfg.Zone)) {
 			return r.Day.In(svc.cfg.Zone).Add(12 * time.Hour)
 		}
 	}

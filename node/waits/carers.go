@@ -104,5 +104,25 @@ func workerAndCluster(tx *casework.Reader, id casework.HandoffID) (knows casewor
 	if _, err = tx.Get(table.Correspondence, rec.Held, string(id), &p); err == nil && p.Summary != nil {
 		kind = p.Summary.Cluster
 	}
-	return rec.Worker, kind, err
+	if err != nil || rec.Worker != "" {
+		return rec.Worker, kind, err
+	}
+	knows, err = leadAfterLapse(tx, rec.Handle)
+	return knows, kind, err
+}
+
+// leadAfterLapse returns the lead of somebody who is offered again while they live here, if the reader may read their case.
+func leadAfterLapse(tx *casework.Reader, handle string) (casework.UserID, error) {
+	if handle == "" {
+		return "", nil
+	}
+	var id casework.CaseID
+	if found, err := tx.Get(table.Handles, casework.NodeOwner, handle, &id); err != nil || !found {
+		return "", err
+	}
+	c, _, err := tx.Listed(casework.ReadCase, id)
+	if c.Lapsed == "" {
+		return "", err
+	}
+	return c.Lead, err
 }

@@ -70,6 +70,8 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 	}
 	j := journey{notedHandoff: h, here: c, leads: For{Roles: chiefs, May: casework.PrepareAnswer}}
 	switch {
+	case c != nil && c.Died != "":
+		return nil, nil
 	case c != nil:
 		j.leads.Users, j.leads.May = r.staff.active(c.Lead), casework.ReadCase
 	case h.Case != "": // erased
@@ -126,7 +128,7 @@ func (j journey) ofLapseAtDestination() []Wait {
 }
 
 func (r *reader) ofLapseAtSender(j journey) (list []Wait, _ error) {
-	isServed := j.here != nil && j.here.InCare() && j.here.Died == ""
+	isServed := j.here != nil && j.here.InCare()
 	if !isServed {
 		return nil, nil
 	}

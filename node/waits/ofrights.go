@@ -40,6 +40,8 @@ func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
 	switch {
 	case step == access.StepConfirm: // the erasure has its own task
 		return overdue(e), err
+	case step == access.StepClose && c.Lapsed != "" && c.Died == "": // the head has the task to refer again
+		return list, err
 	case step == access.StepClose && c.State == casework.Open:
 		work.Kind, work.Path = ToCloseForErasure, "/kasus/"+string(c.ID)+"/terminasi"
 	case step == access.StepCorrect && (c.State == casework.Open || c.State == casework.Closed):

@@ -61,7 +61,7 @@ func (svc *Service) CheckOwnNote(rec record.Record, n referral.HandoffNote) erro
 		f.Addf("when", "is after the deadline for the arrival")
 	case arrived && n.When.After(n.At.Add(5*time.Minute)): // a wall clock may be a little ahead
 		f.Addf("when", "is in the future")
-	case arrived && dayOf(n.When) < dayOf(rec.Created):
+	case arrived && dayOf(n.When) < dayOf(rec.EarliestEvent()):
 		f.Addf("when", "is before the offer was made")
 	}
 	return casework.Faulty(f...)

@@ -2,6 +2,7 @@ package record
 
 import (
 	"errors"
+	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -101,4 +102,19 @@ func Current(tx casework.Tx, r Record) (Record, error) {
 		return r, err
 	}
 	return next, nil
+}
+
+// EarliestEvent is the first moment at which the person of r can have left or arrived. A transfer that replaces a lapsed one
+// inherits a journey from before its own offer.
+func (r Record) EarliestEvent() time.Time {
+	earliest := r.Created
+	if r.Replaces == "" {
+		return earliest
+	}
+	for _, at := range []time.Time{r.Departed, r.Arrived} {
+		if !at.IsZero() && at.Before(earliest) {
+			earliest = at
+		}
+	}
+	return earliest
 }

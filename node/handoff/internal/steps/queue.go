@@ -191,7 +191,7 @@ func (svc *Service) setMessageDay(w *record.Message, day casework.Day, a ledger.
 		day = today
 	case day > today:
 		return casework.Faulty(casework.Fault{Field: "day", Words: "is in the future"})
-	case day != "" && day < casework.DayOf(rec.Created.In(svc.cfg.Zone)):
+	case day != "" && day < casework.DayOf(rec.EarliestEvent().In(svc.cfg.Zone)):
 		return casework.Faulty(casework.Fault{Field: "day", Words: "is before the offer was made"})
 	}
 	w.Day = day

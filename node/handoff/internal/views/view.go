@@ -198,8 +198,12 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		if h.Carers, err = svc.cfg.Families.CarersOf(tx, rec, p); err != nil {
 			return h, err
 		}
+		if err := addCaseFacts(tx, rec, &h); err != nil {
+			return h, err
+		}
 		return svc.withholdSensitive(tx, by, h)
 	}
+	h.CaseMovedOn = true
 	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })
 	h.Notes = slices.DeleteFunc(slices.Clone(p.Notes), func(n referral.HandoffNote) bool { return n.Kind.OfJourney() })
 	if p.Summary != nil {

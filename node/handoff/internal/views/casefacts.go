@@ -1,0 +1,49 @@
+package views
+
+import (
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/table"
+	"serasi/node/handoff/internal/record"
+)
+
+// addCaseFacts adds what only the case knows about the person of a handoff, if the reader may read that case.
+func addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error {
+	c, found, err := readableCase(tx, rec)
+	if err != nil || !found {
+		return err
+	}
+	isOwnCase := rec.Case != ""
+	if isOwnCase && c.Died != "" { // a death stops only a handoff that is open, and only at the sender
+		h.Died = h.Died || !rec.IsOver()
+	}
+	if isOwnCase && rec.Box == referral.Out && rec.HasEnded() {
+		h.CaseMovedOn = c.State != casework.Open || c.Died != ""
+	}
+	mayFollowLapse := rec.Kind == referral.Transfer && !rec.Accepted && c.Lapsed != ""
+	if !mayFollowLapse {
+		return nil
+	}
+	lapsed, _, err := record.Load(tx, c.Lapsed)
+	if lapsed.To == rec.To && lapsed.Created.Before(rec.Created) {
+		h.ArrivedBefore = lapsed.Arrived
+	}
+	return err
+}
+
+// readableCase returns the case of rec. An offer that has none here yet may be about a case that an earlier transfer brought.
+func readableCase(tx casework.Tx, rec record.Record) (c casework.Case, found bool, err error) {
+	if rec.Case != "" {
+		c, err = casework.CaseOf(tx, rec.Case)
+		return c, err == nil, err
+	}
+	reader, isReader := tx.(*casework.Reader)
+	if !isReader || rec.Handle == "" {
+		return c, false, nil
+	}
+	var id casework.CaseID
+	if found, err = tx.Get(table.Handles, casework.NodeOwner, rec.Handle, &id); err != nil || !found {
+		return c, false, err
+	}
+	return reader.Listed(casework.ReadCase, id)
+}
