@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile  = "/aset/app.3a5ac72bcd80.css"
-	scriptFile = "/aset/app.670ead89bf9e.js"
+	scriptFile = "/aset/app.c6e7cc2a080c.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -42,6 +42,8 @@ var PartFiles = map[string]string{
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
+	"status.css":        "/aset/app-status.eea97eb4b8bc.css",
+	"status.js":         "/aset/app-status.72ca7698dd74.js",
 	"story.css":         "/aset/app-story.408949df9e57.css",
 	"tick.js":           "/aset/app-tick.60cae89e22b5.js",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/web/internal/sliceutil"
 )
 
 const (
@@ -32,20 +34,24 @@ const (
 type Changes struct {
 	mu      sync.Mutex // guards those below
 	writes  uint64
-	written map[casework.CaseID]uint64 // the number of each case's last write
+	written map[string]uint64 // the number of the last write, by the id of a case or a handoff, or by stepEnded
 	stamps  map[string]stamped
 	wake    chan struct{} // closed at the next write; nil while nobody waits
 }
 
 type stamped struct {
-	cases  []casework.CaseID
+	about  []string // keys of Changes.written
 	writes uint64
 	until  time.Time
+	isTrue func() bool // for what is not stored; may be nil
 }
+
+// stepEnded stands for the end of any step that waited in the outbox, whose rows do not name their handoff.
+const stepEnded = "outbox"
 
 // NewChanges returns one whose Wrote must hear of every write.
 func NewChanges() *Changes {
-	return &Changes{written: map[casework.CaseID]uint64{}, stamps: map[string]stamped{}}
+	return &Changes{written: map[string]uint64{}, stamps: map[string]stamped{}}
 }
 
 // chartTables are the tables of a case from which the stamped parts are made.
@@ -56,14 +62,22 @@ var chartTables = []table.Name{
 }
 
 // Wrote is a watcher of the store.
-func (c *Changes) Wrote(t table.Name, owner, _ string) {
-	if !slices.Contains(chartTables, t) {
+func (c *Changes) Wrote(t table.Name, owner, id string) {
+	var key string
+	switch {
+	case t == table.Handoffs, t == table.Correspondence && casework.IsID(id):
+		key = id
+	case t == table.Outbox && owner != casework.NodeOwner: // the rows of that owner still wait
+		key = stepEnded
+	case slices.Contains(chartTables, t):
+		key = owner
+	default:
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.writes++
-	c.written[casework.CaseID(owner)] = c.writes
+	c.written[key] = c.writes
 	if c.wake != nil {
 		close(c.wake)
 		c.wake = nil
@@ -90,8 +104,25 @@ func NewStamper(v *Visit) Stamper {
 
 // Stamp returns the stamp of a part that is true until one of some cases changes, and at most until a time.
 func (s Stamper) Stamp(cases []casework.CaseID, until time.Time) string {
+	return s.stamp(sliceutil.Strings(cases), until, nil)
+}
+
+// StampHandoff is Stamp for a part that is also out of date once h changes, or once isTrue says no. That function
+// must be quick, and read nothing that is audited.
+func (s Stamper) StampHandoff(h referral.Handoff, cases []casework.CaseID, until time.Time, isTrue func() bool) string {
+	about := append(sliceutil.Strings(cases), string(h.ID))
+	if h.Pending != "" {
+		about = append(about, stepEnded)
+	}
+	return s.stamp(about, until, isTrue)
+}
+
+// IsRefresh reports whether a page asks by itself, to renew a part. Nobody may be looking at it.
+func (v *Visit) IsRefresh() bool { return v.Request.Header.Get(refreshHeader) != "" }
+
+func (s Stamper) stamp(about []string, until time.Time, isTrue func() bool) string {
 	c := s.changes
-	if c == nil || len(cases) == 0 {
+	if c == nil || len(about) == 0 {
 		return ""
 	}
 	if last := s.now.Add(stampLife); until.IsZero() || until.After(last) {
@@ -103,28 +134,41 @@ func (s Stamper) Stamp(cases []casework.CaseID, until time.Time) string {
 	if len(c.stamps) >= maxStamps { // the open pages read their parts once more
 		clear(c.stamps)
 	}
-	c.stamps[stamp] = stamped{cases, s.writes, until}
+	c.stamps[stamp] = stamped{about, s.writes, until, isTrue}
 	return stamp
 }
 
 // holds is false for the zero value. The caller holds mu.
 func (c *Changes) holds(s stamped, now time.Time) bool {
-	return now.Before(s.until) && !slices.ContainsFunc(s.cases, func(id casework.CaseID) bool { return c.written[id] > s.writes })
+	return now.Before(s.until) && !slices.ContainsFunc(s.about, func(key string) bool { return c.written[key] > s.writes })
 }
 
 // outdated returns the places of such stamps in a list, and a channel that is closed at the next write.
 func (c *Changes) outdated(stamps []string, now time.Time) (places []string, wake <-chan struct{}) {
+	unwritten, wake := c.unwritten(stamps, now)
+	for i, stamp := range stamps {
+		s, holds := unwritten[stamp]
+		if !holds || s.isTrue != nil && !s.isTrue() { // outside the lock, for which each write of the store waits
+			places = append(places, strconv.Itoa(i))
+		}
+	}
+	return places, wake
+}
+
+// unwritten returns the stamps that neither a write nor the time has ended.
+func (c *Changes) unwritten(stamps []string, now time.Time) (map[string]stamped, <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for i, stamp := range stamps {
-		if !c.holds(c.stamps[stamp], now) {
-			places = append(places, strconv.Itoa(i))
+	left := map[string]stamped{}
+	for _, stamp := range stamps {
+		if s := c.stamps[stamp]; c.holds(s, now) {
+			left[stamp] = s
 		}
 	}
 	if c.wake == nil {
 		c.wake = make(chan struct{})
 	}
-	return places, c.wake
+	return left, c.wake
 }
 
 // awaitChanges answers as soon as a stamp is out of date. The metrics do not take an event stream for a slow page.

@@ -83,7 +83,7 @@ func (v *Visit) BrowserSecret() string {
 // findSession reads who the visitor is. If the session is over, the actor is zero.
 func (v *Visit) findSession() (by casework.Actor, s access.Session, err error) {
 	ctx := v.Ctx
-	if v.Request.Header.Get(refreshHeader) != "" {
+	if v.IsRefresh() {
 		ctx = access.Unattended(ctx)
 	}
 	for _, name := range []string{v.site.cookieName(), v.site.sharedCookie()} {

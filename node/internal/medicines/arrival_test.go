@@ -146,7 +146,7 @@ func TestANightArrivalIsCaredForWithoutTheSenderOrAMajority(t *testing.T) {
 		x.noteArrival(time.Time{})
 		next.same([]int{len(next.tasks("worker", waits.NoBed)), len(next.tasks("worker", waits.ToCheckMedicines))}, "[1 1]")
 		front := "/kasus/" + string(next.id)
-		next.wantOnPage("worker", front, "menunggu serah terima", front+"/hunian/masuk", front+"/kejadian/baru")
+		next.wantOnPage("worker", front, "belum serah terima", front+"/hunian/masuk", front+"/kejadian/baru")
 		next.wantOnPage("worker", front+"/layanan", "Beri tempat tidur", front+"/obat/kembali")
 		x.admit()
 		next.assign("night", access.Nurse)

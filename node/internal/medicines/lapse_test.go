@@ -3,6 +3,7 @@ package medicines_test
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -88,6 +89,63 @@ func TestAfterALapseTheHeadOffersAgainAndCareNeverStops(t *testing.T) {
 		x.next.same([]any{x.next.stays(), x.next.isOfferedADose(), x.sender.takenBeds()}, "[[GWA false TMG true] true 0]")
 		x.next.same(len(x.next.tasks("head", waits.LapsedHere)), "0")
 		x.Check()
+	})
+}
+
+func TestASecondHandoverKeepsTheDayOfArrivalAndTheLead(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		lead, arrived := x.next.file().Lead, x.next.Handoff(x.id).Arrived
+		x.next.HireConfirmed("idle") // has no case, and so would be proposed
+		x.lapse(17)
+		x.offerAgain()
+		page := "/rujukan/" + string(x.id)
+		x.sender.browser("head").open(page).says("Di Sentra Gau Mabaji")
+		x.next.browser("head").open(page).says("Di Sentra Gau Mabaji", "sudah tinggal di sini").press("Terima")
+		x.awaitFile()
+		x.next.browser("worker").open(page+"/serah-terima").
+			press("Catat serah terima", "form.condition", "sehat", "form.belongings", "tas", "form.handedBy", "Endah")
+		for _, end := range []resident{x.next, x.sender} {
+			end.WaitStage(x.id, "received")
+		}
+		x.next.same(x.next.file().Lead, string(lead))
+		x.sender.same(x.sender.Handoff(x.id).Talk[0].Day, string(casework.DayOf(arrived.In(jan(1, 0, 0).Location()))))
+		x.Check()
+	})
+}
+
+func TestTheSenderCannotCloseTheCaseOfSomebodyWhoLivesAtTheDestination(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.lapse(17)
+		closeCase := func() error {
+			return x.sender.Do("worker", http.MethodPost, x.sender.path("/close"),
+				nodetest.At{Version: x.sender.file().Version, Body: object{"reason": casework.Endings[0]}}, nil)
+		}
+		if err := closeCase(); err == nil || !strings.Contains(err.Error(), "record their return") {
+			x.T.Errorf("closing the case: %v", err)
+		}
+		request := access.NewSubjectRequest{Kind: access.AskErase, From: "penerima manfaat", Words: "hapus data saya"}
+		x.sender.Must("head", http.MethodPost, x.sender.path("/requests"), request, nil)
+		x.sender.same(len(x.sender.tasks("worker", waits.ToCloseForErasure)), "0")
+		x.noteReturn(x.sender)
+		x.sender.same(len(x.sender.tasks("worker", waits.ToCloseForErasure)), "1")
+		if err := closeCase(); err != nil {
+			x.T.Errorf("closing it after the return: %v", err)
+		}
+	})
+}
+
+func TestAfterADeathNothingOfALapseAsksForCare(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.lapse(17)
+		x.next.same(len(x.next.tasks("head", waits.LapsedHere)), "1")
+		x.next.post("/death", object{"day": "2027-01-17"}, nil)
+		x.WaitFor("the death at the sender", func() bool { return x.sender.died() != "" })
+		for _, end := range []resident{x.next, x.sender} {
+			end.same(len(end.tasks("head", waits.LapsedHere))+len(end.tasks("head", waits.ToOfferAgain)), "0")
+			b := end.browser("head")
+			b.open("/rujukan/"+string(x.id)).says("PM meninggal dunia", "!Lanjutkan perawatan", "!Rujuk ulang", "!Insulin")
+			b.open("/kasus/"+string(end.id)).says("!Lanjutkan perawatan", "!Rujuk ulang", "!Beri tempat tidur")
+		}
 	})
 }
 

@@ -37,7 +37,7 @@ func (d *day) declined() {
 	}
 	from.visit("/kasus/" + string(h.Case))
 	from.see("Rujuk")
-	if from.says("Sedang dirujuk ke balai lain") {
+	if from.says("isi kasus tidak dapat diubah") {
 		d.Error("the case is still frozen")
 	}
 }
@@ -188,7 +188,7 @@ func (d *day) onwardAndBack() {
 	there.fill("basisWhy", "tidak dapat bergerak")
 	there.submit()
 	there.proveAgain()
-	there.see("Rujukan Anda sedang dikirim")
+	there.see("Rujukan Anda tersimpan")
 	on := casework.HandoffID(there.part(2))
 	d.beyond.WaitStage(on, "offered")
 	beyond.visit("/rujukan/" + string(on))
@@ -204,7 +204,7 @@ func (d *day) onwardAndBack() {
 	beyond.fill("basisWhy", "pulang ke asrama")
 	beyond.submit()
 	beyond.proveAgain()
-	beyond.see("Rujukan Anda sedang dikirim")
+	beyond.see("Rujukan Anda tersimpan")
 	back := casework.HandoffID(beyond.part(2))
 	d.there.WaitStage(back, "offered")
 	there.takeIn(d.beyond, back)

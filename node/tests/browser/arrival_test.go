@@ -32,7 +32,7 @@ func TestAnArrivalWithARecordTakesFourClicks(t *testing.T) {
 	from, to := open(t, srk), open(t, mgl).withoutScript()
 	from.signIn("head")
 	from.visit("/kasus/" + string(h.Case))
-	from.see("Diterima Sentra Antasena, menunggu serah terima")
+	from.see("Pindah ke Sentra Antasena · Diterima")
 	from.visit("/rujukan/" + string(h.ID) + "/berangkat")
 	from.fill("form.handedBy", "Budi, pekerja sosial")
 	from.fill("form.belongings", "satu koper")

@@ -432,6 +432,7 @@ func (p *tab) unfold(element string) {
 // hit clicks the middle of an element with the mouse.
 func (p *tab) hit(element, what string) {
 	p.t.Helper()
+	p.waitFor("a renewed page to take presses", "!document.querySelector('[data-moved]')")
 	p.unfold(element)
 	var at *struct{ X, Y float64 }
 	p.must(`(() => { const e = `+element+`; if (!e) return null; e.scrollIntoView({block: 'center', behavior: 'instant'});

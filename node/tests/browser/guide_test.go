@@ -180,7 +180,7 @@ func (b *pilotBalai) awaitControl(page, selector string) {
 }
 
 func (b *pilotBalai) accept(handoff string) {
-	b.awaitControl(handoff, "main .step")
+	b.awaitControl(handoff, `main form[action$="/terima"]`)
 	b.head.tab.click("Terima")
 	b.head.prove()
 }

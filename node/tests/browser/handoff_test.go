@@ -87,7 +87,7 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	to.see("Rujukan diterima")
 	srk.WaitStage(casework.HandoffID(id), "accepted")
 	from.visit("/rujukan/" + id)
-	from.see("Diterima", "Dijawab")
+	from.see("Diterima", "Giliran Sentra Antasena")
 	mgl.WaitStage(casework.HandoffID(id), "accepted")
 	to.fromToday(2, "/rujukan/"+id+"/serah-terima", to.submit)
 	srk.WaitStage(casework.HandoffID(id), "received")

@@ -137,7 +137,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.keyIn("wanted", "wheelchair")
 	from.key("Send")
 	from.proveByKey()
-	from.see("Your referral is on its way")
+	from.see("Your referral is saved")
 	h := casework.HandoffID(from.part(2))
 	mgl.WaitStage(h, "offered")
 

@@ -34,7 +34,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 	head.fill("reason", "perlu terapi setiap hari")
 	head.click("Kirim rujukan")
 	head.proveAgain()
-	head.see("Ditandatangani, dan sedang dikirim", "perlu terapi setiap hari")
+	head.see("Ditandatangani dan tersimpan", "perlu terapi setiap hari")
 	if srk.Must("worker", http.MethodGet, "/prepared/"+p.ID, nil, &p); len(p.Sent) != 1 || string(p.Sent[0]) != head.part(2) {
 		t.Fatalf("the head is at %s, and the preparation is %+v", head.where(), p)
 	}

@@ -7,7 +7,8 @@
 //
 // The test keeps its own record of where each person sleeps, and of what staff decided. Each morning it compares
 // the pages with those of the day before (check_test.go). transfers_test.go, slips_test.go and grants_test.go have
-// what staff do. A breach prints the person's history.
+// what staff do. After each step of a transfer, agreement_test.go compares its page at both balai.
+// A breach prints the person's history.
 //
 //	go test ./node/tests/continuity -run TestNobodyDropsOutOfCare                          three months
 //	go test ./node/tests/continuity -run TestNobodyDropsOutOfCare -years 1 -first-seed 7   thirteen

@@ -36,7 +36,16 @@ func (x *transfer) waitStage(stage string) {
 	x.to.WaitStage(x.id, stage)
 }
 
+// moveOn takes the step that is due, and then compares what both balai show of the transfer.
 func (w *world) moveOn(p *person) {
+	x, events := p.transfer, len(p.history)
+	w.takeStep(p)
+	if x != nil && len(p.history) > events {
+		w.checkAgreement(p, x)
+	}
+}
+
+func (w *world) takeStep(p *person) {
 	switch x := p.transfer; {
 	case p.isLost:
 	case x == nil:

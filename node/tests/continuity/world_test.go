@@ -76,7 +76,7 @@ func play(t *testing.T, seed uint64, days int) {
 	}
 	w.cluster.Check()
 	t.Log(w.counts)
-	for _, event := range []string{lapsedInCare, orderTakenBack, hiddenByGrant} {
+	for _, event := range []string{lapsedInCare, orderTakenBack, hiddenByGrant, pagesCompared} {
 		if w.counts[event] == 0 {
 			t.Errorf("the run shows little, because this never happened: %s", event)
 		}

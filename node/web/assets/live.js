@@ -18,6 +18,10 @@ const get = async (/** @type {string} */ address) => {
 
 const replace = (/** @type {HTMLElement} */ part, /** @type {HTMLElement | null} */ fresh) => {
   if (!part.isConnected || part.hasAttribute('aria-busy')) return;
+  if (fresh?.innerHTML === part.innerHTML) {
+    part.dataset.stamp = fresh.dataset.stamp;
+    return;
+  }
   const height = part.offsetHeight, hadFocus = part.contains(document.activeElement);
   if (fresh) {
     fresh.style.minHeight = height + 'px';
@@ -36,6 +40,7 @@ const renew = async (/** @type {HTMLElement[]} */ parts) => {
   const address = new URL(warning.dataset.from, location.href);
   if (parts.length === 1 && parts[0].id.startsWith('pm-')) address.searchParams.set('pm', parts[0].id.slice(3)); // only that row
   const page = new DOMParser().parseFromString(await get(address.href), 'text/html');
+  dispatchEvent(new Event('renewing'));
   for (const part of parts) replace(part, page.getElementById(part.id));
   const notice = page.getElementById('sebab');
   if (notice && !document.getElementById(notice.id)) { // it says why parts have gone
@@ -52,7 +57,8 @@ const follow = async () => {
   if (document.hidden || !parts.length) return;
   const answer = await get('/perubahan?cap=' + parts.map(part => part.dataset.stamp).join('.'));
   const outdated = (answer.match(/\d+/g) || []).map(place => parts[place]).filter(part => part.matches('body :not([aria-busy])'));
-  if (outdated.length > fewParts) await renew(outdated);
+  const isOneRead = outdated.length > 1 && outdated.every(part => part.dataset.stamp === outdated[0].dataset.stamp);
+  if (outdated.length > fewParts || isOneRead) await renew(outdated);
   else for (const part of outdated) await renew([part]);
   warning.hidden = true;
 };

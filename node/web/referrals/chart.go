@@ -18,10 +18,10 @@ func letterHealth(h referral.Handoff) string {
 	return rest
 }
 
-// currentChart is nil if the case is not here, or if the reader may not see its medicines.
+// currentChart is nil if the case is not here, after a death, or if the reader may not see its medicines.
 func (v *visit) currentChart(h referral.Handoff) (*medicines.MedicineChart, error) {
 	hasLeft := h.Box == referral.Out && h.Stage == "received"
-	if h.Case == "" || hasLeft || !v.May(casework.ReadCase) {
+	if h.Case == "" || hasLeft || h.Died || !v.May(casework.ReadCase) {
 		return nil, nil
 	}
 	chart, err := medicines.Over(v.cases).Chart(v.Ctx, v.By, h.Case, "")

@@ -119,14 +119,17 @@ func askedForGround(f *ui.Form, people []ui.Option) (out []ui.Option) {
 // setGrounds reads the legal basis that the form gives for each person.
 func setGrounds(f *ui.Form, o *referral.NewOffer) {
 	for _, id := range o.Cases {
-		basis := casework.Basis(f.Value(groundField + string(id)))
-		if basis == "" {
+		ground := referral.Ground{Basis: casework.Basis(f.Value(groundField + string(id))), Why: f.Trim(whyField + string(id))}
+		if givesConsent(f, id) {
+			ground = referral.Ground{Basis: casework.ByConsent}
+		}
+		if ground.Basis == "" {
 			continue
 		}
 		if o.Grounds == nil {
 			o.Grounds = map[casework.CaseID]referral.Ground{}
 		}
-		o.Grounds[id] = referral.Ground{Basis: basis, Why: f.Trim(whyField + string(id))}
+		o.Grounds[id] = ground
 	}
 }
 
@@ -179,14 +182,17 @@ func (v *visit) collective() error {
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
-	if faults := v.offerFaults(f, o); v.markGroundFaults(f, casework.Faulty(faults...)) {
+	if faults := append(v.offerFaults(f, o), halfConsents(f, o)...); v.markGroundFaults(f, casework.Faulty(faults...)) {
 		return v.showCollective(f)
 	}
 	if parted := v.partingsOf(o.Kind, o.Cases); len(parted) > 0 && f.Value(careparts.FieldAnyway) != markOfPartings(parted) {
 		f.Faults = []casework.Fault{{Field: careparts.FieldAnyway, Words: v.T("collective.behind.ask")}}
 		return v.showCollective(f)
 	}
-	err := v.withNamesOfRefused(v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true}))
+	err := v.recordConsents(f, o)
+	if err == nil {
+		err = v.withNamesOfRefused(v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true}))
+	}
 	if errors.Is(err, casework.Conflict) {
 		f.Words = v.ErrorText(err)
 	}

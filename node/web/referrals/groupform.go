@@ -44,6 +44,11 @@ func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 	g.workers = v.carers(f, g.rows[0].ID)
 	for i, row := range g.rows {
 		g.rows[i].proposed = row.Stage == "offered" && slices.Contains(row.Actions, "accept")
+		if !row.ArrivedBefore.IsZero() { // they live here, and keep their lead
+			own := ui.NewForm(nil)
+			v.carers(own, row.ID)
+			f.Set(row.field("worker"), own.Value("worker"))
+		}
 		if !row.Ticks.Read.IsZero() {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/web"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -154,7 +155,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if answer := answerOf[s.Slug]; answer != "" {
 		fields["text"] = answerTexts[answer]
 		f.Set(fields["text"], f.Value("text"))
-		show = func(f *ui.Form) error { return v.showHandoff(f, h, s.Slug) }
+		show = func(f *ui.Form) error { return v.showHandoff(f, h, s.Slug, web.NewStamper(v.Visit)) }
 	}
 	return parts.WithFaultsAt(fields, show)(f)
 }
@@ -297,25 +298,6 @@ func (v *visit) connectedOptions(but ...casework.BalaiCode) []ui.Option {
 		}
 	}
 	return out
-}
-
-// packetWords says how far the file has come.
-func (v *visit) packetWords(h referral.Handoff) string {
-	switch h.Packet {
-	case "", "none":
-		return ""
-	case "fetching", "here":
-		if h.Documents != nil && h.Documents.Arrived < h.Documents.Total {
-			return v.T("handoff.packet.record")
-		}
-		if h.Of > 0 {
-			return v.T("handoff.packet.part", "percent", int(100*h.Got/h.Of))
-		}
-	}
-	if h.Packet == "here" {
-		return v.copyWords(h.Copy)
-	}
-	return v.T("handoff.packet." + h.Packet)
 }
 
 // direction says where the person comes from, or goes to.

@@ -119,7 +119,7 @@ func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Compon
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if s.Act != "confirm-cancel" {
+			} else if s.Act != "confirm-cancel" && s.Act != "lay-aside" {
 				templ_7745c5c3_Err = ui.TextArea(f, "text", v.textLabel(s), ui.FieldProps{Rows: 4, Optional: s.Act != "answer" && s.Act != "onward", Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

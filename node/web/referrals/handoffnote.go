@@ -25,9 +25,6 @@ var noteSlugs = map[referral.NoteKind]string{
 	referral.NoteReturned:    "sudah-kembali",
 }
 
-// shownStage is the stage of h, or what a note has added to it.
-func shownStage(h referral.Handoff) string { return cmp.Or(string(h.JourneyState()), h.StageInFull()) }
-
 func (h handoffView) mayNote(kind referral.NoteKind) bool { return slices.Contains(h.MayNote, kind) }
 
 func (v *visit) noteAct(h handoffView, kind referral.NoteKind) ui.Act {
@@ -119,16 +116,6 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 		return nil
 	}
 	return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
-}
-
-// takeBackActs stand beside the departure and the arrival that the page shows.
-func (v *visit) takeBackActs(h handoffView) (acts []ui.Act) {
-	for _, kind := range []referral.NoteKind{referral.NoteNotDeparted, referral.NoteNotArrived, referral.NoteReturned} {
-		if h.mayNote(kind) {
-			acts = append(acts, v.noteAct(h, kind))
-		}
-	}
-	return acts
 }
 
 // isFinal reports whether the other balai is told of a step that nobody can take back.

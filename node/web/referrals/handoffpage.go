@@ -4,18 +4,17 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
+	"serasi/node/internal/handoffstatus"
 	"serasi/node/internal/medicines"
-	"serasi/node/waits"
+	"serasi/node/web"
 	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/referralparts"
-	"serasi/node/web/internal/taskparts"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
@@ -31,6 +30,8 @@ type handoffView struct {
 	own     directory.Profile        // of this balai, while it has to answer
 	counted bool                     // its free places come from the beds
 	chart   *medicines.MedicineChart // may be nil
+	status  handoffstatus.Status
+	stamp   string // of the parts that renew themselves
 }
 
 func (h handoffView) path() string { return "/rujukan/" + string(h.ID) }
@@ -47,24 +48,27 @@ func (h handoffView) can(slug string) bool {
 func (h handoffView) awaitsAnswer() bool { return h.can("terima") || h.can("tolak") }
 
 func (v *visit) handoffPage() error {
-	read, err := v.handoffs.Read(v.Ctx, v.By, casework.HandoffID(v.Part("id")))
+	watch, open := web.NewStamper(v.Visit), v.handoffs.Read
+	if v.IsRefresh() { // nobody may be looking, so the other balai gets no read receipt
+		open = v.handoffs.Get
+	}
+	read, err := open(v.Ctx, v.By, casework.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
 	}
-	return v.showHandoff(v.Form(), read, v.Query("jawab"))
+	return v.showHandoff(v.Form(), read, v.Query("jawab"), watch)
 }
 
 // showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.
-func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (err error) {
+func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, watch web.Stamper) (err error) {
 	h := handoffView{Handoff: read, steps: stepsOf(read), begun: begun}
-	heading := v.handoffHead(read)
+	h.status = handoffstatus.Of(read, handoffstatus.Reader{MayRefer: v.May(casework.PrepareOffer)})
 	v.MenuPath = listOf(read)
 	if h.awaitsAnswer() && h.Summary != nil {
 		if h.own, err = v.directory.Profile(v.Ctx, v.By); err != nil {
 			return err
 		}
 		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
-		heading = v.T("answer.heading", "balai", v.BalaiName(h.From))
 	}
 	if h.chart, err = v.currentChart(read); err != nil {
 		return err
@@ -73,14 +77,31 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string) (er
 	if h.Case != "" && isUnderWay { // the destination has the case, and so the name, from the acceptance on
 		v.AboutCase(h.Case)
 	}
-	return v.Show(ui.PageProps{Title: v.T("handoff.one"), OwnHead: true, Form: f}, handoffBody(v, f, heading, h))
+	h.stamp = v.stampOf(h, watch)
+	return v.Show(ui.PageProps{Title: v.T("handoff.kind." + string(h.Kind)), OwnHead: true, Form: f}, handoffBody(v, f, h))
 }
 
-// handoffHead names a handoff for its reader: by initials, never by a name.
+// recheckAfter is how often the page is read again while the node compares itself with the ledger, whose end writes no row.
+const recheckAfter = time.Minute
+
+// stampOf ends when the handoff, the chart that the page shows, or the connection to the other balai changes.
+func (v *visit) stampOf(h handoffView, watch web.Stamper) string {
+	var cases []casework.CaseID
+	if h.chart != nil {
+		cases = append(cases, h.Case)
+	}
+	directory, other := v.directory, otherBalai(h.Handoff) // the stamp must not keep the request or the handoff in memory
+	cause := cmp.Or(h.Outage.Cause, directory.Outage(other).Cause)
+	var until time.Time
+	if h.Checking && cause == "" {
+		until = v.Now().Add(recheckAfter)
+	}
+	return watch.StampHandoff(h.Handoff, cases, until, func() bool { return directory.Outage(other).Cause == cause })
+}
+
+// handoffHead names a handoff by its kind and the other balai, and nobody by name or initials.
 func (v *visit) handoffHead(h referral.Handoff) string {
-	initials := cmp.Or(h.Summary, &referral.Summary{}).Initials
-	id := map[bool]string{true: "handoff.head.in", false: "handoff.head.out"}[h.Box == referral.In]
-	return strings.Join(strings.Fields(v.T(id, "initials", initials, "balai", v.BalaiName(otherBalai(h)))), " ")
+	return v.T("status.head."+string(h.Kind)+"."+string(h.Box), "balai", v.BalaiName(otherBalai(h)))
 }
 
 // answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
@@ -100,20 +121,10 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 
 // handoffLead is the line below the heading of a handoff.
 func (v *visit) handoffLead(h referral.Handoff) string {
-	lead := words.Dotted(v.T("handoff.kind."+string(h.Kind)), v.bedWords(h))
 	if v.Subject != "" { // the line above says who it is
-		return lead
+		return v.bedWords(h)
 	}
-	return words.Dotted(v.HandoffSubject(h), lead)
-}
-
-// answerTitle says by when an offer must be answered.
-func (v *visit) answerTitle(h handoffView) string {
-	if h.Deadline.IsZero() {
-		return v.T("handoff.next")
-	}
-	left, _ := taskparts.ErrandWhen(v.Visit, waits.Errand{Due: h.Deadline})
-	return words.Dotted(v.T("answer.until", "time", words.Time(v.Ctx, h.Deadline)), left)
+	return words.Dotted(v.HandoffSubject(h), v.bedWords(h))
 }
 
 // placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
@@ -146,115 +157,90 @@ func (v *visit) stepLabel(s stepLink) string {
 	return v.T("handoff.step." + s.Slug)
 }
 
-// stepAct does a step that needs no words, and leads to the form of any other.
-func (v *visit) stepAct(h handoffView, s stepLink) ui.Act {
-	act := ui.GoTo(h.path()+"/"+s.Slug, v.stepLabel(s))
+// nextAct is the filled button of the state box. It is zero unless it is the reader's turn.
+func (v *visit) nextAct(h handoffView) ui.Act {
+	switch action := h.status.Action; {
+	case action == "":
+		return ui.Act{}
+	case action == handoffstatus.Refer:
+		return ui.GoTo(paths.Case(h.Case, "rujuk"), v.referAgainLabel(h)).Filled()
+	case action == "accept" && v.IsRefresh(): // the open page may lack the forms
+		return ui.GoTo(h.path()+"?jawab=buka#"+answersID, v.T("status.answer.go"))
+	case action == "accept": // its form has the filled button, below the summary
+		return ui.GoTo("#"+answersID, v.T("status.answer.go"))
+	case h.mayNote(referral.NoteKind(action)):
+		return v.noteAct(h, referral.NoteKind(action)).Filled()
+	}
+	s, _ := casework.First(h.steps, func(s stepLink) bool { return s.Act == string(h.status.Action) })
 	if s.Plain {
-		act = ui.PostTo(h.path(), v.stepLabel(s), "langkah", s.Slug)
+		return ui.PostTo(h.path(), v.stepLabel(s), "langkah", s.Slug).Filled()
 	}
-	if s.givesUp() {
-		return act.Dangerous()
-	}
-	return act
+	return ui.GoTo(h.path()+"/"+s.Slug, v.stepLabel(s)).Filled()
 }
 
-// handoffActs returns the one act that helps the person on, which may be zero, and the others.
-func (v *visit) handoffActs(h handoffView) (next ui.Act, others []ui.Act) {
-	steps, casePath := h.steps, "/kasus/"+string(h.Case)
-	received := h.Box == referral.In && h.Stage == "received" && h.Case != ""
-	mayOfferAgain := h.CareContinues() && h.Box == referral.Out && v.May(casework.PrepareOffer)
+// answersID names the forms that answer an offer.
+const answersID = "jawaban"
+
+func (v *visit) referAgainLabel(h handoffView) string {
 	switch {
-	case mayOfferAgain:
-		next = ui.GoTo(casePath+"/rujuk", v.T("today.act.offer again"))
 	case h.CareContinues():
-		next = ui.GoTo(casePath, v.T("handoff.case.open"))
-	case h.CameToNothing() && h.Aside.IsZero() && h.Case != "" && v.May(casework.PrepareOffer):
-		next = ui.GoTo(casePath+"/rujuk", v.T("handoff.other"))
-		if h.Redirect != "" {
-			next = ui.GoTo(casePath+"/rujuk", v.T("handoff.again", "balai", v.BalaiName(h.Redirect)))
-		}
-	case len(steps) > 0 && !steps[0].givesUp():
-		next, steps = v.stepAct(h, steps[0]), steps[1:]
-	case h.Case != "" && (h.Box == referral.Out || received):
-		next = ui.GoTo(casePath, v.T("handoff.case.open"))
+		return v.T("today.act.offer again")
+	case h.Redirect != "":
+		return v.T("handoff.again", "balai", v.BalaiName(h.Redirect))
 	}
-	if h.mayNote(referral.NotePlanned) && !h.can(departSlug) { // both lead to one form
-		others = append(others, v.noteAct(h, referral.NotePlanned))
+	return v.T("handoff.other")
+}
+
+// otherActs are all that the reader can do beside the next step and the answers to an offer. What gives up comes last.
+func (v *visit) otherActs(h handoffView) []ui.NavItem {
+	var links, last []ui.NavItem
+	for _, s := range h.steps {
+		link := ui.NavItem{Href: h.path() + "/" + s.Slug, Label: v.stepLabel(s)}
+		switch {
+		case answerOf[s.Slug] != "" || s.Act == string(h.status.Action):
+		case s.givesUp():
+			last = append(last, link)
+		default:
+			links = append(links, link)
+		}
+	}
+	return slices.Concat(v.pageLinks(h), links, v.noteLinks(h), v.onwardLinks(h), last)
+}
+
+// pageLinks lead to the case and to the papers of a handoff.
+func (v *visit) pageLinks(h handoffView) (links []ui.NavItem) {
+	add := func(href, label string) { links = append(links, ui.NavItem{Href: href, Label: label}) }
+	if h.Case != "" && h.status.File != handoffstatus.FileNotTaken {
+		add("/kasus/"+string(h.Case), v.T("handoff.case.open"))
 	}
 	if needsDriver(h.Handoff) && v.May(casework.ReadCase) {
-		others = append(others, ui.GoTo("/rujukan/pengantar/"+string(h.ID), v.T("driver.title")))
+		add("/rujukan/pengantar/"+string(h.ID), v.T("driver.title"))
 	}
 	if path := travelSheetPath(h.Handoff); path != "" {
-		others = append(others, ui.GoTo(path, v.T("travel.title")))
+		add(path, v.T("travel.title"))
 	}
-	if received && v.May(casework.PrepareAnswer) {
-		steps = slices.Concat(steps, []stepLink{{Slug: "kembalikan"}, {Slug: "teruskan"}})
-	}
-	for _, s := range steps {
-		others = append(others, v.stepAct(h, s))
-	}
-	return next, append(others, v.takeBackActs(h)...)
+	add("/surat?rujukan="+string(h.ID), v.T("letter.ofhandoff.all"))
+	return links
 }
 
-// standing says in one sentence how a handoff stands.
-func (v *visit) standing(h referral.Handoff) string {
-	switch over := "handoff.over." + shownStage(h); {
-	case h.Box == referral.In && v.HasText(over):
-		return v.T(over)
-	case h.Undelivered() && h.Outage.Cause != "":
-		return v.T("delay.unaware", "balai", v.BalaiName(h.To))
-	case h.Box == referral.Out && h.Stage == "offered":
-		return v.T("handoff.awaited", "balai", v.BalaiName(h.To))
-	case h.Conditional && shownStage(h) == "accepted":
-		return v.T("handoff.fact.conditional")
-	}
-	return v.T("handoff.stage." + shownStage(h))
-}
-
-// standingFacts are what the reader needs beside standing.
-func (v *visit) standingFacts(h referral.Handoff) (f parts.Facts) {
-	if h.Reason != "" {
-		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, h.Reason))
-	}
-	f.Add(v.T("handoff.fact.redirect"), v.BalaiName(h.Redirect))
-	f.At(v.T("handoff.fact.expected"), h.Expected)
-	if state := h.JourneyState(); state != "" {
-		f.At(v.T("handoff.note.when."+string(state)), cmp.Or(h.Arrived, h.Planned))
-	}
-	f.At(v.T("handoff.fact.deadline"), h.Deadline)
-	if h.Box == referral.In {
-		f.Add(v.T("handoff.fact.packet"), v.packetWords(h))
-	}
-	f.At(v.T("handoff.fact.ended"), h.Ended)
-	return f
-}
-
-// handoffStops returns the steps that have happened, and while h is open those to come.
-func (v *visit) handoffStops(h referral.Handoff) (stops []referralparts.RouteStop) {
-	next := ui.Now
-	add := func(title string, at time.Time, happened bool) {
-		if happened || !at.IsZero() {
-			stops = append(stops, referralparts.RouteStop{Progress: ui.Done, At: at, Title: title, Note: words.Time(v.Ctx, at)})
-		} else if h.Turn() != referral.Nobody {
-			stops, next = append(stops, referralparts.RouteStop{Progress: next, At: at, Title: title, Note: v.T("handoff.way.awaited")}), ui.Later
+func (v *visit) noteLinks(h handoffView) (links []ui.NavItem) {
+	for _, kind := range h.MayNote {
+		hasOtherWay := kind == referral.NotePlanned && h.can(departSlug) || string(kind) == string(h.status.Action)
+		isInBox := kind == referral.NoteStillHere && h.status.State == handoffstatus.AskStillHere
+		if slug := noteSlugs[kind]; slug != "" && !hasOtherWay && !isInBox {
+			links = append(links, ui.NavItem{Href: h.path() + "/" + slug, Label: v.T("handoff.step." + slug)})
 		}
 	}
-	// An answer shows that the offer came and was read, even if no receipt says so.
-	read := !h.Ticks.Read.IsZero() || !h.Ticks.Answered.IsZero() || h.Box == referral.In
-	add(v.T("handoff.way.made", "balai", v.BalaiName(h.From)), h.Created, true)
-	add(v.T("handoff.way.delivered", "balai", v.BalaiName(h.To)), h.Ticks.Delivered, read)
-	add(v.T("handoff.way.read"), h.Ticks.Read, read)
-	add(v.T("handoff.way.answered"), h.Ticks.Answered, false)
-	if !h.Planned.IsZero() {
-		add(v.T("handoff.note.kind.planned"), h.Planned, true)
+	return links
+}
+
+func (v *visit) onwardLinks(h handoffView) []ui.NavItem {
+	isReceivedHere := h.Box == referral.In && h.Stage == "received" && h.Case != ""
+	if !isReceivedHere || !v.May(casework.PrepareAnswer) {
+		return nil
 	}
-	if !h.Arrived.IsZero() {
-		add(v.T("handoff.note.kind.arrived"), h.Arrived, true)
+	return []ui.NavItem{
+		{Href: h.path() + "/kembalikan", Label: v.T("handoff.step.kembalikan")},
+		{Href: h.path() + "/teruskan", Label: v.T("handoff.step.teruskan")},
 	}
-	if h.Stage == "received" {
-		add(v.T("handoff.act.receive"), h.Ended, true)
-	} else if h.Kind == referral.Transfer {
-		add(v.T("handoff.act.receive"), time.Time{}, false)
-	}
-	return stops
 }

@@ -14,7 +14,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func handoffsPrintBody(v *visit, list, separate []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -122,7 +121,7 @@ func handoffsPrintBody(v *visit, list, separate []referral.Handoff) templ.Compon
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.FactList(append(v.standingFacts(h), v.handoffFacts(h, nil)...)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FactList(append(v.stateFacts(h), v.handoffFacts(h, nil)...)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

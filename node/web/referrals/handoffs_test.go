@@ -77,7 +77,7 @@ func TestHandoffSteps(t *testing.T) {
 	d := &webtest.FakeHandoffs{H: webtest.Offered()}
 	w := webtest.New(t, webtest.WithHandoffs(d))
 	w.SignIn()
-	if a := w.Post("/rujukan/"+webtest.HandoffID, "langkah", "terima"); !a.Has("Rujukan diterima. Jawaban Anda sedang dikirim.") || !slices.Equal(d.Acts, []string{"accept"}) {
+	if a := w.Post(handoffPath, "langkah", "terima"); !a.Has("Rujukan diterima.") || !slices.Equal(d.Acts, []string{"accept"}) {
 		t.Errorf("%v: %s", d.Acts, a.HTML)
 	}
 	if a := w.Post("/rujukan/"+webtest.HandoffID, "langkah", "tolak"); a.StatusCode != http.StatusUnprocessableEntity {
@@ -139,7 +139,9 @@ func TestNoPageProposesToGiveUp(t *testing.T) {
 	c := w.OpenCase(casework.NotUrgent)
 	d.H.Box, d.H.Case, d.H.Actions, d.H.Prepares = referral.Out, c.ID, []string{"withdraw"}, nil
 	at := "/kasus/" + string(c.ID)
-	w.See(w.Get("/rujukan/"+webtest.HandoffID), `class="button main" href="`+at+`"`, `class="button danger" href="/rujukan/`+webtest.HandoffID+`/tarik"`)
+	waiting := w.Get("/rujukan/" + webtest.HandoffID)
+	w.See(waiting, `<li><a href="`+at+`"`, `<li><a href="/rujukan/`+webtest.HandoffID+`/tarik"`)
+	w.SeeNone(waiting, "button main")
 	d.H.Stage, d.H.Reason, d.H.Ended, d.H.Actions = "declined", "penuh", webtest.Noon, []string{"lay-aside"}
 	a := w.Get("/rujukan/" + webtest.HandoffID)
 	if w.See(a, `class="button main" href="`+at+`/rujuk"`, "Sisihkan"); a.Has(`class="main"`) {
@@ -161,7 +163,7 @@ func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
 	_, err := w.Cases.Care().PutHouse(t.Context(), webtest.Head, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
 	w.OK(err)
 	a := w.Get(at)
-	w.See(a, "Terima rujukan dari Sentra Antasena?", "1 tempat kosong untuk perempuan", `name="syarat"`)
+	w.See(a, "Pindah dari Sentra Antasena", "1 tempat kosong untuk perempuan", `name="syarat"`)
 	if strings.Index(a.HTML, at+"/terima") < strings.Index(a.HTML, "fisioterapi") {
 		t.Error("the button stands above the summary")
 	}

@@ -40,14 +40,6 @@ func (v *visit) bedWords(h referral.Handoff) string {
 	return parts.BedWords(v.Visit, h.Kind, h.Residential)
 }
 
-// basisWords are empty for a basis that is not known.
-func (v *visit) basisWords(b casework.Basis) string {
-	if b == "" {
-		return ""
-	}
-	return parts.BasisName(v.Visit, b)
-}
-
 // groundsOf returns each legal ground on which somebody of an offer is sent, once.
 func groundsOf(o referral.NewOffer) (grounds []referral.Ground) {
 	for _, id := range o.Cases {
@@ -58,7 +50,7 @@ func groundsOf(o referral.NewOffer) (grounds []referral.Ground) {
 	return grounds
 }
 
-// handoffFacts are what few need beside standingFacts.
+// handoffFacts are what few need beside the state.
 func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("handoff.fact.from"), v.BalaiName(h.From))
@@ -70,7 +62,6 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 		f.Add(v.T("handoff.fact.conditional"), v.T("handoff.yes"))
 	}
 	f.Add(v.T("handoff.bed"), v.bedWords(h))
-	f.Add(v.T("handoff.fact.packet"), v.packetWords(h))
 	f.Add(v.T("handoff.fact.staff"), web.NameOf(staff, h.Staff))
 	if h.Group != "" {
 		f.Link(v.T("handoff.group"), v.T("handoff.group.open"), "/rujukan/kelompok/"+h.Group)
@@ -82,6 +73,12 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []casework.Colleague) []u
 		f.Link(v.T("handoff.fact.next"), v.T("handoff.open"), "/rujukan/"+string(h.Next))
 	}
 	f.At(v.T("handoff.fact.created"), h.Created)
+	f.At(v.T("handoff.fact.delivered"), h.Ticks.Delivered)
+	f.At(v.T("handoff.fact.read"), h.Ticks.Read)
+	f.At(v.T("handoff.note.when.planned"), h.Planned)
+	f.At(v.T("handoff.note.when.arrived"), h.Arrived)
+	f.At(v.T("handoff.fact.deadline"), h.Deadline)
+	f.At(v.T("handoff.fact.ended"), h.Ended)
 	f.At(v.T("handoff.fact.aside"), h.Aside)
 	return f
 }
@@ -101,7 +98,7 @@ func (v *visit) summaryFacts(h referral.Handoff) []ui.Fact {
 	f.Prose(v.T("f7.health.dated", "day", v.Day(v.DayOf(h.Created))), letterHealth(h))
 	f.Letter(v.Visit, "", "", "", "", s.Journey, s.Contact)
 	f.Bidang(v.Visit, s.Bidang)
-	f.Add(v.T("field.basis"), v.basisWords(s.Basis))
+	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, s.Basis))
 	if s.Pages > 0 {
 		f.Add(v.T("f7.pages"), v.N("f7.pages.n", s.Pages))
 	}

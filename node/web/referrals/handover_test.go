@@ -77,10 +77,16 @@ func TestAWithheldConditionIsNotProposed(t *testing.T) {
 	w.SeeNone(w.Get(handoffPath+"/serah-terima"), copies.Withheld)
 }
 
-// moreHandoffs adds a group of one and an onward referral to the fake.
+// moreHandoffs adds a group of one, an onward referral and a count of read receipts to the fake.
 type moreHandoffs struct {
 	*webtest.FakeHandoffs
-	step referral.GroupStep
+	step     referral.GroupStep
+	receipts int
+}
+
+func (d *moreHandoffs) Read(context.Context, casework.Actor, casework.HandoffID) (referral.Handoff, error) {
+	d.receipts++
+	return d.H, nil
 }
 
 func (d *moreHandoffs) Group(context.Context, casework.Actor, string) (referral.HandoffGroup, error) {
@@ -126,7 +132,8 @@ func TestAGroupStartsUnanswered(t *testing.T) {
 		t.Fatalf("saved without an answer: %+v", d.step)
 	}
 	w.Post(at+"/tiba", append(arrived, own+"form.condition", "demam", own+"check.belongings", "same")...)
-	if people := d.step.People; len(people) != 1 || people[0].Said.Form["condition"] != "demam" || people[0].Said.Form["belongings"] != "satu tas" {
+	people := d.step.People
+	if len(people) != 1 || people[0].Said.Form["condition"] != "demam" || people[0].Said.Form["belongings"] != "satu tas" {
 		t.Errorf("saved %+v", d.step)
 	}
 }

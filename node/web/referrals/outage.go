@@ -28,25 +28,13 @@ func (v *visit) unreachable() (codes []casework.BalaiCode) {
 	return codes
 }
 
-func (v *visit) outageTitle(h referral.Handoff) string {
-	if h.Undelivered() {
-		return v.T("delay.undelivered")
-	}
-	return v.T("delay.held")
-}
-
-// copyWords say how current the file is that has come. Only the sender's word makes it complete.
-func (v *visit) copyWords(c referral.Copy) string {
+// copyAge says how current the file is that has come, if that is known. Only the sender's word makes it complete.
+func (v *visit) copyAge(c referral.Copy) string {
 	when := referralparts.ZonedTime(v.Visit, c.AsOf)
-	switch {
-	case c.State == referral.CopyIncomplete:
-		return v.T("filecopy.short.incomplete")
-	case c.State == referral.CopyCurrent:
-		return v.T("filecopy.short.current", "when", when)
-	case c.State == referral.CopyComplete && when != "":
-		return v.T("filecopy.complete", "when", when)
+	if c.State == referral.CopyComplete {
+		return v.TOf("filecopy.complete", "when", when)
 	}
-	return v.T("handoff.packet.here")
+	return v.TOf("filecopy.asof", "when", when)
 }
 
 func (v *visit) missingTitle(d referral.Delivery) string {

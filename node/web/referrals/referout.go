@@ -182,7 +182,7 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	f.At(v.T("outside.at"), o.At)
 	f.Letter(v.Visit, o.Letter.Reason, o.Letter.Wanted, o.Letter.Given, o.Letter.Health, o.Letter.Journey, o.Letter.Contact)
 	f.Bidang(v.Visit, o.Letter.Bidang)
-	f.Add(v.T("field.basis"), v.basisWords(o.Letter.Basis))
+	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, o.Letter.Basis))
 	if r := o.Reply; r != nil {
 		f.Add(v.T("outside.answer"), v.Code("reply.answer", r.Answer))
 		f.Prose(v.T("reply.text"), r.Text)

@@ -1,11 +1,14 @@
 package referrals
 
 import (
+	"cmp"
+	"net/url"
 	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/web/internal/format"
+	"serasi/node/web/internal/paths"
 )
 
 // whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page
@@ -14,6 +17,15 @@ func (v *visit) whoStays(id casework.CaseID) []caseload.Relative {
 	list, err := v.cases.StayBehind(v.Ctx, v.By, id)
 	v.WarnIf(err, "a page cannot say who stays behind")
 	return list
+}
+
+// familyReferralPath is the collective form for a person and their relatives.
+func familyReferralPath(id casework.CaseID, relatives []caseload.Relative) string {
+	cases := []string{string(id)}
+	for _, r := range relatives {
+		cases = append(cases, string(cmp.Or(r.Card.ID, r.Other)))
+	}
+	return paths.WithQuery("/rujukan/kolektif", url.Values{"kasus": cases})
 }
 
 // kinWords say all that a relative is to the person, and how old they are.

@@ -1,0 +1,273 @@
+package referrals
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/casework/referral"
+	"serasi/node/internal/handoffstatus"
+	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/referralparts"
+	"serasi/node/web/ui"
+	"serasi/node/web/words"
+)
+
+// This file puts a handoffstatus.Status into words.
+
+func (v *visit) stageWords(h referral.Handoff) string {
+	return v.Code("handoff.stage", handoffstatus.Stage(h))
+}
+
+// progressLine calls a step by a noun until it has happened, and then by the fact.
+func (v *visit) progressLine(h handoffView) (line []ui.Stage) {
+	for i, step := range h.status.Steps {
+		stage := ui.Stage{Name: v.T("status.step." + string(step.Name))}
+		switch {
+		case step.Name == handoffstatus.StepEnd && h.Ended.IsZero(): // it was only set aside here
+			stage.Note = v.timeOrBlank(step.At)
+		case step.Name == handoffstatus.StepEnd && h.AfterLapse != "": // the words of its stage are too long for a phone
+			stage.Name, stage.Note = v.T("status.lapsed"), v.timeOrBlank(step.At)
+		case step.Name == handoffstatus.StepEnd:
+			stage.Name, stage.Note = v.stageWords(h.Handoff), v.timeOrBlank(step.At)
+		case step.Done:
+			stage.Name, stage.Note = v.T("status.done."+string(step.Name)), v.timeOrBlank(step.At)
+		case i < h.status.Current:
+			stage.Note, stage.Skipped = v.T("status.unrecorded"), true
+		case step.Name == handoffstatus.StepSent:
+			stage.Name = v.T("handoff.stage.queued")
+		case step.Name == handoffstatus.StepDeparture:
+			stage.Note = v.TOf("status.planned", "time", v.timeOrBlank(h.Planned))
+		}
+		line = append(line, stage)
+	}
+	return line
+}
+
+func (v *visit) timeOrBlank(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return v.DayAndTime(t)
+}
+
+// keyFacts answer where the person is, who is responsible, and where the file is, as far as each applies.
+func (v *visit) keyFacts(h handoffView) (facts []ui.KeyFact) {
+	tense := "now"
+	if handoffstatus.IsOver(h.Handoff) {
+		tense = "end"
+	}
+	if place := h.status.Place; place != "" {
+		facts = append(facts, ui.KeyFact{
+			Question: v.T("status.ask.place." + tense),
+			Answer:   v.T("status.place."+string(place), "balai", v.BalaiName(h.To)),
+			Note:     v.placeNote(h),
+			Doubt:    place == handoffstatus.Disputed || place == handoffstatus.NotArrived,
+		})
+	}
+	facts = append(facts, ui.KeyFact{
+		Question: v.T("status.ask.responsible." + tense), Answer: v.BalaiName(h.status.Responsible), Note: v.responsibleNote(h),
+	})
+	if h.status.File != "" {
+		facts = append(facts, v.fileFact(h))
+	}
+	return facts
+}
+
+func (v *visit) placeNote(h handoffView) string {
+	switch h.status.Place {
+	case handoffstatus.NotDeparted:
+		return v.TOf("status.where.planned", "time", v.timeOrBlank(h.Planned))
+	case handoffstatus.OnTheWay, handoffstatus.NotArrived:
+		return v.TOf("status.where.departed", "time", v.timeOrBlank(h.SetOut))
+	case handoffstatus.Arrived:
+		return v.T("status.where.arrived", "time", v.timeOrBlank(cmp.Or(h.Arrived, h.ArrivedBefore)))
+	case handoffstatus.Disputed:
+		return v.T("status.where.disputed", "from", v.BalaiName(h.From), "to", v.BalaiName(h.To))
+	case handoffstatus.Returned:
+		return v.TOf("status.where.returned", "time", v.timeOrBlank(h.Returned))
+	}
+	return ""
+}
+
+func (v *visit) responsibleNote(h handoffView) string {
+	switch {
+	case h.Kind != referral.Transfer:
+		return v.T("status.responsible.service")
+	case h.Stage == "received":
+		return v.T("status.responsible.moved")
+	case handoffstatus.IsOver(h.Handoff) || h.Died:
+		return v.T("status.responsible.unmoved")
+	}
+	return v.T("status.responsible.until", "balai", v.BalaiName(h.To))
+}
+
+func (v *visit) fileFact(h handoffView) ui.KeyFact {
+	file := h.status.File
+	answer := v.T("status.file."+string(file), "balai", v.BalaiName(otherBalai(h.Handoff)))
+	fact := ui.KeyFact{Question: v.T("handoff.fact.packet"), Answer: answer}
+	switch file {
+	case handoffstatus.FileStays, handoffstatus.FileSummary:
+		fact.Note = v.T("status.file.follows")
+	case handoffstatus.FileMissing:
+		fact.Note, fact.Doubt = words.Sentences(v.missingTitle(h.Delivery), v.missingWords(h.Delivery)), true
+		fact.More = dutyPhone(v, h.Delivery.Phone)
+	case handoffstatus.FileIncomplete:
+		fact.Note, fact.Doubt = referralparts.CopyDoubt(v.Visit, h.Copy), true
+		fact.More = dutyPhone(v, h.Copy.Phone)
+	case handoffstatus.FileHere:
+		fact.Note = v.copyAge(h.Copy)
+	case handoffstatus.FileLost:
+		fact.Doubt = true
+	}
+	fact.Note = words.Sentences(fact.Note, v.documentWords(h.Documents))
+	return fact
+}
+
+// documentWords tell both balai how many documents have followed the record.
+func (v *visit) documentWords(p *referral.DocumentProgress) string {
+	if p == nil {
+		return ""
+	}
+	count := v.T("handoff.documents", "arrived", p.Arrived, "total", p.Total)
+	switch {
+	case p.Pending() > 0:
+		return words.Sentences(count, v.T("handoff.documents.follow"))
+	case p.Lost > 0:
+		return words.Sentences(count, v.T("handoff.documents.lost", "lost", p.Lost))
+	}
+	return count
+}
+
+// turnWords are the small heading of the state box: whose turn it is, and by when.
+func (v *visit) turnWords(h handoffView) string {
+	turn := v.T("status.turn."+string(h.status.Turn), "balai", v.BalaiName(otherBalai(h.Handoff)))
+	if h.status.Due.IsZero() {
+		return turn
+	}
+	due := "status.due"
+	if h.Kind == referral.Transfer && !handoffstatus.IsUnanswered(h.Handoff) {
+		due = "status.due.handover"
+	}
+	return words.Dotted(turn, v.T(due, "time", words.Time(v.Ctx, h.status.Due)))
+}
+
+// headline is the large sentence of the state box.
+func (v *visit) headline(h referral.Handoff, s handoffstatus.Status) string {
+	switch {
+	case s.State == handoffstatus.Ended && h.Died:
+		return v.T("status.ended.died")
+	case s.State == handoffstatus.Ended && h.Ended.IsZero():
+		return v.T("handoff.fact.aside")
+	case s.State == handoffstatus.Ended && h.Box == referral.In && v.HasText("handoff.over."+handoffstatus.Stage(h)):
+		return v.T("handoff.over." + handoffstatus.Stage(h))
+	case s.State == handoffstatus.Lapsed:
+		return v.T("lapse.title")
+	case slices.Contains([]handoffstatus.State{handoffstatus.Ended, handoffstatus.Unplaced, handoffstatus.Unknown}, s.State):
+		return v.stageWords(h)
+	case s.State == handoffstatus.Undelivered && h.Outage.Cause != "":
+		return v.T("delay.unaware", "balai", v.BalaiName(h.To))
+	case s.State == handoffstatus.Sending && h.Outage.Cause != "":
+		return v.T("status.held", "balai", v.BalaiName(otherBalai(h)))
+	case s.State == handoffstatus.Undelivered, s.State == handoffstatus.Sending:
+		return v.T("handoff.pending", "balai", v.BalaiName(otherBalai(h)))
+	case s.Turn == handoffstatus.Theirs:
+		return v.T("status.wait."+string(s.State), "balai", v.BalaiName(otherBalai(h)))
+	}
+	return v.T("status.do."+string(s.State), "balai", v.BalaiName(otherBalai(h)))
+}
+
+// standing says in the words of a list how a handoff stands.
+func (v *visit) standing(h referral.Handoff) string {
+	if h.Conditional && h.Stage == "accepted" {
+		return v.T("handoff.fact.conditional")
+	}
+	return v.stageWords(h)
+}
+
+// advice explains the headline. It may be empty.
+func (v *visit) advice(h handoffView) string {
+	other := v.BalaiName(otherBalai(h.Handoff))
+	switch h.status.State {
+	case handoffstatus.Trouble:
+		return v.Say(h.Trouble)
+	case handoffstatus.Undelivered, handoffstatus.Sending, handoffstatus.AwaitsFile:
+		return v.WordsIf(h.Outage.Cause == "", "handoff.pending.more")
+	case handoffstatus.InDispute:
+		if h.Box == referral.Out {
+			return v.T("arrival.disputed.more", "balai", other)
+		}
+	case handoffstatus.AskStillHere:
+		return v.T("arrival.ask.more", "balai", other, "time", words.Time(v.Ctx, h.Arrived))
+	case handoffstatus.Lapsed:
+		return v.T("lapse."+string(h.Box), "balai", other)
+	case handoffstatus.Unplaced:
+		return v.WordsIf(h.status.Place == handoffstatus.NotArrived, "status.locate")
+	case handoffstatus.Answer, handoffstatus.Waitlisted:
+		return v.answerAdvice(h)
+	}
+	return ""
+}
+
+// answerAdvice tells the destination whether it has a bed, and the sender whether anybody has opened the offer.
+func (v *visit) answerAdvice(h handoffView) string {
+	if h.Box == referral.Out {
+		isUnread := h.Stage == "offered" && h.Ticks.Read.IsZero() && h.Ticks.Answered.IsZero()
+		return v.WordsIf(isUnread, "status.unread")
+	}
+	if !h.awaitsAnswer() || h.Summary == nil {
+		return ""
+	}
+	if !h.ArrivedBefore.IsZero() {
+		return v.T("status.lives.here")
+	}
+	return words.Sentences(v.placeFor(h))
+}
+
+// stateFacts are the details that belong to the state.
+func (v *visit) stateFacts(h referral.Handoff) (f parts.Facts) {
+	if h.Reason != "" {
+		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, h.Reason))
+	}
+	f.Add(v.T("handoff.fact.redirect"), v.BalaiName(h.Redirect))
+	switch h.Stage {
+	case "waitlisted":
+		f.At(v.T("handoff.fact.expected"), h.Expected)
+	case "asked":
+		f.Prose(v.T("handoff.act.ask"), lastRemark(h, "ask"))
+	case "reported":
+		f.Prose(v.T("handoff.act.report"), lastRemark(h, "report"))
+	case "accepted", "departed":
+		if h.Conditional {
+			f.Prose(v.T("handoff.fact.conditional"), cmp.Or(lastRemark(h, "accept"), v.T("handoff.yes")))
+		}
+		if h.Arrived.IsZero() && !h.Died {
+			f.Add(v.T("handoff.note.escort"), departureRecord(h)["handedBy"])
+		}
+	}
+	return f
+}
+
+func lastRemark(h referral.Handoff, act string) string {
+	for _, r := range slices.Backward(h.Talk) {
+		if r.Act == act {
+			return r.Text
+		}
+	}
+	return ""
+}
+
+// boxActs are the buttons of the state box. The question whether somebody is still here has two answers, and proposes neither.
+func (v *visit) boxActs(h handoffView) []ui.Act {
+	if h.status.State == handoffstatus.AskStillHere && h.mayNote(referral.NoteStillHere) {
+		acts := []ui.Act{v.noteAct(h, referral.NoteStillHere)}
+		if h.can(departSlug) {
+			acts = append(acts, ui.GoTo(h.path()+"/"+departSlug, v.T("arrival.ask.left")))
+		}
+		return acts
+	}
+	if next := v.nextAct(h); !next.IsZero() {
+		return []ui.Act{next}
+	}
+	return nil
+}
