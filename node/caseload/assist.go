@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/noteindex"
 	"serasi/node/internal/restorestate"
 	"serasi/node/internal/writehook"
@@ -37,7 +38,7 @@ type Assisted struct {
 	As     casework.Role   `json:"as,omitempty" doc:"The profession of the reader in this team"`
 	Alert  string          `json:"alert,omitempty"`
 	Where  string          `json:"where,omitempty" doc:"The bed or the address, for professions that go there"`
-	Away   *care.Absence   `json:"away,omitempty" doc:"The person is not in that bed now"`
+	Away   *care.Absence   `json:"away,omitempty" doc:"The person is not in that bed now. During a transfer, its kind is berangkat or tiba di balai lain"`
 	Tasks  []BriefTask     `json:"tasks,omitempty" doc:"Of the reader, the soonest first"`
 
 	Danger danger.Mark `json:"danger,omitzero"`
@@ -202,7 +203,8 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	member, _, err2 := a.gate().MemberOf(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
-	if err := errors.Join(err1, err2, err3, err4); err != nil {
+	departed, err5 := departure.Absence(tx, c, a.cs.cfg.Zone)
+	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return b, err
 	}
 	b.Assisted = who
@@ -210,7 +212,7 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	b.As, b.GivesDoses = as, as == access.Carer && member.GivesDoses
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(casework.ClaimSex), p.Value(casework.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
-		b.Where, b.Away, b.House = stay.Data.Place, stay.Data.NowAway(), stay.Data.House
+		b.Where, b.Away, b.House = stay.Data.Place, cmp.Or(departed, stay.Data.NowAway()), stay.Data.House
 	}
 	if needsToKnow[as].confidential {
 		b.Need = c.Need

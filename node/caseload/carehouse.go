@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/registerhistory"
 )
 
@@ -204,8 +205,9 @@ func (k *Care) bed(tx *casework.Reader, by casework.Actor, b care.Bed) (care.Bed
 		v.Family, v.Sex, v.Age = true, "", ""
 		return v, nil
 	}
-	if a := r.Data.NowAway(); a != nil {
+	departed, err := departure.Absence(tx, c, k.cs.cfg.Zone)
+	if a := cmp.Or(departed, r.Data.NowAway()); a != nil {
 		v.Away = a.Kind
 	}
-	return v, nil
+	return v, err
 }

@@ -487,7 +487,7 @@ type Assisted struct {
 	As     string      `json:"as,omitempty"` // The profession of the reader in this team
 	Alert  string      `json:"alert,omitempty"`
 	Where  string      `json:"where,omitempty"` // The bed or the address, for professions that go there
-	Away   *Absence    `json:"away,omitempty"`  // The person is not in that bed now
+	Away   *Absence    `json:"away,omitempty"`  // The person is not in that bed now. During a transfer, its kind is berangkat or tiba di balai lain
 	Tasks  []BriefTask `json:"tasks,omitempty"` // Of the reader, the soonest first
 	Danger DangerMark  `json:"danger,omitzero"`
 	House  string      `json:"house,omitempty"` // Of that bed
@@ -516,7 +516,7 @@ type AttendanceList struct {
 type Attendee struct {
 	Person  Assisted `json:"person"`
 	Present bool     `json:"present,omitempty"` // The service of that day is recorded
-	Away    bool     `json:"away,omitempty"`    // By the roll call, the person was not at the balai that day
+	Away    bool     `json:"away,omitempty"`    // By the roll call or a transfer, the person was not at the balai that day
 }
 
 // AttributeValue is the schema AttributeValue of the OpenAPI document.
@@ -758,7 +758,7 @@ type Brief struct {
 	As         string           `json:"as,omitempty"` // The profession of the reader in this team
 	Alert      string           `json:"alert,omitempty"`
 	Where      string           `json:"where,omitempty"` // The bed or the address, for professions that go there
-	Away       *Absence         `json:"away,omitempty"`  // The person is not in that bed now
+	Away       *Absence         `json:"away,omitempty"`  // The person is not in that bed now. During a transfer, its kind is berangkat or tiba di balai lain
 	Tasks      []BriefTask      `json:"tasks,omitempty"` // Of the reader, the soonest first
 	Danger     DangerMark       `json:"danger,omitzero"`
 	House      string           `json:"house,omitempty"` // Of that bed
@@ -4708,6 +4708,7 @@ type MedicineChart struct {
 	ReturnOthers      int              `json:"returnOthers,omitempty"`      // How many other doses of the absence are open
 	Incomplete        bool             `json:"incomplete,omitempty"`        // The last entries of the balai before have not arrived
 	Basis             string           `json:"basis,omitempty"`             // Send it with an order, a confirmation or a comparison, to say that you have seen all this
+	SetAside          bool             `json:"setAside,omitempty"`          // A dose, an allergy or a danger may be missing since a restore: see getMissingWork
 	CameFrom          string           `json:"cameFrom,omitempty"`          // Whom to phone, while status has sheet
 	Travels           bool             `json:"travels,omitempty"`           // The case is on offer, and has a travel sheet
 	LastChange        time.Time        `json:"lastChange,omitzero"`         // While it travels: an older sheet must be printed again
@@ -6931,6 +6932,7 @@ type ResidentMedicines struct {
 	Incomplete        bool             `json:"incomplete,omitempty"`        // As in getMedicines
 	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // As in getMedicines
 	Copy              Copy             `json:"copy,omitzero"`               // As in getMedicines
+	SetAside          bool             `json:"setAside,omitempty"`          // As in getMedicines
 }
 
 // RestoreReview is the schema RestoreReview of the OpenAPI document.
@@ -7352,6 +7354,7 @@ type SetAsideItem struct {
 	Number    string          `json:"number,omitempty"`
 	Name      string          `json:"name,omitempty"`
 	Absent    bool            `json:"absent,omitempty"`   // This node lacks the whole case. Another may have its number
+	Arrival   bool            `json:"arrival,omitempty"`  // The absent case came by a transfer, so the person may have a case here again
 	OnlyCare  bool            `json:"onlyCare,omitempty"` // You see it as a nurse of the person
 	MayFinish bool            `json:"mayFinish,omitempty"`
 	Entries   []SetAsideEntry `json:"entries"`
@@ -8159,6 +8162,7 @@ type TravelSheet struct {
 	InPart     bool            `json:"inPart,omitempty"`     // You lack a grant, so the reader must phone for the full list; this does not say that anything is missing
 	Withheld   bool            `json:"withheld,omitempty"`   // Your chart has a medicine that you may not print. Keep this off the paper
 	Incomplete bool            `json:"incomplete,omitempty"` // The last entries of the balai before have not arrived
+	SetAside   bool            `json:"setAside,omitempty"`   // As in getMedicines
 }
 
 // Trip is the schema Trip of the OpenAPI document.

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 )
@@ -55,7 +56,7 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 		if err != nil {
 			return nil, err
 		}
-		out.hasLeft = !medicines.LeftAt(transfer).IsZero()
+		out.hasLeft = !departure.LeftAt(transfer).IsZero()
 	}
 	if err := r.addGivers(out, c); err != nil {
 		return nil, err

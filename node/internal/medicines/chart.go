@@ -15,6 +15,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/internal/medchart"
+	"serasi/node/internal/restorestate"
 )
 
 // maxShownOpen is how many open doses a chart lists. Answering them brings up the older ones.
@@ -40,6 +41,8 @@ type MedicineChart struct {
 	ReturnOthers int             `json:"returnOthers,omitempty" doc:"How many other doses of the absence are open"`
 	Incomplete   bool            `json:"incomplete,omitempty" doc:"The last entries of the balai before have not arrived"`
 	Basis        string          `json:"basis,omitempty" doc:"Send it with an order, a confirmation or a comparison, to say that you have seen all this"`
+
+	SetAside bool `json:"setAside,omitempty" doc:"A dose, an allergy or a danger may be missing since a restore: see getMissingWork"`
 
 	CameFrom   casework.BalaiCode `json:"cameFrom,omitempty" doc:"Whom to phone, while status has sheet"`
 	Travels    bool               `json:"travels,omitempty" doc:"The case is on offer, and has a travel sheet"`
@@ -114,6 +117,11 @@ func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, r
 	_, notInCare := caseload.WriterOf(s.cases, r, by.User, c)
 	chart.Keeps, chart.Gives = may.Keeps && notInCare == nil, may.Gives && notInCare == nil
 	chart.Whole, chart.Cases = file.Without(may.Closed), file.CaseIDs()
+	setAside, err := restorestate.ReadCareSetAside(r)
+	if err != nil {
+		return chart, err
+	}
+	chart.SetAside = setAside.Concerns(chart.Cases)
 	chart.addLines(loader.Now)
 	chart.addOpenDoses(loader.Now)
 	chart.addAllergies(file, may)

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/medchart"
 )
 
@@ -277,19 +278,11 @@ func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, journey m
 		return nil
 	}
 	handoff, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
-	journey.From = LeftAt(handoff)
+	journey.From = departure.LeftAt(handoff)
 	if !journey.From.IsZero() {
 		h.Absences = append(h.Absences, journey)
 	}
 	return err
-}
-
-// LeftAt is when the person of a transfer left the sender, or zero. The sender also learns that from the arrival.
-func LeftAt(h referral.Stored) time.Time {
-	if h.Box == referral.Out && !h.Arrived.IsZero() && (h.Departed.IsZero() || h.Arrived.Before(h.Departed)) {
-		return h.Arrived
-	}
-	return h.Departed
 }
 
 // offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.

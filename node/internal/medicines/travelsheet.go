@@ -17,7 +17,9 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/medchart"
+	"serasi/node/internal/restorestate"
 )
 
 const (
@@ -59,6 +61,7 @@ type TravelSheet struct {
 	InPart     bool            `json:"inPart,omitempty" doc:"You lack a grant, so the reader must phone for the full list; this does not say that anything is missing"`
 	Withheld   bool            `json:"withheld,omitempty" doc:"Your chart has a medicine that you may not print. Keep this off the paper"`
 	Incomplete bool            `json:"incomplete,omitempty" doc:"The last entries of the balai before have not arrived"`
+	SetAside   bool            `json:"setAside,omitempty" doc:"As in getMedicines"`
 
 	Person casework.Person `json:"-"`
 }
@@ -145,7 +148,7 @@ func (s Service) journeyOf(tx casework.Tx, c casework.Case) (referral.Stored, er
 		return referral.Stored{}, errNoJourney
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	if err != nil || !LeftAt(h).IsZero() {
+	if err != nil || !departure.LeftAt(h).IsZero() {
 		return h, err
 	}
 	if !h.Stopped.IsZero() {
@@ -182,6 +185,11 @@ func (s Service) addChart(sheet *TravelSheet, tx casework.Tx, by casework.Actor,
 	if err != nil {
 		return err
 	}
+	setAside, err := restorestate.ReadCareSetAside(tx)
+	if err != nil {
+		return err
+	}
+	sheet.SetAside = setAside.Concerns(file.CaseIDs())
 	onScreen := file.Without(may.Closed)
 	may.Closed = may.ClosedInForms
 	chart := file.Without(may.Closed)

@@ -1,10 +1,14 @@
 package restorestate
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
 )
 
 // SetAsideWork is a row of table.SetAside: what a former data folder has of one case, and the restored node lacks.
@@ -22,6 +26,8 @@ type SetAsideWork struct {
 	Lead   casework.UserID    `json:"lead,omitempty"`
 	Unit   string             `json:"unit,omitempty"`
 	Groups []casework.Secrecy `json:"groups,omitempty"`
+
+	Handoff casework.HandoffID `json:"handoff,omitempty"` // the transfer that brought it, which this node may yet take again
 }
 
 // A SetAsideEntry is one save.
@@ -43,4 +49,41 @@ func (w SetAsideWork) StandIn() casework.Case {
 // ConcernsCare reports whether a dose, an allergy or a danger may be among the entries.
 func (w SetAsideWork) ConcernsCare() bool {
 	return slices.ContainsFunc(w.Entries, func(e SetAsideEntry) bool { return e.Care })
+}
+
+// CaseHere is the id of the case at this node. It differs from Case if the node has taken the same transfer again.
+func (w SetAsideWork) CaseHere(tx stored.Tx) (casework.CaseID, error) {
+	if w.Handoff == "" {
+		return w.Case, nil
+	}
+	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, w.Handoff)
+	return cmp.Or(h.Case, w.Case), err
+}
+
+// CareSetAside has the cases whose doses, allergies or dangers may be only in a former data folder.
+type CareSetAside map[casework.CaseID]bool
+
+// ReadCareSetAside leaves out the lists that staff have finished.
+func ReadCareSetAside(tx stored.Tx) (CareSetAside, error) {
+	all, err := stored.Rows[SetAsideWork](tx, table.SetAside, casework.NodeOwner)
+	if err != nil {
+		return nil, err
+	}
+	cases := CareSetAside{}
+	for _, work := range all {
+		if !work.ConcernsCare() {
+			continue
+		}
+		id, err := work.CaseHere(tx)
+		if err != nil {
+			return nil, err
+		}
+		cases[id] = true
+	}
+	return cases, nil
+}
+
+// Concerns reports whether it has any of the cases of a person.
+func (s CareSetAside) Concerns(cases []casework.CaseID) bool {
+	return slices.ContainsFunc(cases, func(id casework.CaseID) bool { return s[id] })
 }

@@ -1,7 +1,6 @@
 package setaside
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"slices"
@@ -9,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/internal/restorestate"
@@ -26,6 +26,8 @@ type comparison struct {
 
 	since  time.Time // the two parted then, so an older row that differs was changed on the restored side
 	writes map[casework.CaseID][]casework.Line
+
+	arrivals map[casework.CaseID]referral.Stored // of the former folder
 }
 
 // Compare finds the work of a former folder. With an error, it returns what it could read.
@@ -46,15 +48,19 @@ func Compare(former, restored casework.Tx) (Found, error) {
 		return Found{}, err
 	}
 	c.addActsOutsideCases()
+	var unreadArrivals error
+	c.arrivals, unreadArrivals = arrivalsOf(former)
 	unread := c.addErasures()
 	err = stored.All(former, table.Cases, func(_, _ string, was casework.Case) error {
-		if _, isErased := erased[was.ID]; !isErased {
-			failed := c.addCase(was) // one damaged case must not hide the others
+		id, failed := c.restoredID(was.ID)
+		unread = cmp.Or(unread, failed) // one damaged case must not hide the others
+		if _, isErased := erased[id]; !isErased {
+			failed = c.addCase(was, id)
 			unread = cmp.Or(unread, failed)
 		}
 		return nil
 	})
-	return c.Found, cmp.Or(err, unread)
+	return c.Found, cmp.Or(err, unreadArrivals, unread)
 }
 
 func erasedCases(tx casework.Tx) (map[casework.CaseID]time.Time, error) {
@@ -73,7 +79,9 @@ func erasedCases(tx casework.Tx) (map[casework.CaseID]time.Time, error) {
 // addErasures closes each case that was erased only in the former folder, and lists the erasure.
 func (c *comparison) addErasures() error {
 	erased, err := erasedCases(c.former)
-	for id, at := range erased {
+	for formerID, at := range erased {
+		id, unread := c.restoredID(formerID)
+		err = cmp.Or(err, unread)
 		if _, err := casework.CaseOf(c.restored, id); err != nil {
 			continue
 		}
@@ -98,8 +106,8 @@ func (c *comparison) addActsOutsideCases() {
 	}
 }
 
-func (c *comparison) addCase(was casework.Case) error {
-	now, err := stored.Row[casework.Case](c.restored, table.Cases, was.ID, was.ID)
+func (c *comparison) addCase(was casework.Case, id casework.CaseID) error {
+	now, err := stored.Row[casework.Case](c.restored, table.Cases, id, id)
 	isUntouched := now.ID != "" && now.Revision == was.Revision && len(c.writes[was.ID]) == 0
 	if err != nil || isUntouched {
 		return err
@@ -108,12 +116,13 @@ func (c *comparison) addCase(was casework.Case) error {
 	if len(entries) == 0 {
 		return unread
 	}
-	work := restorestate.SetAsideWork{Case: was.ID, Entries: entries, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
+	work := restorestate.SetAsideWork{Case: id, Entries: entries, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
 	if now.ID == "" {
 		person, err := stored.Row[casework.Person](c.former, table.Persons, was.ID, was.Person)
+		work.Handoff = c.arrivals[was.ID].ID
 		work.Claims, unread = person.Claims, cmp.Or(unread, err)
 	} else if !was.OpensTo(now.Groups()) || slices.ContainsFunc(entries, isRestriction) {
-		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: was.ID, Source: c.since})
+		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: id, Source: c.since})
 	}
 	c.Work = append(c.Work, work)
 	return unread
@@ -135,8 +144,8 @@ func (c *comparison) entriesOf(was, now casework.Case) (entries []restorestate.S
 			continue
 		}
 		err := stored.Each(c.former, t.Name, was.ID, "", func(id string, text json.RawMessage) error {
-			other, err := stored.Row[json.RawMessage](c.restored, t.Name, was.ID, id)
-			if err != nil || bytes.Equal(text, other) {
+			other, err := stored.Row[json.RawMessage](c.restored, t.Name, cmp.Or(now.ID, was.ID), id)
+			if err != nil || c.isInBoth(was.ID, now.ID, text, other) {
 				return err
 			}
 			some, err := c.describe(t.Name, text)

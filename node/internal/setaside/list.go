@@ -30,6 +30,7 @@ type SetAsideItem struct {
 	Number    string                       `json:"number,omitempty"`
 	Name      string                       `json:"name,omitempty"`
 	Absent    bool                         `json:"absent,omitempty" doc:"This node lacks the whole case. Another may have its number"`
+	Arrival   bool                         `json:"arrival,omitempty" doc:"The absent case came by a transfer, so the person may have a case here again"`
 	OnlyCare  bool                         `json:"onlyCare,omitempty" doc:"You see it as a nurse of the person"`
 	MayFinish bool                         `json:"mayFinish,omitempty"`
 	Entries   []restorestate.SetAsideEntry `json:"entries"`
@@ -120,6 +121,7 @@ func (s *Service) itemFor(r *casework.Reader, by casework.Actor, work restoresta
 		item := s.itemOfFile(r, by, c, work)
 		if work.Case != "" {
 			item.Absent, item.Name = true, casework.Person{Claims: work.Claims}.Name()
+			item.Arrival = work.Handoff != ""
 		}
 		return item, nil
 	}

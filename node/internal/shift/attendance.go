@@ -30,7 +30,7 @@ type AttendanceList struct {
 type Attendee struct {
 	Person  caseload.Assisted `json:"person"`
 	Present bool              `json:"present,omitempty" doc:"The service of that day is recorded"`
-	Away    bool              `json:"away,omitempty" doc:"By the roll call, the person was not at the balai that day"`
+	Away    bool              `json:"away,omitempty" doc:"By the roll call or a transfer, the person was not at the balai that day"`
 }
 
 // Attendance says who came to a course. It leaves alone whoever is in neither list.
@@ -112,8 +112,11 @@ func (s *Service) forAttendanceOn(by casework.Actor, day casework.Day) casework.
 }
 
 // wasAway is true from the day on which an absence began to the day before the return.
-func (r request) wasAway(id casework.CaseID, day casework.Day) (bool, error) {
-	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, id)
+func (r request) wasAway(c casework.Case, day casework.Day) (bool, error) {
+	if departed, err := r.departedBy(c, day); departed != nil || err != nil {
+		return departed != nil, err
+	}
+	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
 	return slices.ContainsFunc(stays, func(stay care.Record[care.Stay]) bool {
 		covers := func(a care.Absence) bool { return a.From <= day && (a.Until == "" || day < a.Until) }
 		return stay.Balai == r.base.Balai && stay.Data.Here(day) && slices.ContainsFunc(stay.Data.Away, covers)
@@ -147,7 +150,7 @@ func (s *Service) Attendance(ctx context.Context, by casework.Actor, id care.ID,
 		for _, one := range c.people {
 			person, err1 := one.Person()
 			service, err2 := r.recorded(one.ID(), c)
-			away, err3 := r.wasAway(one.ID(), c.service.Day)
+			away, err3 := r.wasAway(one.Case(), c.service.Day)
 			err = cmp.Or(err, err1, err2, err3)
 			out.People = append(out.People, Attendee{Person: person, Present: service != "", Away: away})
 		}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 )
 
 // A Query says what to read of a house.
@@ -149,6 +150,15 @@ func (s *Service) checkQuery(q Query) error {
 	return cmp.Or(err, casework.Faulty(faults...))
 }
 
+// departedBy returns nil unless the person left for another balai on that day or before.
+func (r request) departedBy(c casework.Case, day casework.Day) (*care.Absence, error) {
+	away, err := departure.Absence(r.tx, c, r.base.Zone)
+	if away == nil || day < min(away.From, r.base.Today()) { // the other balai's clock may be ahead
+		return nil, err
+	}
+	return away, nil
+}
+
 func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	now, firstDay := r.base.Now(), casework.DayOf(to.Since)
 	person, err1 := o.Person()
@@ -156,10 +166,11 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	chart, given, err3 := r.medicines(o, min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
 	events, err4 := r.incidents(o, to.Since)
 	arrival, err5 := r.reportedArrival(o)
-	if err := cmp.Or(err1, err2, err3, err4, err5); err != nil {
+	departed, err6 := r.departedBy(o.Case(), cmp.Or(q.Day, casework.DayOf(now)))
+	if err := cmp.Or(err1, err2, err3, err4, err5, err6); err != nil {
 		return err
 	}
-	person.Away = o.stay.Data.NowAway()
+	person.Away = cmp.Or(departed, o.stay.Data.NowAway())
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), arrival
 	events = append(events, arrivals(*o.stay, to.Since)...)

@@ -24,6 +24,7 @@ type ResidentMedicines struct {
 	Incomplete bool                      `json:"incomplete,omitempty" doc:"As in getMedicines"`
 	Unlisted   []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"As in getMedicines"`
 	Copy       referral.Copy             `json:"copy,omitzero" doc:"As in getMedicines"`
+	SetAside   bool                      `json:"setAside,omitempty" doc:"As in getMedicines"`
 
 	Cases []casework.CaseID `json:"-"` // see medicines.File.CaseIDs
 }
@@ -65,11 +66,15 @@ func (r request) medicines(o occupant, first, last casework.Day) (*medchart.Char
 	if err != nil {
 		return nil, nil, err
 	}
+	setAside, err := r.careSetAside()
+	if err != nil {
+		return nil, nil, err
+	}
 	chart := file.Without(may.Closed)
 	out := &ResidentMedicines{
 		Status: chart.Status(now), Keeps: may.Keeps, Incomplete: file.Person.Allergies.Incomplete,
 		Copy:     file.Person.Allergies.Copy,
-		Unlisted: file.UnlistedAllergies(may), Cases: file.CaseIDs(),
+		Unlisted: file.UnlistedAllergies(may), Cases: file.CaseIDs(), SetAside: setAside.Concerns(file.CaseIDs()),
 	}
 	if shown := file.Person.Allergies.Shown(may.Closed); shown != nil {
 		out.Allergies = &shown.Data

@@ -8,10 +8,12 @@ package shift
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
+	"serasi/node/internal/restorestate"
 	"serasi/node/room"
 )
 
@@ -63,6 +65,8 @@ type request struct {
 	*Service
 	tx *casework.Reader
 	by casework.Actor
+
+	careSetAside func() (restorestate.CareSetAside, error) // reads once for all residents
 }
 
 func (s *Service) read(ctx context.Context, by casework.Actor, what string, f func(request) error) error {
@@ -79,7 +83,8 @@ func (s *Service) ifAssists(by casework.Actor, f func(request) error) func(*case
 		if err := tx.May(access.Assist, &casework.Case{Lead: by.User}); err != nil {
 			return err
 		}
-		return f(request{s, tx, by})
+		careSetAside := sync.OnceValues(func() (restorestate.CareSetAside, error) { return restorestate.ReadCareSetAside(tx) })
+		return f(request{s, tx, by, careSetAside})
 	}
 }
 

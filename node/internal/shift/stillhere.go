@@ -7,9 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/internal/departure"
 )
 
 // A ReportedArrival says that another balai has recorded the arrival of a resident whose departure nobody recorded here.
@@ -24,12 +22,8 @@ type ReportedArrival struct {
 
 // reportedArrival returns nil for almost everybody.
 func (r request) reportedArrival(o occupant) (*ReportedArrival, error) {
-	c := o.Case()
-	if c.State != casework.OnOffer && c.Lapsed == "" {
-		return nil, nil
-	}
-	h, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, cmp.Or(c.Lapsed, c.Handoff))
-	if h.Box != referral.Out || !h.ArrivedWithoutDeparture() {
+	h, err := departure.Outgoing(r.tx, o.Case())
+	if !h.ArrivedWithoutDeparture() {
 		return nil, err
 	}
 	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed, Lapsed: h.CareContinues()}, err

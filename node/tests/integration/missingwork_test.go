@@ -84,6 +84,8 @@ func (n nursedCase) finds(where, got string, texts ...string) {
 const (
 	missingWork   = "/node/missing-work"
 	behindWarning = "Data terbaru belum ada di server ini"
+	careWarning   = "Sejak pemulihan, catatan pemberian obat"
+	noDoseGiven   = "Belum pernah tercatat diberikan"
 )
 
 func TestWorkThatIsSetAsideIsListedByCase(t *testing.T) {
@@ -162,10 +164,78 @@ func testWorkThatIsSetAside(t *testing.T) {
 		n.reads(login, "/errands", "set aside care")
 		n.finds("the page", pageOf(t, n.Balai, login, "/server-lama"), "Zqalergi", "harus menyimpannya", "!"+behindWarning)
 	}
+	charts := []string{"/wisma/" + n.house + "/obat", "/wisma/" + n.house + "/cetak", "/dampingan/" + n.id + "/obat"}
+	for _, page := range charts {
+		n.finds(page, pageOf(t, n.Balai, "nurse", page), careWarning, "!"+noDoseGiven)
+	}
 	eraseCase(t, n.Balai, erasedLater)
 	n.reads("worker", missingWork, "!Zqnanti")
 	n.finishAll()
 	n.finds("the page", pageOf(t, n.Balai, "admin", "/server-lama"), "perlu menghapusnya")
+	for _, page := range charts {
+		n.finds(page, pageOf(t, n.Balai, "nurse", page), "!"+careWarning, noDoseGiven)
+	}
+}
+
+// One person arrives in both histories, and another only in the one that is set aside.
+func TestAnArrivalThatIsTakenAgainIsNotListedToRegister(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testAnArrivalThatIsTakenAgain)
+}
+
+func testAnArrivalThatIsTakenAgain(t *testing.T) {
+	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
+	srk, n := c.Of("SRK"), nursedCase{Balai: c.Of("MGL"), t: t}
+	caseOf := func(h casework.HandoffID) casework.CaseID {
+		c.WaitFor("the case of the transfer", func() bool { return n.Inbox()[h].Case != "" })
+		return n.Inbox()[h].Case
+	}
+	receive := func(name string) casework.HandoffID {
+		id := srk.Open(name, nil).ID
+		srk.Note(id, "progress", "Zqpengirim")
+		h := srk.Offer(id, "MGL", nil).ID
+		n.WaitStage(h, "offered")
+		n.Act(h, "accept", nil)
+		n.WaitPacket(h)
+		n.Act(h, "receive", nil)
+		n.WaitStage(h, "received")
+		return h
+	}
+	sheet := n.Backup()
+	n.WaitKept()
+	n.Stop()
+	image := n.Image()
+	n.Start()
+	inBoth := receive("Paimin")
+	first := caseOf(inBoth)
+	n.WaitKept()
+	n.Stop()
+	n.PutBack(image)
+	n.Start()
+	c.WaitFor("it to notice", func() bool { return n.Checkup().Has("keeper.newer") })
+	must(t, n.As("head").GoOnWhileBehind(t.Context()))
+	second := caseOf(inBoth)
+	n.Assign(second)
+	n.Must("worker", http.MethodPut, "/cases/"+string(second)+"/allergies", nodetest.At{Body: client.AllergyInput{To: "Zqalergi"}}, nil)
+	caseOf(receive("Sumini"))
+
+	n.Stop()
+	former := n.Dir
+	setAside := func() { must(t, os.Rename(former, node.FormerFolder(n.Dir, time.Now()))) }
+	must(t, errOf(n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: srk, Meanwhile: setAside})))
+	n.Start()
+	n.WaitLevel()
+	items := map[string]client.SetAsideItem{}
+	for _, item := range okOf[client.MissingWork](t)(n.As("head").GetMissingWork(t.Context())).SetAside {
+		items[item.Name] = item
+	}
+	if got := items["Paimin"]; first == second || got.Absent || got.Case != string(first) {
+		t.Errorf("the case %s became %s, and is listed as %+v", first, second, got)
+	}
+	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqalergi", "!Zqpengirim")
+	n.reads("head", "/cases/"+string(first)+"/medicines", `"setAside":true`)
+	n.finds("the page", pageOf(t, n.Balai, "head", "/server-lama"), "Sumini", "Cari dulu PM ini", "!Daftarkan PM lagi")
+	t.Logf("%+v", items)
 }
 
 func (n nursedCase) finishAll() {

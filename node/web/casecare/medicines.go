@@ -55,6 +55,7 @@ func (v *visit) readMedicines(day casework.Day) (m medicineDay, err error) {
 	stamper := web.NewStamper(v.Visit)
 	m.MedicineChart, err = v.medicines().Chart(v.Ctx, v.By, v.CaseID(), day)
 	m.show = doseparts.Chart{V: v.Visit, Path: careparts.OwnPath(v.Visit, "obat"), House: v.roundHouse(), Gives: m.Gives, Keeps: m.Keeps}
+	m.show.SetAside = m.SetAside
 	if len(m.List) > 0 {
 		m.show.Colleagues, _ = v.ColleaguesByID()
 	}

@@ -133,7 +133,7 @@ func (s sheetView) order(p care.Prescription) string {
 func (s sheetView) last(m medicines.SheetMedicine) string {
 	d, order := m.Last.Given, m.Orders[0]
 	if d == nil {
-		return s.v.T("dose.last.none")
+		return doseparts.Chart{V: s.v, SetAside: s.SetAside}.Last(care.LastDose{}, order.Name)
 	}
 	what := strings.TrimPrefix(d.What, order.Name+", ")
 	if what == order.Dose {

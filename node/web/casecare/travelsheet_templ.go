@@ -21,7 +21,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func travelSheetBody(v *visit, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,6 +152,10 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
+				templ_7745c5c3_Err = ui.SheetLine(v.WordsIf(s.SetAside, "missing.care"), "").Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
 				if len(s.Barred) > 0 {
 					templ_7745c5c3_Err = ui.SheetLine(v.T("protection.bans")+":", strings.Join(s.Barred, ", ")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
@@ -227,7 +230,6 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetMedicines(v *visit, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -298,7 +300,6 @@ func sheetMedicines(v *visit, s sheetView) templ.Component {
 	})
 }
 
-//go:noinline
 func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -432,7 +433,6 @@ func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Compo
 	})
 }
 
-//go:noinline
 func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -485,8 +485,6 @@ func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component
 }
 
 // travelNotice leads to the sheet before the journey, and says whom to phone after it.
-//
-//go:noinline
 func travelNotice(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -524,7 +522,6 @@ func travelNotice(v *visit, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -549,7 +546,7 @@ func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 		var templ_7745c5c3_Var17 string
 		templ_7745c5c3_Var17, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("arrival.lead"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/travelsheet.templ`, Line: 131, Col: 25}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/travelsheet.templ`, Line: 132, Col: 25}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var17))
 		if templ_7745c5c3_Err != nil {
@@ -646,7 +643,6 @@ func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 	})
 }
 
-//go:noinline
 func arrivalLine(v *visit, f *ui.Form, m medicineDay, line medchart.LineStatus) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -684,7 +680,7 @@ func arrivalLine(v *visit, f *ui.Form, m medicineDay, line medchart.LineStatus) 
 			var templ_7745c5c3_Var21 string
 			templ_7745c5c3_Var21, templ_7745c5c3_Err = templ.JoinStringErrs(v.orderWords(order.Prescription))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/travelsheet.templ`, Line: 158, Col: 39}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `casecare/travelsheet.templ`, Line: 159, Col: 39}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var21))
 			if templ_7745c5c3_Err != nil {

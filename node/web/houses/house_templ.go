@@ -13,6 +13,7 @@ import (
 	"cmp"
 	"strings"
 
+	"serasi/node/internal/departure"
 	"serasi/node/internal/shift"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
@@ -21,7 +22,6 @@ import (
 	"serasi/node/web/words"
 )
 
-//go:noinline
 func houseBody(v *visit, h shift.HouseShift, part string, body templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -131,8 +131,6 @@ func houseBody(v *visit, h shift.HouseShift, part string, body templ.Component) 
 
 // grantNotice has the id by which live.js adds it to a round that is open while the grant ends.
 // It names no group: whoever sees the screen or the print knows who is missing from it.
-//
-//go:noinline
 func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -182,7 +180,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var7 string
 					templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("house.grant.ended", "day", v.Day(notice.Ended[len(notice.Ended)-1].LastDay)))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 45, Col: 88}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 46, Col: 88}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 					if templ_7745c5c3_Err != nil {
@@ -195,7 +193,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var8 string
 					templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(cmp.Or(v.TOf("house.grant.call", "who", strings.Join(notice.Heads, ", ")), v.T("house.grant.nohead")))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 46, Col: 108}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 47, Col: 108}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 					if templ_7745c5c3_Err != nil {
@@ -208,7 +206,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var9 string
 					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.TOf("house.grant.phone", "phone", notice.Phone))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 47, Col: 56}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 48, Col: 56}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 					if templ_7745c5c3_Err != nil {
@@ -236,8 +234,6 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 }
 
 // handover never folds an incident away.
-//
-//go:noinline
 func handover(v *visit, h shift.HouseShift, part string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -301,7 +297,6 @@ func handover(v *visit, h shift.HouseShift, part string) templ.Component {
 	})
 }
 
-//go:noinline
 func eventSection(v *visit, h shift.HouseShift, kind shift.EventKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -348,8 +343,6 @@ func eventSection(v *visit, h shift.HouseShift, kind shift.EventKind) templ.Comp
 }
 
 // residentList draws what every part says of a person, and then the part's own row.
-//
-//go:noinline
 func residentList(v *visit, residents []shift.Resident, withPhoto bool, row func(shift.Resident) templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -377,7 +370,6 @@ func residentList(v *visit, residents []shift.Resident, withPhoto bool, row func
 	})
 }
 
-//go:noinline
 func roomList(v *visit, title string, room []shift.Resident, withPhoto bool, row func(shift.Resident) templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -459,7 +451,6 @@ func roomList(v *visit, title string, room []shift.Resident, withPhoto bool, row
 	})
 }
 
-//go:noinline
 func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -485,7 +476,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 		var templ_7745c5c3_Var19 string
 		templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(v.rollCallLead(h))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 100, Col: 23}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 101, Col: 23}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 		if templ_7745c5c3_Err != nil {
@@ -529,7 +520,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	})
 }
 
-//go:noinline
+// rollCallRow has no choice for somebody who has left for another balai. Only the transfer can take that back.
 func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -547,16 +538,23 @@ func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) te
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Hidden(fieldShown, string(r.Person.Case)+" "+shift.StateOf(r.Person.Away)).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = ui.RosterChoice(f, stateField(r.Person.Case), r.Person.Name, options).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		if r.Person.Away != nil {
-			templ_7745c5c3_Err = ui.WayBack(paths.Case(r.Person.Case, "salah-input")+"?bagian=asrama", v.T("undo.absence", "name", r.Person.Name)).Render(ctx, templ_7745c5c3_Buffer)
+		if !departure.Explains(r.Person.Away) {
+			templ_7745c5c3_Err = ui.Hidden(fieldShown, string(r.Person.Case)+" "+shift.StateOf(r.Person.Away)).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = ui.RosterChoice(f, stateField(r.Person.Case), r.Person.Name, options).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			if r.Person.Away != nil {
+				templ_7745c5c3_Err = ui.WayBack(paths.Case(r.Person.Case, "salah-input")+"?bagian=asrama", v.T("undo.absence", "name", r.Person.Name)).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+			}
+		} else if r.Arrival != nil {
+			templ_7745c5c3_Err = ui.More(v.housePath(partRound, "pm", string(r.Person.Case)), v.T("arrival.ask")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -565,7 +563,6 @@ func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) te
 	})
 }
 
-//go:noinline
 func notesList(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -639,7 +636,6 @@ func notesList(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	})
 }
 
-//go:noinline
 func notesRow(v *visit, f *ui.Form, r shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/departure"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/shift"
 	"serasi/node/report"
@@ -61,7 +62,9 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 	}
 	for _, r := range h.Residents {
 		row := []string{lines(format.JoinNonEmpty(r.Room, r.Bed), r.Person.Name, r.Person.Alert), emptyBox}
-		if away := r.Person.Away; away != nil {
+		if away := r.Person.Away; departure.Explains(away) {
+			row[1] = v.Code("care.absence", away.Kind)
+		} else if away != nil {
 			row[1] = lines(emptyBox, v.Code("care.absence", away.Kind))
 		}
 		if withMedicines {
@@ -75,7 +78,8 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 // paperWarnings is what must stand above a person's doses on any sheet.
 func (v *visit) paperWarnings(r shift.Resident) string {
 	m := r.Medicines
-	texts := []string{referralparts.CopyWarning(v.Visit, m.Copy), doseparts.AllergyWords(v.Visit, m.Allergies)}
+	texts := []string{v.chartOf(r).SetAsideWarning(), referralparts.CopyWarning(v.Visit, m.Copy)}
+	texts = append(texts, doseparts.AllergyWords(v.Visit, m.Allergies))
 	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
 	for _, line := range m.Status.Lines {
 		if len(line.Holds) > 0 {

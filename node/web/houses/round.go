@@ -130,7 +130,7 @@ func seesPart(h shift.HouseShift) bool {
 func (v *visit) chartOf(r shift.Resident) doseparts.Chart {
 	return doseparts.Chart{
 		V: v.Visit, Path: personPath(r) + "/obat", Person: r.Person.Name, House: v.placeID(),
-		Gives: true, Keeps: r.Medicines.Keeps, Colleagues: v.colleagues(),
+		Gives: true, Keeps: r.Medicines.Keeps, SetAside: r.Medicines.SetAside, Colleagues: v.colleagues(),
 	}
 }
 

@@ -29,6 +29,7 @@ type Chart struct {
 	Person       string // for screen readers, on a page with many people
 	House        care.ID
 	Gives, Keeps bool
+	SetAside     bool // care from before a restore waits to be entered again
 	Colleagues   map[casework.UserID]string
 }
 
@@ -89,6 +90,8 @@ func (c Chart) Entry(d care.WrittenDose) string {
 func (c Chart) Last(last care.LastDose, name string) string {
 	v, text := c.V, ""
 	switch d := last.Given; {
+	case d == nil && c.SetAside:
+		text = v.T("missing.dose")
 	case d == nil:
 		text = v.T("dose.last.none")
 	case d.Estimated:
@@ -107,6 +110,9 @@ func (c Chart) Last(last care.LastDose, name string) string {
 	}
 	return words.Dotted(text, v.T("dose.last.uncertain", "when", v.DayAndTime(last.Uncertain)))
 }
+
+// SetAsideWarning is "" unless the chart may lack care from before a restore.
+func (c Chart) SetAsideWarning() string { return c.V.WordsIf(c.SetAside, "missing.care") }
 
 // LastAndNext is for a medicine of which nothing is due now.
 func (c Chart) LastAndNext(line medchart.LineStatus) string {

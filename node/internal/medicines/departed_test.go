@@ -1,0 +1,76 @@
+package medicines_test
+
+import (
+	"net/http"
+	"testing"
+
+	"serasi/node/casework/care"
+	"serasi/node/internal/shift"
+	"serasi/node/waits"
+)
+
+func (r resident) housePage(rest string) *browser {
+	return r.browser("worker").open("/wisma/" + string(r.house.ID) + rest)
+}
+
+func (r resident) enrol() (attendancePath string) {
+	var course struct{ ID string }
+	plan := object{"name": "Menjahit", "trade": care.Trades[0], "from": "2027-01-02", "until": "2027-01-30", "places": 9}
+	r.Must("head", http.MethodPost, "/courses", plan, &course)
+	r.Must("worker", http.MethodPut, r.path("/courses/"+course.ID), object{}, nil)
+	return "/courses/" + course.ID + "/attendance"
+}
+
+func (r resident) isAwayFromCourse(attendancePath string) bool {
+	var list shift.AttendanceList
+	r.Must("worker", http.MethodGet, attendancePath, nil, &list)
+	return list.People[0].Away
+}
+
+func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		at := x.sender
+		at.neighbour(1)
+		x.accept()
+		wantLeft := func(words string) {
+			x.T.Helper()
+			at.housePage("").says("1 dari 2 orang hadir", words)
+			at.housePage("/cetak").says(words, "!☐ "+words)
+			at.browser("worker").open("/hunian").says(words)
+			at.same([]int{at.takenBeds(), len(at.tasks("worker", waits.ToGiveDose))}, "[2 0]")
+		}
+		at.housePage("").says("2 dari 2 orang hadir")
+		x.morning(3)
+		x.depart()
+		x.morning(4)
+		wantLeft("Sudah berangkat ke balai lain")
+		at.housePage("?hari=2027-01-02").says("2 dari 2 orang hadir")
+		at.housePage("").press("Simpan kehadiran")
+		x.noteArrival(x.next.Now())
+		x.admit()
+		x.WaitFor("the arrival at the sender", func() bool { return !at.Handoff(x.id).Arrived.IsZero() })
+		wantLeft("Berada di balai lain")
+		x.next.housePage("").says("1 dari 1 orang hadir")
+
+		x.lapse(18)
+		wantLeft("Berada di balai lain")
+		course := at.enrol()
+		at.same([]bool{at.isAwayFromCourse(course)}, "[true]")
+		x.noteReturn(x.next)
+		x.WaitFor("the return", func() bool { return at.file().Lapsed == "" })
+		at.housePage("").says("2 dari 2 orang hadir")
+		at.same([]bool{at.isAwayFromCourse(course)}, "[false]")
+	})
+}
+
+func TestAReportedArrivalCountsUntilStaffDisputeIt(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		x.accept()
+		x.noteArrival(x.next.Now())
+		x.WaitFor("the arrival at the sender", func() bool { return !x.sender.Handoff(x.id).Arrived.IsZero() })
+		x.Kill("GWA")
+		x.sender.housePage("").says("0 dari 1 orang hadir", "Berada di balai lain")
+		x.sender.Must("worker", http.MethodPost, "/houses/"+string(x.sender.house.ID)+"/still-here", shift.StillHere{Case: x.sender.id}, nil)
+		x.sender.housePage("").says("1 dari 1 orang hadir")
+	})
+}

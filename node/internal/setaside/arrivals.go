@@ -1,0 +1,42 @@
+package setaside
+
+import (
+	"bytes"
+	"encoding/json"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/internal/restorestate"
+)
+
+// A node gives an arriving case a random id. If both histories took the same transfer, one case therefore has two ids.
+
+// arrivalsOf returns for each case a transfer that brought it.
+func arrivalsOf(tx casework.Tx) (map[casework.CaseID]referral.Stored, error) {
+	arrivals := map[casework.CaseID]referral.Stored{}
+	err := stored.All(tx, table.Handoffs, func(_, _ string, h referral.Stored) error {
+		isArrival := h.Box == referral.In && h.Kind == referral.Transfer && h.Case != ""
+		if earlier, found := arrivals[h.Case]; isArrival && (!found || h.Ticks.Committed.Before(earlier.Ticks.Committed)) {
+			arrivals[h.Case] = h
+		}
+		return nil
+	})
+	return arrivals, err
+}
+
+// restoredID returns the id that a case of the former folder has at the restored node.
+func (c *comparison) restoredID(id casework.CaseID) (casework.CaseID, error) {
+	return restorestate.SetAsideWork{Case: id, Handoff: c.arrivals[id].ID}.CaseHere(c.restored)
+}
+
+// isInBoth reports whether the restored case has a row of the former one, or gets it from the balai that wrote it.
+func (c *comparison) isInBoth(was, now casework.CaseID, text, other json.RawMessage) bool {
+	if now == "" || now == was {
+		return bytes.Equal(text, other)
+	}
+	var row struct{ Balai casework.BalaiCode }
+	isForeign := json.Unmarshal(text, &row) == nil && row.Balai != "" && row.Balai != c.arrivals[was].To
+	return isForeign || bytes.Equal(bytes.ReplaceAll(text, []byte(was), []byte(now)), other)
+}
