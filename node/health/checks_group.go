@@ -203,7 +203,7 @@ var groupChecks = []check{
 		find: eachPeer(func(f Facts, p Peer) []finding {
 			return findingIf(p.Degraded && !p.Silent(f),
 				fmt.Sprintf("%s says that it cannot do its work", p.Code),
-				"its disk, its ledger or its clock")
+				"its disk, its ledger or its clock; or it was recently without a relay")
 		}),
 	},
 	{

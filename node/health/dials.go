@@ -109,7 +109,7 @@ func (f Facts) missedNewKeys() bool {
 }
 
 func (o DialOutcome) explain(peersFile string) (words, step string) {
-	enter := fmt.Sprintf("If it has another address (serasi address there shows it), add the line CODE host:port to the file %s on this server. No restart is needed.",
+	enter := fmt.Sprintf("If it has another address (its IT admin reads the public one from the modem), add the line CODE host:port to the file %s on this server. Each balai that cannot reach it needs that line. No restart is needed.",
 		peersFile)
 	switch o {
 	case DialRefused:

@@ -42,6 +42,8 @@ func (a Commands) AddressCommand() *cobra.Command {
 				return err
 			}
 			if len(args) == 0 {
+				a.Tell("%s", a.T("Bila tidak ada balai lain yang terhubung, alamat ini mungkin sudah usang. Baca alamat publiknya di modem.",
+					"If no other balai is connected, this address may be out of date. Read the public address from the modem."))
 				return a.Facts(m, a.T("Menurut federasi", "By the federation"), m.Address, a.T("Menurut setelan", "By the settings"), m.Advertise)
 			}
 			a.Tell("%s: %s -> %s", m.Code, m.Address, args[0])

@@ -96,7 +96,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	}
 	found := node.Diagnose(cfg, words)
 	if len(found.Ailments) == 0 {
-		found.Title = "The node does not run, and no cause was found."
+		found.Title = "The node does not run. No fault was found, so it may only need a start."
 	}
 	found = found.In(a.Language())
 	if err := a.ShowCheckup(found); err != nil {

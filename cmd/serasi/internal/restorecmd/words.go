@@ -18,7 +18,7 @@ func CaseWords(a *cli.App, c restoreplan.Case) string {
 		restoreplan.DamagedFile: a.T("Basis data rusak.", "The database is damaged."),
 		restoreplan.LostRootKey: a.T("Komputer ini tidak punya kunci induk folder data ini.",
 			"This machine does not have the root key of this data folder."),
-		restoreplan.NewDisk:      a.T("Balai ini kembali di disk baru.", "This balai returns on a new disk."),
+		restoreplan.NewDisk:      a.T("Balai ini kembali dari cadangan.", "This balai returns from a backup."),
 		restoreplan.Reverted:     a.T("Mesin ini dikembalikan ke snapshot.", "This machine was reverted to a snapshot."),
 		restoreplan.LoneBalai:    a.T("Balai ini satu-satunya anggota federasinya.", "This balai is the only member of its federation."),
 		restoreplan.LostMajority: a.T("Server inti tidak punya mayoritas.", "The voters have no majority."),
@@ -121,8 +121,8 @@ func (g *guide) questionWords(q restoreplan.Question) (why, question string) {
 	case restoreplan.WhichOfficerKeys:
 		return g.officerKeysWords(), g.T("Berkas kunci publik admin pusat", "Public key files of the federation officers")
 	case restoreplan.WasReverted:
-		return g.T("Mesin tidak tahu bila datanya kembali ke kondisi yang lebih lama, misalnya ke snapshot atau salinan lama. Memindahkan folder data terkini ke disk lain tidak termasuk.",
-				"A machine cannot tell that its data went back to an earlier state, such as a snapshot or an old copy. Moving the current data folder to another disk does not count."),
+		return g.T("Mesin tidak selalu tahu bila datanya kembali ke kondisi yang lebih lama, misalnya ke snapshot atau salinan lama. Memindahkan folder data terkini ke disk lain tidak termasuk.",
+				"A machine cannot always tell that its data went back to an earlier state, such as a snapshot or an old copy. Moving the current data folder to another disk does not count."),
 			g.T("Apakah itu terjadi pada mesin ini? Jawab tidak bila serasi restore sudah memberi tautan pemeriksaan untuk itu.",
 				"Has that happened to this machine? Say no if serasi restore has given review links for it already.")
 	case restoreplan.NobodyJoined:
@@ -191,8 +191,8 @@ func (g *guide) stepWords(action restoreplan.Action) string {
 			"The node is built from that file. Work after %s is not in it. Keep the old server off."), g.Time(g.inspected.Made)),
 		restoreplan.Fetch: g.T("Admin pusat menyetujui kunci baru, lalu semuanya diambil dari server cadangan. Biasanya hanya beberapa detik terakhir yang hilang.",
 			"The federation officers approve new keys, and the backup peers give all back. Usually only the last seconds of work are lost."),
-		restoreplan.SetAside: g.T("Server berhenti, dan folder datanya diberi nama lain. Petugas tidak dapat bekerja sampai admin pusat menyetujui.",
-			"The node stops, and its data folder is renamed. Staff cannot work until the federation officers have approved."),
+		restoreplan.SetAside: g.T("Server berhenti, dan folder datanya diberi nama lain. Petugas tidak dapat bekerja sampai admin pusat menyetujui. Pastikan dua admin pusat siap. Bila halaman masih terbuka, minta perawat mencetak daftar obat tiap asrama dahulu.",
+			"The node stops, and its data folder is renamed. Staff cannot work until the federation officers have approved. Have two officers ready. If the pages still open, have the nurses print the medicine list of each dormitory first."),
 		restoreplan.Rejoin: g.T("Server kembali sebagai generasi baru. Kasusnya tetap.", "The node returns as a new instance. Its cases stay."),
 		restoreplan.RejoinInvited: g.T("Server kembali dengan kunci baru, yang disetujui admin pusat. Kasusnya tetap.",
 			"The node returns with new keys, which the federation officers approve. Its cases stay."),
