@@ -3,6 +3,7 @@ package health
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -143,12 +144,17 @@ func (c EventCause) Words() string {
 	return ""
 }
 
+// reportedStops are the causes that only the server itself can state. From outside, a dead server looks like a cut connection.
+var reportedStops = []EventCause{CausePower, CauseShutdown, CauseLeftEarly}
+
 // In returns e with its title and reason in l.
 func (e HealthEvent) In(l casework.Language) HealthEvent {
 	title, reason := eventTitles[e.Kind], e.Cause.Words()
 	switch {
 	case e.isFinding(), e.Kind == EventUpgrade, e.Kind == EventUpgradeFailed:
 		reason = e.Detail
+	case e.Kind == EventOutage && !slices.Contains(reportedStops, e.Cause):
+		title = "The server did not answer"
 	case e.Kind == EventPlanned && e.Balai == "":
 		title = "Handoffs paused as planned"
 	case e.Kind == EventVoters:

@@ -56,6 +56,7 @@ const codeSilent = "peer.silent"
 type onset struct {
 	balai Watched
 	at    time.Time
+	until time.Time // zero while it lasts
 }
 
 func (o onset) follows(earlier onset) bool {
@@ -65,7 +66,13 @@ func (o onset) follows(earlier onset) bool {
 	return gap <= togetherWithin || isRelated && gap <= regionalWithin
 }
 
-// groupByOnset sorts items into those that began together, the earliest first. No group has a balai twice.
+// rulesOut reports whether a later onset cannot belong to the same entry as o.
+func (o onset) rulesOut(later onset) bool {
+	hadEnded := !o.until.IsZero() && o.until.Before(later.at)
+	return hadEnded || o.balai.Balai == later.balai.Balai
+}
+
+// groupByOnset sorts items into those that began together and overlap, the earliest first. No group has a balai twice.
 func groupByOnset[T any](items []T, onsetOf func(T) onset) (groups [][]T) {
 	slices.SortStableFunc(items, func(a, b T) int { return onsetOf(a).at.Compare(onsetOf(b).at) })
 	open := 0 // earlier groups ended too long ago
@@ -75,8 +82,8 @@ func groupByOnset[T any](items []T, onsetOf func(T) onset) (groups [][]T) {
 			open++
 		}
 		i := slices.IndexFunc(groups[open:], func(group []T) bool {
-			hasBalai := slices.ContainsFunc(group, func(other T) bool { return onsetOf(other).balai.Balai == o.balai.Balai })
-			return !hasBalai && slices.ContainsFunc(group, func(other T) bool { return o.follows(onsetOf(other)) })
+			isRuledOut := slices.ContainsFunc(group, func(other T) bool { return onsetOf(other).rulesOut(o) })
+			return !isRuledOut && slices.ContainsFunc(group, func(other T) bool { return o.follows(onsetOf(other)) })
 		})
 		if i < 0 {
 			groups = append(groups, []T{item})
@@ -151,9 +158,9 @@ func incidentsOf(balais []Watched) (incidents []HealthIncident) {
 	for _, b := range balais {
 		for _, a := range b.Ailments {
 			if a.Code == codeSilent {
-				outages = append(outages, ailmentAt{onset{b, cmp.Or(b.silentSince, a.Since)}, a})
+				outages = append(outages, ailmentAt{onset{balai: b, at: cmp.Or(b.silentSince, a.Since)}, a})
 			} else {
-				others = addToAlike(others, ailmentAt{onset{b, a.Since}, a})
+				others = addToAlike(others, ailmentAt{onset{balai: b, at: a.Since}, a})
 			}
 		}
 	}
@@ -226,7 +233,7 @@ func wordsIn(l casework.Language, english []string) (said []string) {
 	return said
 }
 
-// GroupEvents makes one entry of the events that began together at several balai for one cause.
+// GroupEvents makes one entry of the events that overlap at several balai, began together, and have the same cause.
 func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	members := map[casework.BalaiCode]Watched{}
 	for _, b := range w.Balais {
@@ -235,12 +242,15 @@ func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	onsetOf := func(e *HealthEvent) onset {
 		b := members[e.Balai]
 		b.Balai = e.Balai // it may have left
-		return onset{b, e.Start}
+		return onset{balai: b, at: e.Start, until: e.End}
 	}
-	alike := map[eventKey][]*HealthEvent{}
+	type likeness struct {
+		kind  EventKind
+		cause EventCause
+	}
+	alike := map[likeness][]*HealthEvent{}
 	for i, e := range events {
-		key := e.key()
-		key.balai = ""
+		key := likeness{e.Kind, e.Cause}
 		canShare := e.isOutage() || e.isFinding() || e.Kind == EventPlanned
 		if canShare && e.Balai != "" {
 			alike[key] = append(alike[key], &events[i])
@@ -257,7 +267,7 @@ func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	return entries
 }
 
-// joinEvents lasts until the last of a group has ended. It has the cause that most of them have.
+// joinEvents lasts until the last of a group has ended.
 func joinEvents(group []*HealthEvent, onsetOf func(*HealthEvent) onset) HealthEvent {
 	joined := *group[0]
 	if len(group) == 1 {
@@ -265,13 +275,8 @@ func joinEvents(group []*HealthEvent, onsetOf func(*HealthEvent) onset) HealthEv
 	}
 	var onsets []onset
 	var codes []casework.BalaiCode
-	causes := map[EventCause]int{}
 	for _, e := range group {
 		onsets, codes = append(onsets, onsetOf(e)), append(codes, e.Balai)
-		causes[e.Cause]++
-		if causes[e.Cause] > causes[joined.Cause] {
-			joined.Kind, joined.Cause = e.Kind, e.Cause
-		}
 		endsLater := !joined.End.IsZero() && (e.End.IsZero() || e.End.After(joined.End))
 		if endsLater {
 			joined.End, joined.EndUnknown = e.End, e.EndUnknown

@@ -1,6 +1,8 @@
 package health_test
 
 import (
+	"cmp"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -91,6 +93,34 @@ func TestTheHistoryJoinsOnlyWhatHasOneCause(t *testing.T) {
 	want := []string{
 		"GWA|GWA, KDR|all on Sulawesi, all within 30 minutes", "BKS||",
 		"MGL|KPG, MGL|all depend on the relay MGL, all within 20 minutes", "GWA||",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+}
+
+func TestTheHistoryKeepsSeparateOutagesApart(t *testing.T) {
+	var w health.Watch
+	for _, code := range []casework.BalaiCode{"SRK", "MGL", "BKS", "TMG", "BTR"} {
+		w.Balais = append(w.Balais, health.Watched{Balai: code, Island: "Java"})
+	}
+	event := func(code casework.BalaiCode, kind health.EventKind, cause health.EventCause, from, until time.Duration) health.HealthEvent {
+		return health.HealthEvent{Balai: code, Kind: kind, Cause: cause, Start: noon.Add(from * time.Minute), End: noon.Add(until * time.Minute)}
+	}
+	var got []string
+	for _, e := range w.GroupEvents([]health.HealthEvent{
+		event("MGL", health.EventOutage, health.CausePower, 0, 11),
+		event("SRK", health.EventPartition, health.CauseNetwork, 10, 19),
+		event("BKS", health.EventOutage, health.CausePower, 18, 22),
+		event("TMG", health.EventOutage, health.CausePower, 18, 23),
+		event("BTR", health.EventOutage, health.CauseNoAnswer, 18, 40),
+	}) {
+		got = append(got, fmt.Sprint(cmp.Or(e.Balais, string(e.Balai)), ": ", e.In(casework.English).Title, ", ", e.Duration(noon)))
+	}
+	slices.Sort(got)
+	want := []string{
+		"BKS, TMG: The server was down, 5m0s", "BTR: The server did not answer, 22m0s",
+		"MGL: The server was down, 11m0s", "SRK: Cut off from other balai, 9m0s",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
