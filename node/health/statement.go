@@ -35,11 +35,10 @@ type Statement struct {
 
 	Admins []AdminMail `json:"admins,omitempty" hidden:"true"` // for its backup peers; no page or call shows them
 
-	// Missed are those of Astray that do not answer the leader at all, each with the time when it was last heard.
-	Missed map[casework.BalaiCode]time.Time `json:"missed,omitempty" hidden:"true"`
+	Missed map[casework.BalaiCode]time.Time `json:"missed,omitempty" doc:"Those of astray that do not answer the leader at all, each with the time when it was last heard"`
 
-	FixedAddress bool `json:"fixedAddress,omitempty" hidden:"true"` // its admin has declared that its IP address never changes
-	ScoresVoters bool `json:"scoresVoters,omitempty" hidden:"true"` // as leader it uses the score, and never reduces the voters
+	FixedAddress bool `json:"fixedAddress,omitempty" doc:"Its admin has declared that its IP address never changes"`
+	ScoresVoters bool `json:"scoresVoters,omitempty" doc:"As leader it chooses voters by their score, and never reduces their number"`
 }
 
 // A StatedFinding is an ailment as other nodes are told of it.
