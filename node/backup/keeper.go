@@ -219,12 +219,8 @@ func (k *Keeper) Backup(ctx context.Context, by casework.Actor, recipient string
 	if err := k.member.RememberMembers(ctx); err != nil {
 		return err
 	}
-	if err := k.save(ctx, w, recipient); err != nil {
-		return err
-	}
-	err = k.folder.SaveSetting(ctx, backedUpID, k.folder.Clock().UTC())
-	k.wake()
-	return err
+	k.recordHistory(ctx)
+	return k.download(ctx, w, recipient)
 }
 
 // askAboutKey asks the head once about a key that admin IT chose alone. The node uses
@@ -372,13 +368,22 @@ func (k *Keeper) recordHistory(ctx context.Context) {
 	}
 }
 
-func (k *Keeper) save(ctx context.Context, w io.Writer, recipients string) error {
-	k.recordHistory(ctx)
+// download succeeds once the last byte is written. A later error would make the caller throw a whole backup away,
+// just when the disk is failing.
+func (k *Keeper) download(ctx context.Context, w io.Writer, recipients string) error {
 	info, err := k.folder.DB.Backup(ctx, w, recipients)
 	if err != nil {
 		return err
 	}
-	return k.folder.DB.Update(ctx, func(tx casework.Tx) error {
-		return tx.Put(table.Settings, casework.NodeOwner, damagedID, info.Damaged)
+	err = k.folder.DB.Update(ctx, func(tx casework.Tx) error {
+		if err := tx.Put(table.Settings, casework.NodeOwner, damagedID, info.Damaged); err != nil {
+			return err
+		}
+		return tx.Put(table.Settings, casework.NodeOwner, backedUpID, k.folder.Clock().UTC())
 	})
+	if err != nil {
+		k.folder.Log.Warn("a backup was downloaded, but the node could not note that", "damaged", info.Damaged, "err", err)
+	}
+	k.wake()
+	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"strings"
 	"time"
 
 	"serasi/cmd/serasi/internal/poll"
@@ -16,9 +15,6 @@ import (
 // slowAnswer is below the 30 seconds after which a node ends a read itself, perhaps with an error that looks final.
 const slowAnswer = 25 * time.Second
 
-// maxBreaks limits the repeats of a download that breaks off. After its first byte, a node cannot say whether it was only busy.
-const maxBreaks = 3
-
 // retrying repeats a call that a busy node has not answered, until the caller's context ends.
 // A write is awaited and never abandoned: some have no idempotency key, and a new token is shown only once.
 type retrying struct {
@@ -27,12 +23,9 @@ type retrying struct {
 }
 
 func (t retrying) RoundTrip(req *http.Request) (*http.Response, error) {
-	for breaks := 0; ; {
+	for {
 		resp, err := t.attempt(req)
-		mayFetchAgain := breaks < maxBreaks && isDownload(req) && errors.Is(err, io.ErrUnexpectedEOF)
-		if mayFetchAgain {
-			breaks++
-		} else if !wasBusy(resp, err) {
+		if !wasBusy(resp, err) {
 			return resp, err
 		}
 		if err := poll.Pause(req.Context(), t.pause); err != nil {
@@ -65,10 +58,6 @@ func (t retrying) attempt(original *http.Request) (_ *http.Response, err error) 
 	}
 	resp.Body = io.NopCloser(bytes.NewReader(body))
 	return resp, nil
-}
-
-func isDownload(req *http.Request) bool {
-	return req.Method == http.MethodGet || strings.HasSuffix(req.URL.Path, "/backup")
 }
 
 func wasBusy(resp *http.Response, err error) bool {

@@ -99,22 +99,3 @@ func TestALongWaitEndsOnlyIfANodeHasCrashed(t *testing.T) {
 		t.Errorf("with a crashed node: %v", err)
 	}
 }
-
-func TestOnlyADownloadIsRepeatedAfterItBreaksOff(t *testing.T) {
-	d, asked := slowNode(t, func(n int32, w http.ResponseWriter, _ *http.Request) {
-		if n != 2 {
-			w.Header().Set("Content-Length", "100")
-		}
-		fmt.Fprint(w, "whole")
-	})
-	admin := d.As("SRK", Admin)
-	if backup, err := client.ReadAll(admin.Backup(t.Context(), client.BackupInput{})); string(backup) != "whole" || err != nil {
-		t.Errorf("%q, %v", backup, err)
-	}
-	if _, err := admin.AddNote(t.Context(), "case", client.NoteInput{}); err == nil || asked.Load() != 3 {
-		t.Errorf("a write, after %d requests: %v", asked.Load(), err)
-	}
-	if _, err := client.ReadAll(admin.Backup(t.Context(), client.BackupInput{})); err == nil {
-		t.Error("a backup that always breaks off was taken")
-	}
-}
