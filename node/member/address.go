@@ -216,7 +216,7 @@ func (c *Connection) settleAddress() bool {
 	if !c.way.failed || len(t.Lost) == 0 {
 		return true
 	}
-	for _, guess := range c.guesses(now, t.Seen) {
+	for _, guess := range guesses(c.cfg, now, MachineAddress(), t.Seen) {
 		if len(gossip.Try(c.done, guess).Found) > len(t.Found) {
 			c.log.Warn("nobody found this node at its address, so it has another one now", "before", now, "now", guess)
 			c.useAddress(guess, func(id *folder.Identity) {
@@ -236,26 +236,32 @@ func reachesUs(t federation.Trial) bool {
 	return len(t.Found) > 0 || t.Members == 0 || len(t.Lost) == 0 && t.Silent > 0
 }
 
-// guesses are the addresses under which this machine might be found: as its settings
-// have it, and as others see where it calls from.
-func (c *Connection) guesses(now string, seen []string) (all []string) {
-	add := func(host, port string) {
-		if addr := net.JoinHostPort(host, port); host != "" && addr != now && !slices.Contains(all, addr) {
+// maxSeenGuesses bounds the trials, because each member may report another address.
+const maxSeenGuesses = 4
+
+// guesses are the addresses under which this machine might be found: the configured one, those that others see it
+// call from, and last its own in the office. Behind a router, the trial of that one only waits for its time-out.
+func guesses(cfg folder.Config, now, machine string, seen []string) []string {
+	_, listen, _ := net.SplitHostPort(cfg.Listen)
+	_, before, _ := net.SplitHostPort(now)
+	var all []string
+	add := func(addr string) {
+		if addr != "" && addr != now && !slices.Contains(all, addr) {
 			all = append(all, addr)
 		}
 	}
-	own := advertised(c.cfg)
-	if own != now {
-		all = append(all, own)
-	}
-	_, listen, _ := net.SplitHostPort(c.cfg.Listen)
-	_, before, _ := net.SplitHostPort(now)
-	add(MachineAddress(), listen)
+	add(cfg.Advertise)
+	limit := len(all) + maxSeenGuesses
 	for _, host := range seen {
-		add(host, listen)
-		add(host, before) // a router may lead another port here
+		add(net.JoinHostPort(host, listen))
+		add(net.JoinHostPort(host, before)) // a router may lead another port here
 	}
-	return all[:min(len(all), 6)]
+	all = all[:min(len(all), limit)]
+	if cfg.Advertise == "" && !listensEverywhere(cfg) {
+		add(cfg.Listen)
+	}
+	add(net.JoinHostPort(machine, listen))
+	return all
 }
 
 // useAddress makes an address the one in force. The others hear it at once from this node
@@ -309,11 +315,16 @@ func advertised(cfg folder.Config) string {
 	if cfg.Advertise != "" {
 		return cfg.Advertise
 	}
-	host, port, err := net.SplitHostPort(cfg.Listen)
-	if ip := net.ParseIP(host); err != nil || host != "" && !ip.IsUnspecified() {
+	if !listensEverywhere(cfg) {
 		return cfg.Listen
 	}
+	_, port, _ := net.SplitHostPort(cfg.Listen)
 	return net.JoinHostPort(MachineAddress(), port)
+}
+
+func listensEverywhere(cfg folder.Config) bool {
+	host, _, err := net.SplitHostPort(cfg.Listen)
+	return err == nil && (host == "" || net.ParseIP(host).IsUnspecified())
 }
 
 // MachineAddress returns the IP address of this machine towards the world, or on its
