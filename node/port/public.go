@@ -158,7 +158,8 @@ func (p *Public) open() (err error) {
 	ln := net.Listener(visitors)
 	scheme := "http://"
 	if !cfg.InsecureHTTP {
-		scheme, ln = "https://", tls.NewListener(ln, p.tlsConfig())
+		plain := &redirectingListener{Listener: ln, certificate: p.shown, home: p.URL}
+		scheme, ln = "https://", tls.NewListener(plain, p.tlsConfig())
 	}
 	proxies, _ := cfg.Public.TrustedProxies() // Config.Check has read them
 	unused := &unusedConns{}

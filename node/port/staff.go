@@ -55,7 +55,8 @@ func (p *Staff) Open(f *folder.Folder, book *once.Book, doors http.Handler, onSh
 		p.ln, p.url = ln, "http://"+localAddress(ln.Addr())
 		err = p.announce(nil)
 	} else {
-		p.ln, p.url = tls.NewListener(ln, p.tlsConfig()), "https://"+localAddress(ln.Addr())
+		plain := &redirectingListener{Listener: ln, certificate: p.Certificates.shown.Load, home: p.home}
+		p.ln, p.url = tls.NewListener(plain, p.tlsConfig()), "https://"+localAddress(ln.Addr())
 		err = p.Certificates.open(p.announce)
 	}
 	if err != nil {
@@ -102,11 +103,15 @@ func (p *Staff) Addressed(l access.AccountLink, err error) (access.AccountLink, 
 	if err != nil {
 		return l, err
 	}
+	l.Address = p.home() + access.LinkPage + "#" + l.Code
+	return l, nil
+}
+
+// home is the address that staff type.
+func (p *Staff) home() string {
 	scheme, _, _ := strings.Cut(p.url, "://")
 	_, port, _ := net.SplitHostPort(p.ln.Addr().String())
-	host := staffHost(p.Certificates.folder.Config)
-	l.Address = cmp.Or(p.typed, scheme+"://"+net.JoinHostPort(host, port)) + access.LinkPage + "#" + l.Code
-	return l, nil
+	return cmp.Or(p.typed, scheme+"://"+net.JoinHostPort(staffHost(p.Certificates.folder.Config), port))
 }
 
 // announce tells commands on this machine of the door and the fingerprint of its
