@@ -44,7 +44,8 @@ type chain struct {
 	Recipient string `json:"recipient"` // of pieces
 	Key       name   `json:"key"`       // piece that opens the others
 
-	Limit batchLimit `json:"limit,omitzero"`
+	Limit     batchLimit `json:"limit,omitzero"`
+	EarlyBase time.Time  `json:"earlyBase,omitzero"` // when an empty peer last made it cut a base
 
 	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
 	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing

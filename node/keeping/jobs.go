@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/health"
 	scheduler "serasi/node/internal/schedule"
-	"serasi/node/loop"
 )
 
 // startJobs gives the periodic work to the node's scheduler. Each job sees from its own data what is due,
@@ -31,15 +30,7 @@ func (s *Service) renewBase(ctx context.Context) error {
 	if o := s.offer.Load(); o == nil || !s.isDue(o.Begun, newBaseAfter) || s.folder.DB.Damage() != nil {
 		return nil
 	}
-	result := make(chan error, 1)
-	s.newBase <- result
-	loop.Ring(s.bell)
-	select {
-	case err := <-result:
-		return err
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return s.awaitBase(ctx, false)
 }
 
 // checkPeers has each backup peer whose check is due prove its copy. One that is off is checked when it is back.

@@ -139,6 +139,12 @@ func (l *lane) round(ctx context.Context) error {
 	case l.top.Chain != o.Chain && l.top.Rank >= o.Rank: // a chain of a lost disk that never became whole
 		l.service.breakChain(o, l.top.Rank+1)
 		return nil
+	case l.top.Chain != o.Chain:
+		newest := l.service.offerForEmptyPeer(ctx, o)
+		if newest.Chain != o.Chain { // the next round compares the peer with that chain
+			return nil
+		}
+		o = newest
 	}
 	err := l.sendAll(ctx, o)
 	if errors.Is(err, casework.TooMany) { // the list has room of its own
@@ -228,24 +234,30 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 // sendBatches sends those of the newest offer, if that is still of the same chain, and some noes.
 func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
-		next, found := o.batch(l.top.N + 1)
-		if !found {
-			break
-		}
-		if err := l.send(ctx, o, wanted{name: next.Body}, next.signed, false); err != nil {
+		sent, err := l.sendNextBatches(ctx, o)
+		if err != nil {
 			return err
 		}
-		l.top = next.position()
-		if len(next.Documents) > 0 {
-			l.countWaiting(o) // counted anew, because the last count may include them
+		if len(sent) == 0 {
+			break
 		}
-		l.note(func(s *laneState) {
-			if next.follows(s.whole.position()) {
-				s.whole = next
-			}
-		})
+		for _, batch := range sent {
+			l.noteSent(o, batch)
+		}
 	}
 	return l.sendSomeNoes(ctx)
+}
+
+func (l *lane) noteSent(o *offer, batch link) {
+	l.top = batch.position()
+	if len(batch.Documents) > 0 {
+		l.countWaiting(o) // counted anew, because the last count may include them
+	}
+	l.note(func(s *laneState) {
+		if batch.follows(s.whole.position()) {
+			s.whole = batch
+		}
+	})
 }
 
 func (l *lane) sendBase(ctx context.Context, o *offer) error {

@@ -70,8 +70,10 @@ type Service struct {
 
 	offerMu loop.Mutex // held from deleting the pieces of an offer until the next offer is stored
 
-	cutter  *cutter           // used by Run, and then by Flush
-	newBase chan chan<- error // holds a request for a new base
+	cutter  *cutter          // used by Run, and then by Flush
+	newBase chan baseRequest // holds a request for a new base
+
+	earlyBaseMu loop.Mutex // held while a lane waits for a base
 
 	schedule   *schedule
 	writes     writes
@@ -98,7 +100,7 @@ func New(f *folder.Folder, federation Federation, recovery func() (string, error
 		every: tickOf(f), begun: time.Now(),
 		bell: make(chan struct{}, 1), writes: writes{rules: rules, bell: make(chan struct{}, 1)},
 		lanes: map[casework.BalaiCode]*lane{}, wards: map[casework.BalaiCode]*ward{}, schedule: newSchedule(),
-		newBase: make(chan chan<- error, 1),
+		newBase: make(chan baseRequest, 1),
 	}
 	if s.every > 0 && !f.Config.NoCases {
 		f.DB.Watch(s.writes.wrote)
@@ -215,14 +217,17 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
 	handoff := s.schedule.handoffWritten.Swap(false)
-	var requested chan<- error
+	var requested baseRequest
 	select {
 	case requested = <-s.newBase:
 	default:
 	}
-	err := c.cut(ctx, recovery, quietTicks*s.every, rank, requested != nil)
-	if requested != nil {
-		defer func() { requested <- err }()
+	if requested.isEarly { // a base that fails counts too, because each try reads the whole store
+		c.chain.EarlyBase = s.folder.Clock().UTC()
+	}
+	err := c.cut(ctx, recovery, quietTicks*s.every, rank, requested.result != nil)
+	if requested.result != nil {
+		defer func() { requested.result <- err }()
 	}
 	s.schedule.paused.Store(c.chain.Limit.isReached(s.folder.Clock(), s.every))
 	if handoff {
