@@ -102,7 +102,7 @@ func (n *Node) addAreas(ops operations) {
 		partners.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange))
 	n.doors.add(api.LetterCalls(n.letters, n.proposals),
 		letters.Pages(n.cases, care, n.privacy, n.waits, n.handoffs, n.partners, n.letters, n.proposals))
-	n.doors.add(api.MemberCalls(n.member, n.member, n.member), nodeadmin.Pages(n.privacy, admin))
+	n.doors.add(api.MemberCalls(n.member, n.member, n.member), nodeadmin.PagesWith(n.privacy, admin, n.handoffs))
 	n.doors.add(api.ReportCalls(n.reports, n.exchange), reports.Pages(n.privacy, n.reports))
 	n.doors.add(api.RequestCalls(n.handoffs, n.directory, n.partners, n.district, n.reports, n.requests, n.waits),
 		requests.Pages(n.cases, n.waits, n.handoffs, n.directory, n.partners, n.district, n.requests, n.reports))

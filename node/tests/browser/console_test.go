@@ -23,7 +23,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 	mgl.Stop()
 	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Status jaringan berubah')")
 	var stays bool
-	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('mengalami gangguan'))", &stays); !stays {
+	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('tertunda'))", &stays); !stays {
 		t.Error("the page was loaded or painted again")
 	}
 	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })

@@ -81,9 +81,15 @@ func checkOneSentence(t *testing.T, b *nodetest.Balai, missing string) {
 		t.Errorf("an invitation: %v", err)
 	}
 	before, after, _ := strings.Cut(casework.Indonesian.Words(sentence), missing) // a page has names for the codes
-	for _, path := range []string{"/", "/pantau", "/cadangan", "/akun"} {
+	for _, path := range []string{"/", "/cadangan", "/akun"} {
 		if page := adminPage(t, b, path); !strings.Contains(page, before) || !strings.Contains(page, after) {
 			t.Errorf("%s does not say it", path)
+		}
+	}
+	page := adminPage(t, b, "/pantau") // it has the same facts in its own layout
+	for _, text := range []string{"<h1>Rujukan tertunda", "Yang perlu dilakukan", "Telepon ", "serasi restore"} {
+		if !strings.Contains(page, text) {
+			t.Errorf("/pantau does not say %q", text)
 		}
 	}
 }

@@ -79,7 +79,7 @@ func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 		return slices.Contains(found.Titles(), "MGL reports “The disk is full: nothing is written”") && contactOf(found, "MGL").Lamp != health.Healthy
 	})
 	title := casework.Indonesian.Words("The disk is full: nothing is written")
-	waitShown(t, c, srk, "/pantau", "<h1>Server Antasena mengalami gangguan", title)
+	waitShown(t, c, srk, "/pantau", "<p>Server Antasena mengalami gangguan", title)
 	waitShown(t, c, srk, "/pantau/MGL", title)
 	waitShown(t, c, srk, "/metrics", metric)
 

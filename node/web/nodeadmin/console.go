@@ -25,7 +25,7 @@ func consoleRoutes(r router) {
 	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
 	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode, casework.ReadAudit)
 	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode, casework.ReadAudit)
-	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups", casework.ManageNode)
+	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups watch", casework.ManageNode)
 	r.Page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
 	r.Setting("/akun/kabar", (*visit).alertsState)
 	r.Setting("/cadangan", (*visit).backupsState)
@@ -92,6 +92,11 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	own, _ := w.Of(w.Balai)
 	p := ui.PageProps{Title: v.T("console.backups"), Head: v.T("console.backup.none"), Form: f}
 	if !b.Made.IsZero() {
 		p.Head, p.Lead = v.T("console.backup.last")+": "+words.Time(v.Ctx, b.Made), v.T("console.backup.never")
@@ -99,7 +104,7 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if !b.Proven.IsZero() {
 		p.Lead = v.T("console.backup.proven") + ": " + words.Time(v.Ctx, b.Proven)
 	}
-	return v.Show(p, backupsBody(v, b))
+	return v.Show(p, backupsBody(v, b, v.backupPeerFacts(w, own)))
 }
 
 func (v *visit) backUp() error {

@@ -23,8 +23,8 @@ import (
 const watchingPath = paths.ClusterHealth + "/kabar"
 
 func watchRoutes(r router) {
-	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch listHealthEvents", access.Watch)
-	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch", access.Watch)
+	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch listHealthEvents listOpenHandoffs", access.Watch)
+	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch listOpenHandoffs", access.Watch)
 	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
 	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
 	r.Page("GET "+historyPath, (*visit).historyPage, "listHealthEvents", access.Watch)
@@ -63,6 +63,9 @@ func (v *visit) watchProps(w health.Watch) ui.PageProps {
 func stateOf(w health.Watch) string {
 	sum := crc32.NewIEEE()
 	fmt.Fprint(sum, len(w.Federation))
+	if g := w.Group; g != nil {
+		fmt.Fprint(sum, g.Leader, g.Reachable)
+	}
 	for _, item := range w.Readiness {
 		fmt.Fprint(sum, item.Holds())
 	}
@@ -94,19 +97,9 @@ func (v *visit) watchPage() error {
 	if err != nil {
 		return err
 	}
-	var counts []string
-	for _, c := range []health.Condition{health.Ill, health.Ailing, health.Unheard, health.Unstated, health.Off, health.Well} {
-		if n := len(w.Those(c)); n > 0 {
-			counts = append(counts, v.N("watch.count."+string(c), n))
-		}
-	}
-	if n := sliceutil.Count(w.Those(health.Well), health.Watched.IsUnready); n > 0 { // "of them" follows the well ones
-		counts = append(counts, v.N("readiness.unready.count", n))
-	}
 	p := v.watchProps(w)
 	p.OwnHead = true
-	lead := v.T("watch.lead", "all", len(w.Balais), "counts", strings.Join(counts, ", "), "when", words.Time(v.Ctx, w.At))
-	return v.Show(p, watchBody(v, w, lead, timeline))
+	return v.Show(p, watchBody(v, v.overviewOf(w), timeline))
 }
 
 // watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
@@ -129,7 +122,7 @@ func (v *visit) watchedPage() error {
 	p := v.watchProps(w)
 	p.Title, p.Head = p.Title+": "+b.Name, v.conditionHeading(b)
 	p.Lead = words.Dotted(b.Town, string(b.Balai))
-	return v.Show(p, watchedBody(v, w, b, own))
+	return v.Show(p, watchedBody(v, v.overviewOf(w), b, own))
 }
 
 type ownNode struct {

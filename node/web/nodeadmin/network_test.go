@@ -27,12 +27,13 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 	w := webtest.New(t, forAdmin(c))
 	w.SignIn()
 	page := w.Get("/pantau").HTML
-	saysInOrder(t, page, "<h1>Server Pangudi Luhur dan Antasena mengalami gangguan", "Dari 41 balai: 2 gangguan, 3 perlu perhatian, 1 belum melaporkan statusnya, 35 normal",
-		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab (kemungkinan listrik", "Telepon balai itu",
+	saysInOrder(t, page, "<h1>Rujukan berjalan, tetapi dengan 2 balai bisa tertunda", "Server Pangudi Luhur dan Antasena mengalami gangguan",
+		"5 dari 5 menjawab. Diperlukan: 3", "Pemimpin", "Prof. Dr. Soeharso", "Yang perlu dilakukan", "Telepon balai itu",
+		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Servernya tidak menjawab (kemungkinan listrik", `href="tel:0800`,
 		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`, ">Belum ada<",
 		"Balai ini belum melaporkan statusnya", "35 normal", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
 		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai",
-		"Semua angka", "3 dari 5 server inti harus aktif", "Salin laporan")
+		"Semua angka", "Konsensus", "Salin laporan")
 	if table, _, _ := strings.Cut(page, "</table>"); strings.Count(table, "<tbody") != 7 || strings.Contains(page, "http-equiv") {
 		t.Errorf("%d rows stand open, or the page reloads unasked", strings.Count(table, "<tbody"))
 	}
@@ -49,15 +50,15 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		}
 	})
 	w.English()
-	saysInOrder(t, w.Get("/pantau").HTML, "<h1>This node hears no other balai", "Check the internet connection", "40 not connected",
-		"</table>")
+	saysInOrder(t, w.Get("/pantau").HTML, "<h1>Referrals wait", "This node hears no other balai", "What to do",
+		"Check the internet connection", "40 not connected", "</table>")
 }
 
 func TestOldAddressesLeadToTheWatch(t *testing.T) {
 	w := webtest.New(t, forAdmin(webtest.NewConsole()))
 	w.SignIn()
 	for path, want := range map[string]string{
-		"/simpul": "Dari 41 balai", "/simpul/MGL": "<h1>Server Antasena mengalami", "/konsensus": `open id="konsensus"`,
+		"/simpul": "<h1>Rujukan berjalan", "/simpul/MGL": "<h1>Server Antasena mengalami", "/konsensus": `open id="konsensus"`,
 		"/hijau": "Laporan untuk WhatsApp",
 	} {
 		if a := w.Get(path); !a.Has(want) {

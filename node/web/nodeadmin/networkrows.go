@@ -22,15 +22,12 @@ import (
 // fewBalai is up to how many balai in one condition have a row each, although nothing is known to be wrong with them.
 const fewBalai = 6
 
-func (v *visit) watchColumns() []string {
-	return parts.Codes(v.Visit, "watch.column", []string{"balai", "ledger", "line", "backup", "disk", "clock", "version", "late", "days"})
-}
-
 // watchRows returns a row for each balai that needs a look. Many that need none get one row together, and a tile each.
-func (v *visit) watchRows(w health.Watch) (rows, tiles []ui.WatchRow) {
+func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 	var alike []health.Watched
+	w := o.Watch
 	needsLook := func(b health.Watched) bool {
-		return b.Condition == health.Ill || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
+		return b.Condition == health.Ill || o.waiting[b.Balai].held > 0 || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
 			_, isShared := w.SharedIncident(b.Balai, a.Code)
 			return !isShared
 		})
@@ -39,32 +36,34 @@ func (v *visit) watchRows(w health.Watch) (rows, tiles []ui.WatchRow) {
 		if len(alike) == 0 || alike[0].Condition != b.Condition {
 			alike = slices.DeleteFunc(w.Those(b.Condition), needsLook)
 		}
-		row := v.watchRow(w, b)
+		row := v.watchRow(o, b)
 		if needsLook(b) || len(alike) <= fewBalai {
 			rows = append(rows, row)
 			continue
 		}
-		if row.Note = row.Cells[1].Text; b.Condition == health.Unstated {
+		if row.Note = row.Cells[0].Text; b.Condition == health.Unstated {
 			row.Note = v.T("watch.unstated")
 		} else if b.IsUnready() {
 			row.Note = v.T("readiness.unready")
 		}
 		if tiles = append(tiles, row); b.Balai == alike[0].Balai {
-			rows = append(rows, v.sumRow(w, alike))
+			rows = append(rows, v.sumRow(o, alike))
 		}
 	}
 	return rows, tiles
 }
 
 // sumRow has the worst figures of many balai.
-func (v *visit) sumRow(w health.Watch, all []health.Watched) ui.WatchRow {
-	row := ui.WatchRow{Name: v.N("watch.count."+string(all[0].Condition), len(all)), Cells: make([]ui.WatchCell, 7)}
+func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
+	row := ui.WatchRow{Name: v.N("watch.count."+string(all[0].Condition), len(all)), Cells: make([]ui.WatchCell, len(cellColumns))}
 	if all[0].Condition != health.Well {
 		return row
 	}
 	carried := sliceutil.Count(all, func(b health.Watched) bool { return b.Closed })
-	disk, late, oldest := 0, 0, time.Time{}
+	voters := sliceutil.Count(all, func(b health.Watched) bool { return b.Voter })
+	disk, late, waiting, oldest := 0, 0, waitingReferrals{}, time.Time{}
 	for _, b := range all {
+		waiting.all += o.waiting[b.Balai].all
 		disk, late = max(disk, b.Vitals.Disk), late+b.Late
 		if k := b.Vitals.Backup; k != nil && !k.Proven.IsZero() && (oldest.IsZero() || k.Proven.Before(oldest)) {
 			oldest = k.Proven
@@ -72,12 +71,14 @@ func (v *visit) sumRow(w health.Watch, all []health.Watched) ui.WatchRow {
 	}
 	version := groupsOf(all, func(b health.Watched) string { return b.Version })[0]
 	row.Kind, row.Cells = ui.Good, []ui.WatchCell{
-		{Text: v.T("watch.follows")},
 		{Text: v.N("watch.sum.direct", len(all)-carried), Note: parts.CountUnlessZero(v.Visit, "watch.sum.carried", carried)},
+		{Text: cmp.Or(parts.CountUnlessZero(v.Visit, "watch.sum.voters", voters), "–")},
+		{Text: v.T("watch.follows")},
 		{Text: cmp.Or(words.ShortDate(v.Ctx, oldest), "–"), Note: v.T("watch.sum.oldest")},
 		{Text: fmt.Sprint(disk, " %"), Note: v.T("watch.sum.fullest")},
 		{Text: v.T("watch.clock.right")},
 		{Text: version.what, Note: parts.CountUnlessZero(v.Visit, "watch.sum.others", len(all)-len(version.who))},
+		v.waitingCell(waiting),
 		lateCell(late),
 	}
 	return row
@@ -85,40 +86,60 @@ func (v *visit) sumRow(w health.Watch, all []health.Watched) ui.WatchRow {
 
 var watchKinds = map[health.Severity]string{health.Grave: ui.Urgent, health.Mild: ui.Bad}
 
-func (v *visit) watchRow(w health.Watch, b health.Watched) ui.WatchRow {
+func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
+	w := o.Watch
 	row := ui.WatchRow{Name: b.Name, Note: b.Town, Href: paths.ClusterHealth + "/" + string(b.Balai), Days: v.strip(b.Days[max(0, len(b.Days)-30):])}
-	row.Cells = slices.Concat(v.reachCells(w, b), v.vitalCells(w, b), []ui.WatchCell{{Text: cmp.Or(b.Version, "–")}, lateCell(b.Late)})
-	if b.Planned != nil {
+	line, ledger := v.reachCells(w, b)
+	role := ui.WatchCell{Text: cmp.Or(v.WordsIf(b.Voter, "watch.voter"), "–")}
+	version := ui.WatchCell{Text: cmp.Or(b.Version, "–"), Kind: watchKinds[b.Finds("version.", "release.", "peer.older")]}
+	row.Cells = slices.Concat([]ui.WatchCell{line, role, ledger}, v.vitalCells(w, b))
+	row.Cells = append(row.Cells, version, v.waitingCell(o.waiting[b.Balai]), lateCell(b.Late))
+	needsCall := false
+	switch {
+	case len(b.Ailments) > 0:
+		row.Kind, row.Says, needsCall = watchKinds[b.Ailments[0].Severity], v.faultWords(o, b), true
+	case b.Planned != nil:
 		row.Says = v.T("uptime.back", "when", words.Time(v.Ctx, b.Planned.Until))
-	} else if b.Condition == health.Unstated {
+	case b.Silent && !w.CutOff:
+		row.Says, needsCall = v.T("watch.unheard"), true
+	case b.Condition == health.Unstated:
 		row.Says = v.T("watch.unstated.more")
-	} else if b.IsUnready() {
-		row.Says = v.T("readiness.unready.more")
-	}
-	if len(b.Ailments) > 0 {
-		first := b.Ailments[0]
-		if first.By != w.Balai { // its words speak of "this machine"
-			first.Title = v.T("watch.reports", "what", first.Title)
-		}
-		if b.Cause != "" {
-			first.Title += " (" + v.Lang.Words(b.Cause.Words()) + ")"
-		}
-		if _, isShared := w.SharedIncident(b.Balai, first.Code); isShared { // the step stands once, above the table
-			first.Step = ""
-		}
-		more := parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1)
-		if len(b.Ailments) == 2 { // naming it takes no more room than counting it
-			more = b.Ailments[1].Title
-		}
-		row.Kind, row.Says = watchKinds[first.Severity], words.Sentences(first.Title, first.Step, more)
-		if b.Phone != "" {
-			row.Phone, row.Dial = v.T("watch.dial", "phone", b.Phone), "tel:"+format.DialNumber(b.Phone)
-		}
+	case b.IsUnready():
+		row.Says = v.unreadyWords(w, b)
 	}
 	if b.Balai == w.Balai {
-		row.Note, row.Phone = words.Dotted(b.Town, v.T("network.here")), ""
+		row.Note = words.Dotted(b.Town, v.T("network.here"))
+	} else if needsCall && b.Phone != "" {
+		row.Phone, row.Dial = v.T("watch.dial", "phone", b.Phone), "tel:"+format.DialNumber(b.Phone)
 	}
 	return row
+}
+
+// faultWords says what is wrong with a balai, and the first step unless that stands above the table.
+func (v *visit) faultWords(o overview, b health.Watched) string {
+	first := b.Ailments[0]
+	if first.By != o.Balai { // its words speak of "this machine"
+		first.Title = v.T("watch.reports", "what", first.Title)
+	}
+	if b.Cause != "" {
+		first.Title += " (" + v.Lang.Words(b.Cause.Words()) + ")"
+	}
+	if o.hasStepAbove(b.Balai, first.Code) {
+		first.Step = ""
+	}
+	more := parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1)
+	if len(b.Ailments) == 2 { // naming it takes no more room than counting it
+		more = b.Ailments[1].Title
+	}
+	return words.Sentences(first.Title, first.Step, more)
+}
+
+func (v *visit) waitingCell(n waitingReferrals) ui.WatchCell {
+	cell := ui.WatchCell{Text: cmp.Or(parts.CountUnlessZero(v.Visit, "watch.referrals", n.all), "–")}
+	if n.held > 0 {
+		cell.Kind = ui.Bad
+	}
+	return cell
 }
 
 func lateCell(n int) ui.WatchCell {
@@ -128,10 +149,10 @@ func lateCell(n int) ui.WatchCell {
 	return ui.WatchCell{Text: fmt.Sprint(n), Kind: ui.Bad}
 }
 
-// reachCells say whether a balai follows the ledger, and how it is reached.
-func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
-	ledger := ui.WatchCell{Text: v.T("watch.follows"), Kind: watchKinds[b.Finds("ledger.", "peer.torn", "peer.odd", "version.old", "node.")]}
-	line := ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")]}
+// reachCells say how a balai is reached, and whether it follows the ledger.
+func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.WatchCell) {
+	ledger = ui.WatchCell{Text: v.T("watch.follows"), Kind: watchKinds[b.Finds("ledger.", "peer.torn", "peer.odd", "version.old", "node.")]}
+	line = ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")]}
 	if ledger.Kind != "" {
 		ledger.Text = v.T("watch.behind")
 	}
@@ -149,9 +170,9 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) []ui.WatchCell {
 			ledger.Text = "–"
 		}
 	case len(b.Carriers) > 0:
-		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers[0]))
+		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers...))
 	}
-	return []ui.WatchCell{ledger, line}
+	return line, ledger
 }
 
 // vitalCells are backup, disk and clock. Of a silent balai only the backup is still true.
@@ -274,11 +295,12 @@ func carrierGroups(w health.Watch) []balaiGroup {
 }
 
 // watchedFacts are all figures of one balai.
-func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
+func (v *visit) watchedFacts(o overview, b health.Watched) []ui.Fact {
 	var all parts.Facts
+	w := o.Watch
 	when := func(id string, t time.Time) { all.Add(v.T(id), words.Time(v.Ctx, t)) }
-	for i, c := range v.watchRow(w, b).Cells {
-		all.Add(v.watchColumns()[i+1], words.Dotted(c.Text, c.Note))
+	for i, c := range v.watchRow(o, b).Cells {
+		all.Add(v.columnTitles(cellColumns)[i+1], words.Dotted(c.Text, c.Note))
 	}
 	all.Add(v.T("uptime.hours"), v.planWords(b.Plan, w.At))
 	all.Add(v.T("watch.carriers"), namesIn(w, b.Carriers...))
@@ -296,15 +318,8 @@ func (v *visit) watchedFacts(w health.Watch, b health.Watched) []ui.Fact {
 		when("watch.certificate", x.Certificate)
 		when("watch.certificate.public", x.PublicCertificate)
 		when("watch.authority", x.Authority)
-		backup := cmp.Or(x.Backup, &health.StatedBackup{})
-		when("console.backup.last", backup.Made)
-		for _, k := range backup.Keepers {
-			how := "watch.keeper.none"
-			if k.Whole {
-				how = map[bool]string{true: "watch.keeper.level", false: "watch.keeper.behind"}[k.Lacks.IsZero()]
-			}
-			all.Add(v.T("watch.keeper", "balai", namesIn(w, k.Balai)), v.T(how, "when", words.Time(v.Ctx, k.Lacks)))
-		}
+		when("console.backup.last", backupOf(b).Made)
+		all = append(all, v.backupPeerFacts(w, b)...)
 	}
 	return all
 }

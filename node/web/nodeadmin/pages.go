@@ -4,6 +4,7 @@ package nodeadmin
 
 import (
 	"serasi/node/access"
+	"serasi/node/casework/referral"
 	"serasi/node/web"
 	"serasi/node/web/internal/healthparts"
 )
@@ -11,16 +12,24 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people  *access.Privacy
-	console healthparts.Console
+	people   *access.Privacy
+	console  healthparts.Console
+	handoffs referral.OpenLister // may be nil
 }
 
 type router = web.Router[*visit]
 
-// Pages returns the pages of this package.
+// Pages returns the pages without the count of waiting referrals.
+//
+// Deprecated: use PagesWith.
 func Pages(people *access.Privacy, console healthparts.Console) web.Section {
+	return PagesWith(people, console, nil)
+}
+
+// PagesWith returns the pages of this package.
+func PagesWith(people *access.Privacy, console healthparts.Console, handoffs referral.OpenLister) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, people, console}
+		return &visit{v, people, console, handoffs}
 	})
 	certificateRoutes(r)
 	consoleRoutes(r)

@@ -3,6 +3,7 @@ package webtest
 import (
 	"serasi/node/access"
 	"serasi/node/caseload"
+	"serasi/node/casework/referral"
 	"serasi/node/counter"
 	"serasi/node/directory"
 	"serasi/node/district"
@@ -65,9 +66,10 @@ func (c Config) Site() (*web.Site, error) {
 	server := c.Config
 	server.Handoffs, server.Imports, server.Workshop = c.Handoffs, c.Imports, workshops.ForMenu(c.Workshop)
 	server.Waits = today.Tasks(c.Tasks)
+	openHandoffs, _ := c.Console.(referral.OpenLister)
 	server.Sections = append([]web.Section{
 		accounts.Pages(c.Cases, c.People, c.Logins),
-		nodeadmin.Pages(c.People, c.Console),
+		nodeadmin.PagesWith(c.People, c.Console, openHandoffs),
 		privacy.Pages(c.Cases, c.People, c.Partners, nil),
 		casefile.Pages(c.Cases, c.Forms, c.Care, c.People, c.Tasks, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
 		family.Pages(c.Cases, c.Care, c.People, c.Partners, c.Requests),

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -24,6 +25,8 @@ type FakeConsole struct {
 	Time        membership.LedgerTime
 	Plan        health.ServerPlan
 	Events      []health.HealthEvent
+	Open        []referral.OpenHandoff
+	OpenErr     error
 }
 
 func NewConsole() *FakeConsole {
@@ -113,6 +116,16 @@ func (c *FakeConsole) ConfirmTime(_ context.Context, _ casework.Actor, now time.
 
 func (c *FakeConsole) Watch(context.Context, casework.Actor) (health.Watch, error) {
 	return c.Cluster, c.Err
+}
+
+// OpenHandoffs returns one a page.
+func (c *FakeConsole) OpenHandoffs(_ context.Context, _ casework.Actor, cursor string, _ int) (casework.Page[referral.OpenHandoff], error) {
+	rest := c.Open[len(cursor):]
+	page := casework.Page[referral.OpenHandoff]{Items: rest[:min(1, len(rest))]}
+	if len(rest) > 1 {
+		page.Next = cursor + "+"
+	}
+	return page, c.OpenErr
 }
 
 func (c *FakeConsole) Watching(context.Context, casework.Actor) (access.Watching, error) {
