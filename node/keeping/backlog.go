@@ -20,7 +20,8 @@ const (
 // needsEarlyBase reports whether a peer that has nothing of the chain should wait for a new base.
 func (s *Service) needsEarlyBase(o *offer) bool {
 	hadOneLately := !o.EarlyBase.IsZero() && casework.Elapsed(s.folder.Clock(), o.EarlyBase) < earlyBaseEvery
-	return o.N-o.base.N >= longBacklog && !hadOneLately && s.folder.DB.Damage() == nil
+	canCut := s.folder.DB.Damage() == nil && !s.stopped.Load()
+	return canCut && o.N-o.base.N >= longBacklog && !hadOneLately
 }
 
 // offerForEmptyPeer returns the newest offer, after a new base if that saves a long backlog.

@@ -8,6 +8,7 @@ import (
 // Flush sends the last changes to the backup peers that answer, until ctx ends. Call it after Run has returned.
 // It makes no base, which could take minutes.
 func (s *Service) Flush(ctx context.Context) {
+	s.stopped.Store(true)
 	c, last := s.cutter, s.offer.Load()
 	if c == nil || c.named == nil || last == nil || s.rank.Load() > 0 {
 		return

@@ -74,7 +74,7 @@ func TestABaseThatFailsLeavesNothingAndHoldsNoBatchBack(t *testing.T) {
 		mgl.write("oa", "diubah")
 		w.ahead.Store(int64(29 * day))
 		fullAt.Store(int64(before + 1))
-		mgl.newBase <- make(chan error, 1) // as the scheduler does
+		mgl.newBase <- baseRequest{result: make(chan error, 1)} // as the scheduler does
 		if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != before+1 || mgl.offer.Load().N != 1 {
 			t.Errorf("%d pieces after %d, batch %d is offered: %v", count(), before, mgl.offer.Load().N, err)
 		}

@@ -67,6 +67,7 @@ type Service struct {
 	sure    atomic.Bool   // the keepers have said that this node lacks nothing
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	failing atomic.Bool   // the last cut failed
+	stopped atomic.Bool   // Run has returned, so nobody would make a base
 
 	offerMu loop.Mutex // held from deleting the pieces of an offer until the next offer is stored
 

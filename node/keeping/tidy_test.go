@@ -16,7 +16,7 @@ func TestOnlyAPieceThatIsStillNeededCountsAsDamaged(t *testing.T) {
 		mgl.waitKept()
 		mgl.waitKept()
 		first := mgl.offer.Load()
-		mgl.newBase <- make(chan error, 1)
+		mgl.newBase <- baseRequest{result: make(chan error, 1)}
 		mgl.waitKept()
 		w.until("the second base", func() bool { return !mgl.offer.Load().isOf(first) })
 		stale, lane := mgl.offer.Load(), mgl.allLanes()[0]
