@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -92,11 +93,10 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	w, err := v.watch()
+	peers, err := v.ownBackupPeers()
 	if err != nil {
 		return err
 	}
-	own, _ := w.Of(w.Balai)
 	p := ui.PageProps{Title: v.T("console.backups"), Head: v.T("console.backup.none"), Form: f}
 	if !b.Made.IsZero() {
 		p.Head, p.Lead = v.T("console.backup.last")+": "+words.Time(v.Ctx, b.Made), v.T("console.backup.never")
@@ -104,7 +104,16 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if !b.Proven.IsZero() {
 		p.Lead = v.T("console.backup.proven") + ": " + words.Time(v.Ctx, b.Proven)
 	}
-	return v.Show(p, backupsBody(v, b, v.backupPeerFacts(w, own)))
+	return v.Show(p, backupsBody(v, b, peers))
+}
+
+func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
+	if !v.May(access.Watch) {
+		return nil, nil
+	}
+	w, err := v.watch()
+	own, _ := w.Of(w.Balai)
+	return v.backupPeerFacts(w, own), err
 }
 
 func (v *visit) backUp() error {
