@@ -233,7 +233,7 @@ func wordsIn(l casework.Language, english []string) (said []string) {
 	return said
 }
 
-// GroupEvents makes one entry of the events that overlap at several balai, began together, and have the same cause.
+// GroupEvents makes one entry of the events that overlap at several balai, began together, and have one kind of cause.
 func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	members := map[casework.BalaiCode]Watched{}
 	for _, b := range w.Balais {
@@ -251,6 +251,9 @@ func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	alike := map[likeness][]*HealthEvent{}
 	for i, e := range events {
 		key := likeness{e.Kind, e.Cause}
+		if e.Cause == CauseNotRunning { // both are silence, and a router may refuse for a server that has no power
+			key.cause = CauseNoAnswer
+		}
 		canShare := e.isOutage() || e.isFinding() || e.Kind == EventPlanned
 		if canShare && e.Balai != "" {
 			alike[key] = append(alike[key], &events[i])
@@ -277,6 +280,9 @@ func joinEvents(group []*HealthEvent, onsetOf func(*HealthEvent) onset) HealthEv
 	var codes []casework.BalaiCode
 	for _, e := range group {
 		onsets, codes = append(onsets, onsetOf(e)), append(codes, e.Balai)
+		if e.Cause != joined.Cause {
+			joined.Cause = CauseNoAnswer
+		}
 		endsLater := !joined.End.IsZero() && (e.End.IsZero() || e.End.After(joined.End))
 		if endsLater {
 			joined.End, joined.EndUnknown = e.End, e.EndUnknown

@@ -114,12 +114,13 @@ func TestTheHistoryKeepsSeparateOutagesApart(t *testing.T) {
 		event("BKS", health.EventOutage, health.CausePower, 18, 22),
 		event("TMG", health.EventOutage, health.CausePower, 18, 23),
 		event("BTR", health.EventOutage, health.CauseNoAnswer, 18, 40),
+		event("MGL", health.EventOutage, health.CauseNotRunning, 19, 30),
 	}) {
 		got = append(got, fmt.Sprint(cmp.Or(e.Balais, string(e.Balai)), ": ", e.In(casework.English).Title, ", ", e.Duration(noon)))
 	}
 	slices.Sort(got)
 	want := []string{
-		"BKS, TMG: The server was down, 5m0s", "BTR: The server did not answer, 22m0s",
+		"BKS, TMG: The server was down, 5m0s", "BTR, MGL: The server did not answer, 22m0s",
 		"MGL: The server was down, 11m0s", "SRK: Cut off from other balai, 9m0s",
 	}
 	if !slices.Equal(got, want) {
