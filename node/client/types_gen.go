@@ -7630,9 +7630,9 @@ type Statement struct {
 	Shutdown     *Shutdown            `json:"shutdown,omitempty"` // Present if it said this while it stopped cleanly
 	Events       []HealthEvent        `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
 	Admins       []AdminMail          `json:"admins,omitempty"`
-	Missed       map[string]time.Time `json:"missed,omitempty"`
-	FixedAddress bool                 `json:"fixedAddress,omitempty"`
-	ScoresVoters bool                 `json:"scoresVoters,omitempty"`
+	Missed       map[string]time.Time `json:"missed,omitempty"`       // Those of astray that do not answer the leader at all, each with the time when it was last heard
+	FixedAddress bool                 `json:"fixedAddress,omitempty"` // Its admin has declared that its IP address never changes
+	ScoresVoters bool                 `json:"scoresVoters,omitempty"` // As leader it chooses voters by their score, and never reduces their number
 }
 
 // Status is the schema Status of the OpenAPI document.
