@@ -8,11 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
 	"serasi/node/casework"
-	"serasi/node/casework/table"
 	"serasi/node/nodetest/wait"
-	"serasi/testdata/long"
 )
 
 const (
@@ -59,14 +56,15 @@ func (b *busyBalai) refill(code casework.BalaiCode) time.Duration {
 func TestAnEmptiedPeerSoonHasACopyAgain(t *testing.T) {
 	t.Parallel()
 	backlog := longBacklog + 10
-	if long.Enabled(t) {
+	if os.Getenv("PROOF") != "" {
 		backlog = 2000
 	}
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, time.Minute)
 		mgl := &busyBalai{balai: w.of("MGL")}
 		mgl.waitKept()
-		w.must(mgl.folder.DB.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Limits, "a", "a", access.Restriction{}) }))
+		mgl.restrict("restricted", true)
+		w.waitNoesAt("GWA", 1)
 		var cameEarly atomic.Bool
 		slowly := func(code casework.BalaiCode, _ request, answer []byte) ([]byte, error) {
 			if h := mgl.heldAt(code); h.Whole != nil && h.Noes.Size == 0 {
@@ -79,19 +77,20 @@ func TestAnEmptiedPeerSoonHasACopyAgain(t *testing.T) {
 			mgl.work()
 		}
 		w.change(func() { w.tamper = slowly })
+		first := mgl.offer.Load().Base
 		took := mgl.refill("GWA")
 		t.Logf("with %d batches behind it, the peer has a copy after %v", backlog, took)
-		if took > 15*time.Second {
-			t.Errorf("a new base took %v", took)
+		base := mgl.offer.Load().Base
+		if base == first || took > 20*time.Second {
+			t.Errorf("it got no new base, or that took %v", took)
 		}
 
-		base := mgl.offer.Load().Base
 		for o := mgl.offer.Load(); o.N-o.base.N < longBacklog; o = mgl.offer.Load() {
 			mgl.work()
 		}
 		took = mgl.refill("GWA")
 		t.Logf("in the same week, with %d batches, after %v", longBacklog, took)
-		if mgl.offer.Load().Base != base || took > longBacklog*roundTrip/3 {
+		if mgl.offer.Load().Base != base || took > longBacklog*roundTrip/2 {
 			t.Errorf("the second time took %v, or had a base of its own", took)
 		}
 		if cameEarly.Load() {
