@@ -2,25 +2,31 @@ package backup
 
 import (
 	"bytes"
+	"context"
 	"log/slog"
 	"strings"
 	"testing"
 )
 
-// diskFiller leaves no room on the node's disk from the first byte of a download on.
-type diskFiller struct {
-	office *office
-	file   bytes.Buffer
+// documentBytes fit into one encrypted chunk, which is the last write of a backup.
+const documentBytes = 20_000
+
+// A watchedFile calls whole after that write.
+type watchedFile struct {
+	file  bytes.Buffer
+	whole func()
 }
 
-func (d *diskFiller) Write(b []byte) (int, error) {
-	d.office.free.Store(0)
-	return d.file.Write(b)
+func (w *watchedFile) Write(b []byte) (int, error) {
+	if len(b) > documentBytes {
+		defer w.whole()
+	}
+	return w.file.Write(b)
 }
 
 func TestAFinishedDownloadOutlivesAFailedWrite(t *testing.T) {
 	o := newOffice(t)
-	o.upload("a", 1000)
+	o.upload("a", documentBytes)
 	var log strings.Builder
 	o.Log = slog.New(slog.NewTextHandler(&log, nil))
 	k := &Keeper{folder: o.Folder, bell: make(chan struct{}, 1)}
@@ -29,13 +35,14 @@ func TestAFinishedDownloadOutlivesAFailedWrite(t *testing.T) {
 	first, _ := lastBackups(o.Folder)
 
 	o.pass(1)
-	failing := &diskFiller{office: o}
-	must(t, k.download(t.Context(), failing, o.recipient))
+	ctx, refuseWrites := context.WithCancel(t.Context())
+	defer refuseWrites()
+	late := &watchedFile{whole: refuseWrites}
+	must(t, k.download(ctx, late, o.recipient))
 	if noted, _ := lastBackups(o.Folder); first.IsZero() || !noted.Equal(first) || !strings.Contains(log.String(), "could not note") {
 		t.Errorf("noted %v, then %v; the log has %q", first, noted, log.String())
 	}
-	if failing.file.Len() < sound.Len() {
-		t.Errorf("the file has %d bytes, and an earlier one %d", failing.file.Len(), sound.Len())
+	if late.file.Len() < sound.Len() {
+		t.Errorf("the file has %d bytes, and an earlier one %d", late.file.Len(), sound.Len())
 	}
-	o.free.Store(1 << 40)
 }
