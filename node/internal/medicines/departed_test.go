@@ -40,11 +40,10 @@ func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
 			at.same([]int{at.takenBeds(), len(at.tasks("worker", waits.ToGiveDose))}, "[2 0]")
 		}
 		at.housePage("").says("2 dari 2 orang hadir")
-		x.morning(3)
 		x.depart()
 		x.morning(4)
 		wantLeft("Sudah berangkat ke balai lain")
-		at.housePage("?hari=2027-01-02").says("2 dari 2 orang hadir")
+		at.housePage("?hari=2027-01-01").says("2 dari 2 orang hadir")
 		at.housePage("").press("Simpan kehadiran")
 		x.noteArrival(x.next.Now())
 		x.admit()

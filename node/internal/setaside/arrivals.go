@@ -3,6 +3,7 @@ package setaside
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -39,4 +40,10 @@ func (c *comparison) isInBoth(was, now casework.CaseID, text, other json.RawMess
 	var row struct{ Balai casework.BalaiCode }
 	isForeign := json.Unmarshal(text, &row) == nil && row.Balai != "" && row.Balai != c.arrivals[was].To
 	return isForeign || bytes.Equal(bytes.ReplaceAll(text, []byte(was), []byte(now)), other)
+}
+
+// withoutArrival drops the rows that the node wrote by itself when the file came. It has written them again.
+func withoutArrival(entries []entry) []entry {
+	came, found := casework.First(entries, func(e entry) bool { return e.Kind == string(table.CaseHandoffs) })
+	return slices.DeleteFunc(entries, func(e entry) bool { return found && e.By == "" && !e.Care && e.At.Equal(came.At) })
 }

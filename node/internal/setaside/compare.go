@@ -113,6 +113,9 @@ func (c *comparison) addCase(was casework.Case, id casework.CaseID) error {
 		return err
 	}
 	entries, unread := c.entriesOf(was, now)
+	if now.ID != "" && now.ID != was.ID {
+		entries = withoutArrival(entries)
+	}
 	if len(entries) == 0 {
 		return unread
 	}

@@ -232,10 +232,9 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 	if got := items["Paimin"]; first == second || got.Absent || got.Case != string(first) {
 		t.Errorf("the case %s became %s, and is listed as %+v", first, second, got)
 	}
-	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqalergi", "!Zqpengirim")
+	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqalergi", "!Zqpengirim", "!persons")
 	n.reads("head", "/cases/"+string(first)+"/medicines", `"setAside":true`)
 	n.finds("the page", pageOf(t, n.Balai, "head", "/server-lama"), "Sumini", "Cari dulu PM ini", "!Daftarkan PM lagi")
-	t.Logf("%+v", items)
 }
 
 func (n nursedCase) finishAll() {
