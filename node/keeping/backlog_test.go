@@ -56,7 +56,7 @@ func (b *busyBalai) refill(code casework.BalaiCode) time.Duration {
 func TestAnEmptiedPeerSoonHasACopyAgain(t *testing.T) {
 	t.Parallel()
 	backlog := longBacklog + 10
-	if os.Getenv("PROOF") != "" {
+	if wait.Proof() {
 		backlog = 2000
 	}
 	wait.Bubble(t, func(t *testing.T) {
