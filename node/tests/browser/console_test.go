@@ -28,7 +28,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 	}
 	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
 	p.click("Muat ulang halaman")
-	p.see("Servernya tidak menjawab")
+	p.see("Tidak terhubung")
 	mgl.Start()
 	p.quiet()
 }

@@ -27,7 +27,9 @@ func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 	var alike []health.Watched
 	w := o.Watch
 	needsLook := func(b health.Watched) bool {
-		return b.Condition == health.Ill || o.waiting[b.Balai].held > 0 || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
+		silentPeers, _ := missingPeers(w, b)
+		isAffected := o.waiting[b.Balai].held > 0 || b.IsUnready() && !b.Silent && len(silentPeers) > 0
+		return b.Condition == health.Ill || isAffected || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
 			_, isShared := w.SharedIncident(b.Balai, a.Code)
 			return !isShared
 		})
@@ -59,6 +61,7 @@ func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
 	if all[0].Condition != health.Well {
 		return row
 	}
+	row.Note = parts.CountUnlessZero(v.Visit, "readiness.unready.count", sliceutil.Count(all, health.Watched.IsUnready))
 	carried := sliceutil.Count(all, func(b health.Watched) bool { return b.Closed })
 	voters := sliceutil.Count(all, func(b health.Watched) bool { return b.Voter })
 	disk, late, waiting, oldest := 0, 0, waitingReferrals{}, time.Time{}
@@ -121,8 +124,8 @@ func (v *visit) faultWords(o overview, b health.Watched) string {
 	if first.By != o.Balai { // its words speak of "this machine"
 		first.Title = v.T("watch.reports", "what", first.Title)
 	}
-	if b.Cause != "" {
-		first.Title += " (" + v.Lang.Words(b.Cause.Words()) + ")"
+	if b.Cause != "" { // its cell says that it is silent
+		first.Title = format.Capitalize(v.Lang.Words(b.Cause.Words()))
 	}
 	if o.hasStepAbove(b.Balai, first.Code) {
 		first.Step = ""

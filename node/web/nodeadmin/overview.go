@@ -183,9 +183,8 @@ func (o overview) outagePattern() []string {
 	return x.Shared
 }
 
-// unreadyWords names a backup peer that is missing, because the balai itself then has nothing to fix.
-func (v *visit) unreadyWords(w health.Watch, b health.Watched) string {
-	var silent, empty []casework.BalaiCode
+// missingPeers are the backup peers of a balai that do not answer, and those that have no whole copy.
+func missingPeers(w health.Watch, b health.Watched) (silent, empty []casework.BalaiCode) {
 	for _, k := range backupOf(b).Keepers {
 		if peer, _ := w.Of(k.Balai); peer.Silent && peer.Planned == nil {
 			silent = append(silent, k.Balai)
@@ -193,12 +192,23 @@ func (v *visit) unreadyWords(w health.Watch, b health.Watched) string {
 			empty = append(empty, k.Balai)
 		}
 	}
-	missing := words.Sentences(v.TOf("watch.unready.silent", "balai", namesIn(w, silent...)),
-		v.TOf("watch.unready.empty", "balai", namesIn(w, empty...)))
-	if missing == "" {
+	return silent, empty
+}
+
+// unreadyWords names a backup peer that is missing, because the balai itself may have nothing to fix.
+func (v *visit) unreadyWords(w health.Watch, b health.Watched) string {
+	silent, empty := missingPeers(w, b)
+	if len(silent)+len(empty) == 0 {
 		return v.T("readiness.unready.more")
 	}
-	return words.Sentences(v.T("readiness.unready"), missing)
+	sentences := []string{v.T("readiness.unready")}
+	for _, peer := range silent {
+		sentences = append(sentences, v.T("watch.unready.silent", "balai", namesIn(w, peer)))
+	}
+	for _, peer := range empty {
+		sentences = append(sentences, v.T("watch.unready.empty", "balai", namesIn(w, peer)))
+	}
+	return words.Sentences(sentences...)
 }
 
 func backupOf(b health.Watched) *health.StatedBackup {

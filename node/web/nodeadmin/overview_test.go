@@ -44,15 +44,15 @@ func adminAt(t *testing.T, state func(*health.Facts)) (*webtest.FakeConsole, fun
 
 func TestALostMajorityIsSaidOnce(t *testing.T) {
 	c, get := adminAt(t, threeAreOff)
-	held := func(balai casework.BalaiCode) referral.OpenHandoff {
-		return referral.OpenHandoff{Balai: balai, Cause: referral.CausePeerOff, Outage: referral.Outage{Cause: referral.CausePeerOff}}
+	held := func(id casework.HandoffID) referral.OpenHandoff {
+		return referral.OpenHandoff{ID: id, Balai: "MGL", Cause: referral.CausePeerOff, Outage: referral.Outage{Cause: referral.CausePeerOff}}
 	}
-	c.Open = []referral.OpenHandoff{held("MGL"), {Balai: "MGL", Cause: referral.CauseOurTurn}, held("MGL")}
+	c.Open = []referral.OpenHandoff{held("1"), {ID: "2", Balai: "MGL", Cause: referral.CauseOurTurn}, held("3")}
 	page := get("/pantau")
 	saysInOrder(t, page, "<h1>Referrals wait", "Casework at this balai goes on", "2 of 5 answer. Needed: 3", "Leader", "None",
 		"2 referrals. They go on", "What to do", "One more voter is enough", "serasi restore", "<table", "/pantau/MGL", "2 referrals",
-		"Not ready. No answer from its backup peer Pangudi Luhur, Antasena", "</table>")
-	beforeReport, _, _ := strings.Cut(page, "<textarea")
+		"Not ready. No answer from its backup peer Pangudi Luhur.", "backup peer Antasena.", "</table>")
+	beforeReport, _, _ := strings.Cut(page, `id="laporan"`)
 	once := []string{"Phone ", "serasi restore", "2 of 5"}
 	for _, b := range c.Cluster.Those(health.Ill) {
 		once = append(once, b.Phone)

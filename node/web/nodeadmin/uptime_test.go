@@ -70,7 +70,9 @@ func TestOnlyWellBalaiAreCountedAsUnready(t *testing.T) {
 	for i := range c.Cluster.Balais {
 		c.Cluster.Balais[i].Ready = new(false)
 	}
-	w.See(w.Get("/pantau"), "35 normal, 35 di antaranya belum siap")
+	// Two have a row of their own, because their backup peer is the silent one.
+	saysInOrder(t, w.Get("/pantau").HTML, "33 normal", "33 di antaranya belum siap", "</table>")
+	w.See(w.Get("/pantau"), "Belum siap. Server cadangannya, Pangudi Luhur, tidak menjawab.")
 }
 
 func TestDeclaringHoursAndMaintenance(t *testing.T) {

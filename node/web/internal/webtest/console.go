@@ -1,6 +1,7 @@
 package webtest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/health"
@@ -120,12 +122,9 @@ func (c *FakeConsole) Watch(context.Context, casework.Actor) (health.Watch, erro
 
 // OpenHandoffs returns one a page.
 func (c *FakeConsole) OpenHandoffs(_ context.Context, _ casework.Actor, cursor string, _ int) (casework.Page[referral.OpenHandoff], error) {
-	rest := c.Open[len(cursor):]
-	page := casework.Page[referral.OpenHandoff]{Items: rest[:min(1, len(rest))]}
-	if len(rest) > 1 {
-		page.Next = cursor + "+"
-	}
-	return page, c.OpenErr
+	byID := func(h referral.OpenHandoff) listing.Key { return listing.By.Text(string(h.ID)) }
+	page, err := listing.Cut(c.Open, byID, cursor, 1)
+	return page, cmp.Or(c.OpenErr, err)
 }
 
 func (c *FakeConsole) Watching(context.Context, casework.Actor) (access.Watching, error) {
