@@ -155,7 +155,8 @@ func lateCell(n int) ui.WatchCell {
 // reachCells say how a balai is reached, and whether it follows the ledger.
 func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.WatchCell) {
 	ledger = ui.WatchCell{Text: v.T("watch.follows"), Kind: watchKinds[b.Finds("ledger.", "peer.torn", "peer.odd", "version.old", "node.")]}
-	line = ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")]}
+	lineFault := b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")
+	line = ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[lineFault]}
 	if ledger.Kind != "" {
 		ledger.Text = v.T("watch.behind")
 	}
