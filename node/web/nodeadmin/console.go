@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -25,7 +26,7 @@ func consoleRoutes(r router) {
 	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", casework.ManageNode, casework.LeaveGroup)
 	r.Page("GET /jejak", (*visit).trailPage, "audit health", casework.ManageNode, casework.ReadAudit)
 	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", casework.ManageNode, casework.ReadAudit)
-	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups", casework.ManageNode)
+	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups watch", casework.ManageNode)
 	r.Page("POST /cadangan", (*visit).backUp, "backUp", casework.ManageNode)
 	r.Setting("/akun/kabar", (*visit).alertsState)
 	r.Setting("/cadangan", (*visit).backupsState)
@@ -92,6 +93,10 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	peers, err := v.ownBackupPeers()
+	if err != nil {
+		return err
+	}
 	p := ui.PageProps{Title: v.T("console.backups"), Head: v.T("console.backup.none"), Form: f}
 	if !b.Made.IsZero() {
 		p.Head, p.Lead = v.T("console.backup.last")+": "+words.Time(v.Ctx, b.Made), v.T("console.backup.never")
@@ -99,7 +104,16 @@ func (v *visit) showBackups(f *ui.Form) error {
 	if !b.Proven.IsZero() {
 		p.Lead = v.T("console.backup.proven") + ": " + words.Time(v.Ctx, b.Proven)
 	}
-	return v.Show(p, backupsBody(v, b))
+	return v.Show(p, backupsBody(v, b, peers))
+}
+
+func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
+	if !v.May(access.Watch) {
+		return nil, nil
+	}
+	w, err := v.watch()
+	own, _ := w.Of(w.Balai)
+	return v.backupPeerFacts(w, own), err
 }
 
 func (v *visit) backUp() error {

@@ -1,6 +1,7 @@
 package webtest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -8,6 +9,8 @@ import (
 
 	"serasi/node/access"
 	"serasi/node/casework"
+	"serasi/node/casework/listing"
+	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/health"
 	"serasi/node/membership"
@@ -24,6 +27,8 @@ type FakeConsole struct {
 	Time        membership.LedgerTime
 	Plan        health.ServerPlan
 	Events      []health.HealthEvent
+	Open        []referral.OpenHandoff
+	OpenErr     error
 }
 
 func NewConsole() *FakeConsole {
@@ -113,6 +118,13 @@ func (c *FakeConsole) ConfirmTime(_ context.Context, _ casework.Actor, now time.
 
 func (c *FakeConsole) Watch(context.Context, casework.Actor) (health.Watch, error) {
 	return c.Cluster, c.Err
+}
+
+// OpenHandoffs returns one a page.
+func (c *FakeConsole) OpenHandoffs(_ context.Context, _ casework.Actor, cursor string, _ int) (casework.Page[referral.OpenHandoff], error) {
+	byID := func(h referral.OpenHandoff) listing.Key { return listing.By.Text(string(h.ID)) }
+	page, err := listing.Cut(c.Open, byID, cursor, 1)
+	return page, cmp.Or(c.OpenErr, err)
 }
 
 func (c *FakeConsole) Watching(context.Context, casework.Actor) (access.Watching, error) {
