@@ -161,6 +161,7 @@ func (a *atlas) addCall(c *call, path string) {
 }
 
 func (a *atlas) addPage(link string) {
+	link, _, _ = strings.Cut(link, "#") // redirects lead to several parts of one page
 	if path, _, _ := strings.Cut(link, "?"); !notRead.match(path) && !strings.HasPrefix(path, rest) {
 		a.add(link, hasDigits.ReplaceAllString(path, "/_"))
 	}
@@ -226,7 +227,7 @@ func (a *atlas) learn(from address, got answer) {
 		return
 	}
 	for _, after := range bytes.Split(got.body, []byte(` href="`))[1:] {
-		link, _, _ := strings.Cut(html.UnescapeString(string(after[:max(0, bytes.IndexByte(after, '"'))])), "#")
+		link := html.UnescapeString(string(after[:max(0, bytes.IndexByte(after, '"'))]))
 		if strings.HasPrefix(link, "?") {
 			link = path + link
 		}

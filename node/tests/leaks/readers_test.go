@@ -83,11 +83,13 @@ func door(seen string) string {
 	return "call"
 }
 
-// read opens the addresses of an atlas, and all that they lead to.
+// read opens the reader's share of an atlas and of all that it leads to, and each route at least once.
 func (r round) read(by *account, a *atlas) {
+	hasRead := map[string]bool{}
 	for i := 0; i < len(a.addresses); i++ {
-		if hasTurn(by, a.addresses[i]) {
-			r.open(by, a, a.addresses[i])
+		if at := a.addresses[i]; hasTurn(by, at) || !hasRead[at.route] {
+			hasRead[at.route] = true
+			r.open(by, a, at)
 		}
 	}
 }
@@ -123,7 +125,7 @@ var (
 
 // hasTurn shares out the addresses, by nothing that differs from run to run. Every role opens every list, and all of
 // one secret person. Of the other people, a role near the cases opens each route for the one with a NIK or the one
-// without, and the head opens all that has a NIK.
+// without. The head opens all that has a NIK, and every filter of a list.
 func hasTurn(by *account, at address) bool {
 	near, wholeList, ofAFate := nearTheCases.match(by.name), at.isList() && at.isPlain(), at.of != nil && at.of.fate != nil
 	key := by.name + at.route
@@ -140,16 +142,19 @@ func hasTurn(by *account, at address) bool {
 	if by.balai.Code == away {
 		oneIn *= 2
 	}
+	isHead := strings.HasPrefix(by.name, "head")
 	hasNIK := ofAFate && at.of.knows["nik"] != ""
 	switch {
 	case long.Whole() && long.Drawn(lot, oneIn), inTheTeam.match(by.name) && ofTheTeam.match(at.route):
 		return true
-	case hasNIK && (at.of.fate.name == "secret" || strings.HasPrefix(by.name, "head")):
+	case hasNIK && (at.of.fate.name == "secret" || isHead):
 		return true
 	case ofAFate:
 		return near && long.Drawn("NIK "+key+at.of.fate.name, 2) != hasNIK
+	case wholeList || !at.isList() || isHead:
+		return true
 	}
-	return near || wholeList || !at.isList() || long.Drawn(lot, 8)
+	return (near || long.Drawn(lot, 8)) && long.InSample("filter "+lot, 4)
 }
 
 var aDayWithin = regexp.MustCompile(`\d{4}[-\d]*`)
