@@ -214,6 +214,15 @@ func (v *visit) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui
 	return []ui.Act{add.About(mention.To), strike.About(mention.To)}
 }
 
+// noAllergiesAct avoids the words "no allergies" on the page of somebody who has one.
+func (v *visit) noAllergiesAct(m medicineDay) ui.Act {
+	label := v.T("medicine.allergy.saynone")
+	if m.hasAllergy() || len(m.Unlisted) > 0 {
+		label = v.T("medicine.allergy.clear")
+	}
+	return ui.Press(ui.NoneField("to"), "1", label)
+}
+
 func (v *visit) setAllergies() error {
 	f := v.Form()
 	to, struckOut := f.Trim("to"), care.ID(f.Value("coret"))

@@ -505,7 +505,7 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.PostForm(allergies, ui.Press("", "", v.T("medicine.allergy.save")), ui.Press(ui.NoneField("to"), "1", v.T("medicine.allergy.saynone"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.PostForm(allergies, ui.Press("", "", v.T("medicine.allergy.save")), v.noAllergiesAct(m)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
