@@ -24,6 +24,7 @@ func TestAnOpenTransferPageFollowsTheOtherBalai(t *testing.T) {
 	for _, p := range []*tab{from, to} {
 		p.width(390)
 		p.visit("/rujukan/" + string(h.ID))
+		p.must(seemVisible, nil)
 		p.must("window.__same = true", nil)
 	}
 	awaitBox := func(p *tab, words string) {
