@@ -20,6 +20,8 @@ import (
 )
 
 // caseFrame stands above every page of a case.
+//
+//go:noinline
 func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -111,6 +113,8 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 }
 
 // caseState says why a case cannot be written to, and what can be done.
+//
+//go:noinline
 func caseState(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -286,6 +290,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func handoffLink(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -313,6 +318,7 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 	})
 }
 
+//go:noinline
 func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -398,6 +404,8 @@ func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem)
 }
 
 // caseDanger is the band on every tab of a case.
+//
+//go:noinline
 func caseDanger(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -426,6 +434,8 @@ func caseDanger(v *Visit, f CaseFile) templ.Component {
 }
 
 // deathNotice stands on every tab of a case whose person has died.
+//
+//go:noinline
 func deathNotice(v *Visit, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func travelSheetBody(v *visit, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -230,6 +231,7 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetMedicines(v *visit, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -300,6 +302,7 @@ func sheetMedicines(v *visit, s sheetView) templ.Component {
 	})
 }
 
+//go:noinline
 func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -433,6 +436,7 @@ func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Compo
 	})
 }
 
+//go:noinline
 func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -485,6 +489,8 @@ func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component
 }
 
 // travelNotice leads to the sheet before the journey, and says whom to phone after it.
+//
+//go:noinline
 func travelNotice(v *visit, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -522,6 +528,7 @@ func travelNotice(v *visit, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -643,6 +650,7 @@ func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 	})
 }
 
+//go:noinline
 func arrivalLine(v *visit, f *ui.Form, m medicineDay, line medchart.LineStatus) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func houseBody(v *visit, h shift.HouseShift, part string, body templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -131,6 +132,8 @@ func houseBody(v *visit, h shift.HouseShift, part string, body templ.Component) 
 
 // grantNotice has the id by which live.js adds it to a round that is open while the grant ends.
 // It names no group: whoever sees the screen or the print knows who is missing from it.
+//
+//go:noinline
 func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -234,6 +237,8 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 }
 
 // handover never folds an incident away.
+//
+//go:noinline
 func handover(v *visit, h shift.HouseShift, part string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -297,6 +302,7 @@ func handover(v *visit, h shift.HouseShift, part string) templ.Component {
 	})
 }
 
+//go:noinline
 func eventSection(v *visit, h shift.HouseShift, kind shift.EventKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -343,6 +349,8 @@ func eventSection(v *visit, h shift.HouseShift, kind shift.EventKind) templ.Comp
 }
 
 // residentList draws what every part says of a person, and then the part's own row.
+//
+//go:noinline
 func residentList(v *visit, residents []shift.Resident, withPhoto bool, row func(shift.Resident) templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -370,6 +378,7 @@ func residentList(v *visit, residents []shift.Resident, withPhoto bool, row func
 	})
 }
 
+//go:noinline
 func roomList(v *visit, title string, room []shift.Resident, withPhoto bool, row func(shift.Resident) templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -451,6 +460,7 @@ func roomList(v *visit, title string, room []shift.Resident, withPhoto bool, row
 	})
 }
 
+//go:noinline
 func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -521,6 +531,8 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 }
 
 // rollCallRow has no choice for somebody who has left for another balai. Only the transfer can take that back.
+//
+//go:noinline
 func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -563,6 +575,7 @@ func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) te
 	})
 }
 
+//go:noinline
 func notesList(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -636,6 +649,7 @@ func notesList(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	})
 }
 
+//go:noinline
 func notesRow(v *visit, f *ui.Form, r shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

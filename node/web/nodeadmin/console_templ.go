@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func membersBody(v *visit, f *ui.Form, list []membership.Member, w health.Watch, invitation membership.Invitation) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -195,6 +196,7 @@ func membersBody(v *visit, f *ui.Form, list []membership.Member, w health.Watch,
 	})
 }
 
+//go:noinline
 func federationMember(v *visit, x membership.Member, w health.Watch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -287,6 +289,7 @@ func federationMember(v *visit, x membership.Member, w health.Watch) templ.Compo
 	})
 }
 
+//go:noinline
 func trailBody(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -343,6 +346,7 @@ func trailBody(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func backupsBody(v *visit, b health.Backups, peers []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -20,6 +20,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -276,6 +277,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 	})
 }
 
+//go:noinline
 func partings(v *visit, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -304,6 +306,8 @@ func partings(v *visit, parted []parting) templ.Component {
 }
 
 // personConsent has the questions of the single form for one person of a group.
+//
+//go:noinline
 func personConsent(v *visit, f *ui.Form, person ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,6 +154,7 @@ func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
 	})
 }
 
+//go:noinline
 func luggageToSend(v *visit, f *ui.Form, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

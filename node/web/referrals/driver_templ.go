@@ -14,6 +14,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func driverBody(sheet driverSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 )
 
 // familyGroup says who belongs to the person of a handoff, and how many beds they need.
+//
+//go:noinline
 func familyGroup(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -73,6 +75,8 @@ func familyGroup(v *visit, h handoffView) templ.Component {
 }
 
 // familyNotice says on a form who belongs to the person of a handoff, and leads to the step for all of them.
+//
+//go:noinline
 func familyNotice(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -124,6 +128,7 @@ func familyNotice(v *visit, h handoffView) templ.Component {
 	})
 }
 
+//go:noinline
 func familyList(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -239,6 +244,7 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 	})
 }
 
+//go:noinline
 func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -285,6 +291,8 @@ func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) tem
 }
 
 // separationField asks for the reason if one of the acts behind a step would part a child from their carer.
+//
+//go:noinline
 func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -312,6 +320,7 @@ func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts
 	})
 }
 
+//go:noinline
 func separationText(v *visit, f *ui.Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -160,6 +161,7 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func tickProposed(v *visit, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -188,6 +190,8 @@ func tickProposed(v *visit, g groupView) templ.Component {
 }
 
 // personRow has the choice for one person, the questions that stand in the open, and their other fields as children.
+//
+//go:noinline
 func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -346,6 +350,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 	})
 }
 
+//go:noinline
 func groupSeparation(v *visit, f *ui.Form, row groupRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -373,6 +378,7 @@ func groupSeparation(v *visit, f *ui.Form, row groupRow) templ.Component {
 	})
 }
 
+//go:noinline
 func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -479,6 +485,7 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -590,6 +597,7 @@ func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 	})
 }
 
+//go:noinline
 func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -731,6 +739,8 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 }
 
 // rowWarning is no ui.Notice, because every row can have it and a page's landmarks need different names.
+//
+//go:noinline
 func rowWarning(v *visit, title, text, phone string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func stepBody(v *visit, f *ui.Form, h referral.Handoff, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

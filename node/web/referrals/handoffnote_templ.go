@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.NoteKind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -113,6 +114,7 @@ func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.Not
 	})
 }
 
+//go:noinline
 func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -140,6 +142,7 @@ func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	})
 }
 
+//go:noinline
 func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -27,6 +27,8 @@ import (
 )
 
 // handoffBody keeps every form outside the parts that renew themselves.
+//
+//go:noinline
 func handoffBody(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -279,6 +281,8 @@ func handoffBody(v *visit, f *ui.Form, h handoffView) templ.Component {
 }
 
 // handoffWarnings stand above the state, because they change how all of it must be read.
+//
+//go:noinline
 func handoffWarnings(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -328,6 +332,8 @@ func handoffWarnings(v *visit, h referral.Handoff) templ.Component {
 }
 
 // stateBox is the one box that says whose turn it is.
+//
+//go:noinline
 func stateBox(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -444,6 +450,7 @@ func stateBox(v *visit, h handoffView) templ.Component {
 	})
 }
 
+//go:noinline
 func handoffTags(h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -481,6 +488,7 @@ func handoffTags(h referral.Handoff) templ.Component {
 	})
 }
 
+//go:noinline
 func chartSummary(v *visit, id casework.CaseID, chart medicines.MedicineChart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -578,6 +586,8 @@ func chartSummary(v *visit, id casework.CaseID, chart medicines.MedicineChart) t
 }
 
 // handoffSummary is all that the two balai have written to each other.
+//
+//go:noinline
 func handoffSummary(v *visit, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -719,6 +729,8 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 }
 
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
+//
+//go:noinline
 func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -882,6 +894,7 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 	})
 }
 
+//go:noinline
 func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -955,6 +968,7 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 	})
 }
 
+//go:noinline
 func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -982,6 +996,7 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 	})
 }
 
+//go:noinline
 func carerField(v *visit, f *ui.Form, id casework.HandoffID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -16,6 +16,8 @@ import (
 )
 
 // handoverFields are the handover record, form F8. They ask what the receiver sees, beside what the sender wrote.
+//
+//go:noinline
 func handoverFields(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -128,6 +130,7 @@ func handoverFields(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 	})
 }
 
+//go:noinline
 func timeAndPlaceFields(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -201,6 +204,7 @@ func timeAndPlaceFields(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func conditionField(v *visit, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -232,6 +236,8 @@ func conditionField(v *visit, f *ui.Form, prefix string, h referral.Handoff) tem
 }
 
 // luggageChecks have the receiver confirm or correct each list of the sender.
+//
+//go:noinline
 func luggageChecks(v *visit, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -288,6 +294,7 @@ func luggageChecks(v *visit, f *ui.Form, prefix string, h referral.Handoff) temp
 	})
 }
 
+//go:noinline
 func belongingsField(v *visit, f *ui.Form, prefix, label string, props ui.FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -318,6 +325,7 @@ func belongingsField(v *visit, f *ui.Form, prefix, label string, props ui.FieldP
 	})
 }
 
+//go:noinline
 func recordTexts(v *visit, f *ui.Form, prefix string, keys ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,6 +17,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inquiry, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -150,6 +151,7 @@ func aroundBody(v *visit, f *ui.Form, options []ui.Option, asked []directory.Inq
 	})
 }
 
+//go:noinline
 func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -214,6 +216,7 @@ func heardOneBody(v *visit, f *ui.Form, q directory.HeardInquiry) templ.Componen
 	})
 }
 
+//go:noinline
 func heardAnswerForm(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

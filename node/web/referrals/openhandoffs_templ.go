@@ -15,6 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func openHandoffsBody(v *adminVisit, page casework.Page[referral.OpenHandoff]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,8 @@ import (
 )
 
 // deliveryNotice tells the sender whether all has arrived. It belongs on each form that records a departure.
+//
+//go:noinline
 func deliveryNotice(v *visit, d referral.Delivery) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -68,6 +70,7 @@ func deliveryNotice(v *visit, d referral.Delivery) templ.Component {
 	})
 }
 
+//go:noinline
 func dutyPhone(v *visit, phone string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -153,6 +156,8 @@ func dutyPhone(v *visit, phone string) templ.Component {
 }
 
 // warnBeforeSending belongs on each form that sends a referral to a balai which is already chosen.
+//
+//go:noinline
 func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -181,6 +186,8 @@ func warnBeforeSending(v *visit, to casework.BalaiCode) templ.Component {
 }
 
 // warnOfUnreachable belongs below a list from which the destination is chosen.
+//
+//go:noinline
 func warnOfUnreachable(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -254,6 +261,7 @@ func warnOfUnreachable(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func outageNotice(v *visit, title, advice string, other casework.BalaiCode, o referral.Outage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,6 +79,7 @@ func queueBody(v *visit, page casework.Page[referral.Queued]) templ.Component {
 	})
 }
 
+//go:noinline
 func outboxLine(v *visit, q referral.Queued) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -15,6 +15,8 @@ import (
 )
 
 // oneClickNote says what the button beside a yes will send. It is absent without a letter.
+//
+//go:noinline
 func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -110,6 +112,8 @@ func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 }
 
 // holdState says what has become of the question of another balai.
+//
+//go:noinline
 func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -148,6 +152,7 @@ func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 	})
 }
 
+//go:noinline
 func holdField(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,6 +21,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.Card, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -217,6 +218,7 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.C
 	})
 }
 
+//go:noinline
 func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -23,6 +23,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func outsideFormBody(v *visit, f *ui.Form, all []partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -177,6 +178,7 @@ func outsideFormBody(v *visit, f *ui.Form, all []partner.Partner) templ.Componen
 	})
 }
 
+//go:noinline
 func outsideBody(v *visit, f *ui.Form, o referral.Outside, paper letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -297,6 +299,7 @@ func outsideBody(v *visit, f *ui.Form, o referral.Outside, paper letter.Card) te
 	})
 }
 
+//go:noinline
 func outsideNext(v *visit, o referral.Outside, paper letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -380,6 +383,7 @@ func outsideNext(v *visit, o referral.Outside, paper letter.Card) templ.Componen
 	})
 }
 
+//go:noinline
 func outsideAnswerForm(v *visit, f *ui.Form, o referral.Outside) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

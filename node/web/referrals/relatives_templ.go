@@ -16,6 +16,8 @@ import (
 )
 
 // stayBehind names, before a handover, the relatives who remain in the care of this balai.
+//
+//go:noinline
 func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -67,6 +69,7 @@ func stayBehind(v *visit, id casework.CaseID) templ.Component {
 	})
 }
 
+//go:noinline
 func thoseWhoStay(v *visit, title string, list []caseload.Relative) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -18,6 +18,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func missingBody(v *visit, m setaside.MissingWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -201,6 +202,7 @@ func missingBody(v *visit, m setaside.MissingWork) templ.Component {
 	})
 }
 
+//go:noinline
 func behind(v *visit, m setaside.MissingWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -327,6 +329,7 @@ func behind(v *visit, m setaside.MissingWork) templ.Component {
 	})
 }
 
+//go:noinline
 func setAside(v *visit, item setaside.SetAsideItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

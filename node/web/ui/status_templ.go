@@ -18,6 +18,8 @@ type KeyFact struct {
 }
 
 // KeyFacts shows two or three answers beside each other.
+//
+//go:noinline
 func KeyFacts(facts []KeyFact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -150,6 +152,8 @@ func KeyFacts(facts []KeyFact) templ.Component {
 
 // LiveStatus is LiveWarning for a page whose NextStep stands in a Live part. It reads a new step out.
 // Without script it is a link to the page.
+//
+//go:noinline
 func LiveStatus(from, reload string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,6 +22,8 @@ import (
 )
 
 // Allergies also says if the chart may be incomplete, and asks to add what the list lacks.
+//
+//go:noinline
 func (c Chart) Allergies(a *care.Allergies, file referral.Copy, unlisted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -75,6 +77,8 @@ func (c Chart) Allergies(a *care.Allergies, file referral.Copy, unlisted bool) t
 }
 
 // Dose is what to give, with the last dose. Its box says whether it is late.
+//
+//go:noinline
 func (c Chart) Dose(s care.Slot) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -181,6 +185,8 @@ func (c Chart) Dose(s care.Slot) templ.Component {
 }
 
 // Single is a dose with its own button.
+//
+//go:noinline
 func (c Chart) Single(s care.Slot, step uint64, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -257,6 +263,8 @@ func (c Chart) Single(s care.Slot, step uint64, label string) templ.Component {
 }
 
 // Confirmations has a box for each reason against a dose. Despite reads them.
+//
+//go:noinline
 func (c Chart) Confirmations(f *ui.Form, field string, s care.Slot) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -304,6 +312,8 @@ func (c Chart) Confirmations(f *ui.Form, field string, s care.Slot) templ.Compon
 }
 
 // Flags says why a given dose would not have been offered.
+//
+//go:noinline
 func (c Chart) Flags(lead string, flags []care.DoseHold) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -337,6 +347,8 @@ func (c Chart) Flags(lead string, flags []care.DoseHold) templ.Component {
 }
 
 // GaveToo asks the second nurse, whose dose must stand beside the colleague's and not replace it.
+//
+//go:noinline
 func (c Chart) GaveToo(doses ...care.Slot) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,6 +432,8 @@ func (c Chart) GaveToo(doses ...care.Slot) templ.Component {
 }
 
 // Questions are what holds the offers of the whole chart, or of a line.
+//
+//go:noinline
 func (c Chart) Questions(s medchart.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -606,6 +620,8 @@ func (c Chart) Questions(s medchart.Status) templ.Component {
 }
 
 // Rest is the older open doses, and what is given as needed.
+//
+//go:noinline
 func (c Chart) Rest(s medchart.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
