@@ -20,8 +20,9 @@ func TestAnOpenTransferPageFollowsTheOtherBalai(t *testing.T) {
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	h := srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", map[string]any{"residential": true})
 	mgl.WaitStage(h.ID, "offered")
-	from, to := signedIn(t, srk, "head"), signedIn(t, mgl, "head")
+	from, to := open(t, srk), open(t, mgl)
 	for _, p := range []*tab{from, to} {
+		p.signIn("head")
 		p.width(390)
 		p.visit("/rujukan/" + string(h.ID))
 		p.must(seemVisible, nil)
@@ -65,7 +66,8 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 	tmg := startChecked(t, "TMG", "KPG").Of("TMG")
 	mother, child := tmg.Open("Marni Contoh", nil).ID, tmg.Open("Arif Contoh", nil).ID
 	tmg.Must("worker", http.MethodPost, "/cases/"+string(mother)+"/relations", client.Relation{Other: string(child), Kind: "child"}, nil)
-	worker := signedIn(t, tmg, "worker")
+	worker := open(t, tmg)
+	worker.signIn("worker")
 	worker.visit("/kasus/" + string(mother) + "/rujuk")
 	worker.click("Rujuk mereka bersama")
 	worker.fill("to", "KPG")
