@@ -37,6 +37,7 @@ func rosterExamples(f *ui.Form) []example {
 				ui.RosterChoice(f, "hadir-1", "Kehadiran Paimin", []ui.Option{{Value: "hadir", Label: "Hadir"}}),
 				ui.RosterOutcome(ui.Good, "Tercatat diberikan.", []string{"Amlodipin 5 mg, 1 tablet"}), ui.WayBack("#", "Urungkan entri"),
 				ui.RosterNote(f, "catatan-1", "Catatan tentang Paimin"))),
+			ui.LiveWarning("#"),
 			with(ui.Live("dosis", ""), ui.StateBox(ui.Bad, "Terlambat: jadwal kemarin 19.00"), ui.StateBox(ui.Plain, "Belum boleh diberikan")),
 			ui.PaperGrid("Wisma Cempaka", []string{"Penghuni", "Kehadiran", "Catatan"}, [][]string{{"4B\nPaimin", "☐", ""}}),
 		),
