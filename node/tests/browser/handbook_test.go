@@ -58,7 +58,10 @@ var pictureRows = []pictureRow{
 	{name: "keluarga", mark: "circle.add", from: ".tabs", as: "peksos", path: "/kasus/{srk-arif}/orang", like: pageRow{path: "/kasus/{case}/orang"}},
 	{name: "persetujuan", mark: "consent.how", as: "peksos", path: "/kasus/{srk-marni}/persetujuan", like: pageRow{path: "/kasus/{bare}/persetujuan"}},
 	{name: "merujuk", mark: `main label:has([name="to"])`, from: "fieldset", as: "peksos", path: "/kasus/{srk-paimin}/rujuk", like: pageRow{path: "/kasus/{case}/rujuk"}},
-	{name: "menjawab", mark: "handoff.step.terima", as: "kepala", path: "/", follow: `main a.button[href^="/rujukan/"]:not([href*="/disiapkan"])`, like: pageRow{at: "mgl", path: "/rujukan/{handoff}"}},
+	{
+		name: "menjawab", mark: "handoff.step.terima", as: "kepala", path: "/",
+		follow: `main a.button[href^="/rujukan/"]:not([href*="/disiapkan"])`, like: pageRow{at: "mgl", path: "/rujukan/{handoff}"},
+	},
 	{name: "tanda-tangan", mark: "main .head .main", from: "h1", as: "kepala", path: "/", follow: `main a[href^="/surat/"]`, like: pageRow{path: "/surat/baru?kasus={served}", do: (*tab).draftReport}},
 	{name: "mengakhiri", mark: "care.ending.go", as: "peksos", path: "/kasus/{srk-dewi}/terminasi", like: pageRow{path: "/kasus/{bare}/terminasi"}},
 	{name: "asrama", mark: "main .house .free", from: ".house", as: "peksos", path: "/hunian"},
