@@ -59,7 +59,7 @@ func (h *history) follow(b *nodetest.Balai, finding health.Ailment) bool {
 		b.Start()
 	case strings.Contains(advice, "serasi time confirm"):
 		b.ConfirmTime()
-	case strings.Contains(advice, "the head gives up what the backup peers have"):
+	case strings.Contains(advice, "the head gives that copy up"):
 		return b.Do("head", http.MethodPost, "/keepers/give-up", nil, nil) == nil
 	case finding.Code == "outbox.undecided":
 		for _, row := range b.Outbox("undecided") {
