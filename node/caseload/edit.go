@@ -260,7 +260,7 @@ func (f *caseTx) mustKnowWhereReferred(reason string) error {
 
 // end closes the case for a reason.
 func (f *caseTx) end(reason string) error {
-	if err := f.mustNotLiveElsewhere(reason); err != nil {
+	if err := f.checkNotAtDestination(reason); err != nil {
 		return err
 	}
 	next, err := f.c.Move(casework.Closed)

@@ -32,9 +32,9 @@ func (m *merger) isBedInUse(kind care.Kind, r care.Record[care.Checked]) bool {
 	return isOwnStay && m.was.AwaitsHandover()
 }
 
-// mustNotLiveElsewhere refuses to close the case of a living person who is at the destination of a lapsed transfer.
+// checkNotAtDestination refuses to close the case of a living person who is at the destination of a lapsed transfer.
 // No balai would have an open case for them.
-func (f *caseTx) mustNotLiveElsewhere(reason string) error {
+func (f *caseTx) checkNotAtDestination(reason string) error {
 	hasDied := f.c.Died != "" || reason == care.EndedByDeath
 	if f.c.Lapsed == "" || f.c.State != casework.Open || hasDied {
 		return nil
