@@ -72,9 +72,6 @@ func TestWithoutResultsItSaysWhatToRun(t *testing.T) {
 
 func TestTheRecorderFindsThisTestProgram(t *testing.T) {
 	root, err := filepath.Abs("../..")
-	if err == nil {
-		root, err = filepath.EvalSymlinks(root)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

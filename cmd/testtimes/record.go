@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -72,21 +71,20 @@ func isTestProgram(pid int) bool {
 	return err == nil && strings.HasSuffix(program, ".test")
 }
 
-// packageOf names a test program's package by its folder. It is empty if the program has ended.
+// packageOf names a test program's package by the folder that go test gave it, since a test may change its own.
+// It is empty if the program has ended.
 func packageOf(pid int, root string) string {
 	process, err := procfs.NewProc(pid)
 	if err != nil {
 		return ""
 	}
-	folder, err := process.Cwd()
-	if err != nil {
-		return ""
+	environment, _ := process.Environ() // empty after an error
+	for _, variable := range environment {
+		if inModule, found := strings.CutPrefix(variable, "PWD="+root); found {
+			return path.Join("serasi", inModule)
+		}
 	}
-	inModule, err := filepath.Rel(root, folder)
-	if err != nil {
-		return ""
-	}
-	return path.Join("serasi", inModule)
+	return ""
 }
 
 // A recorder remembers the test programs that ran at its last look.
@@ -103,11 +101,7 @@ type program struct {
 
 // record writes the samples of the test programs below a process, until that process has ended.
 func record(out io.Writer, pid int) error {
-	folder, err := os.Getwd()
-	if err != nil {
-		return err
-	}
-	root, err := filepath.EvalSymlinks(folder)
+	root, err := os.Getwd()
 	if err != nil {
 		return err
 	}
