@@ -63,7 +63,7 @@ func (p *tab) inIndonesian() {
 	p.must(`(() => { // not what is in another language or for a technician, what somebody typed or would type, and the accounts of this test
 		const skip = '[lang=en], #laporan, textarea, kbd, code, .hint, .who, nav';
 		const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), said = [];
-		while (walk.nextNode()) if (!walk.currentNode.parentElement.closest(skip + ', script, style')) said.push(walk.currentNode.data);
+		while (walk.nextNode()) if (!walk.currentNode.parentElement.closest(skip + ', script, noscript, style')) said.push(walk.currentNode.data);
 		return said.join('\n').replace(/Uji \w+|\b(worker|desk|head|dpo|admin|nurse)\b/g, ''); })()`, &text)
 	if strings.HasSuffix(p.where(), "/aplikasi") {
 		text = apiName.ReplaceAllString(text, "")

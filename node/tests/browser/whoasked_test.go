@@ -158,6 +158,7 @@ func TestAVolunteerHearsBack(t *testing.T) {
 	volunteer.click("Rujuk seseorang")
 	volunteer.fill("name", "Sutinah")
 	volunteer.fill("need", "Sulit berjalan setelah jatuh")
+	volunteer.pick("urgency", "normal")
 	volunteer.shootBoth("orang-agent")
 	volunteer.fill("number", "17/PKS/XII")
 	volunteer.click("Tanda tangani dan kirim")
