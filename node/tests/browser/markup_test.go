@@ -108,7 +108,8 @@ func (p *tab) loose() (faults []string) {
 		for (const e of all('a[href], button')) if (e.querySelector(control + ', [tabindex]')) say(e, 'a control in a control');
 		for (const e of all('label')) if (e.querySelector('label') || e.querySelectorAll(control).length > 1) say(e, 'a label with controls');
 		for (const e of all('ul > :not(li), ol > :not(li), dl > :not(div, dt, dd), dl > div > :not(dt, dd), tr > :not(th, td), select > :not(option, optgroup)')) say(e, 'not there');
-		for (const e of all('style, script:not([src]), [style]')) if (!e.closest('svg')) say(e, 'written into the page');
+		const isRenewed = e => e.dataset.stamp && e.style.length === 1 && e.style.minHeight; // by the script, so that nothing moves
+		for (const e of all('style, script:not([src]), [style]')) if (!e.closest('svg') && !isRenewed(e)) say(e, 'written into the page');
 		for (const e of all('*')) for (const a of e.getAttributeNames()) if (a.startsWith('on')) say(e, 'script in the page');
 		for (const e of all('form form, h1 ~ h1, img:not([alt])')) say(e, 'not so');
 		return bad.slice(0, 5);

@@ -39,6 +39,10 @@ func (l *load) note(ev any) {
 		if strings.HasPrefix(ev.Request.URL, "data:") || strings.Contains(ev.Request.URL, handbook.PicturePath) {
 			return
 		}
+		// A live part waits for changes and renews itself at any time, after the page is whole.
+		if _, isOfLivePart := ev.Request.Headers["Serasi-Refresh"]; isOfLivePart {
+			return
+		}
 		if ev.Type == network.ResourceTypeDocument && ev.RedirectResponse == nil {
 			*l = load{document: ev.RequestID, loader: ev.LoaderID, asked: map[network.RequestID]string{}}
 		}
