@@ -44,6 +44,9 @@ func TestRepairsOverlapWithFaults(t *testing.T) {
 	t.Run("seed", func(t *testing.T) {
 		for seed := *firstSchedule; seed < *firstSchedule+scheduleCount(t); seed++ {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
+				if !long.Drawn(t.Name(), 5) { // all schedules run without the race detector
+					long.SkipWithRace(t)
+				}
 				virtual.Test(t, func(t *testing.T) {
 					s := newSchedule(t, seed)
 					s.play()

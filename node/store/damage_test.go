@@ -17,6 +17,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/table"
 	"serasi/node/store"
+	"serasi/testdata/long"
 )
 
 var damages = flag.Int("damages", 60, "how many random damages TestNoDamageToTheFileIsSilent tries")
@@ -161,7 +162,12 @@ func TestNoDamageToTheFileIsSilent(t *testing.T) {
 	source, _ := s.restore(t, s.backup)
 	outcomes := map[string]int{}
 	for seed := range uint64(*damages) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { outcomes[s.tryDamage(t, seed, source)]++ })
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			if !long.Drawn(t.Name(), 5) { // all damages are tried without the race detector
+				long.SkipWithRace(t)
+			}
+			outcomes[s.tryDamage(t, seed, source)]++
+		})
 	}
 	t.Log(outcomes)
 	if ranAll := outcomes["whole"]+outcomes["filled"]+outcomes["refused"] == *damages; ranAll && outcomes["filled"] < *damages/4 {
