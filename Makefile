@@ -19,6 +19,8 @@ BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false
 export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
 export CGO_ENABLED := 0
 export GO
+# The linter's cache holds paths, so a cache that two clones share reports the other clone's files.
+export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # The compiler is quicker with fewer garbage collections.
 QUICK_GO := GOGC=400 $(GO)
 # The property tests have a fixed seed. RAPID_SEED=0 draws a new one each time.
