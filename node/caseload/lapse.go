@@ -36,7 +36,8 @@ func (m *merger) isBedInUse(kind care.Kind, r care.Record[care.Checked]) bool {
 // No balai would have an open case for them.
 func (f *caseTx) checkNotAtDestination(reason string) error {
 	hasDied := f.c.Died != "" || reason == care.EndedByDeath
-	if f.c.Lapsed == "" || f.c.State != casework.Open || hasDied {
+	isAtDestination := f.c.Lapsed != "" && f.c.State == casework.Open
+	if !isAtDestination || hasDied {
 		return nil
 	}
 	return casework.Conflict.Because(

@@ -21,7 +21,8 @@ const (
 
 // LeftAt is when the person of a transfer left the sender, or zero. The sender also learns that from the arrival.
 func LeftAt(h referral.Stored) time.Time {
-	if h.Box == referral.Out && !h.Arrived.IsZero() && (h.Departed.IsZero() || h.Arrived.Before(h.Departed)) {
+	hasArrivedFirst := !h.Arrived.IsZero() && (h.Departed.IsZero() || h.Arrived.Before(h.Departed))
+	if h.Box == referral.Out && hasArrivedFirst {
 		return h.Arrived
 	}
 	return h.Departed

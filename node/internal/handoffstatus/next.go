@@ -98,12 +98,15 @@ var byStage = map[string]next{
 
 // nextOf returns the state of h. Here and below, the first case that applies wins.
 func nextOf(h referral.Handoff) next {
+	hasNoLaterStep := h.Pending == "" || h.Pending == "offer"
+	hasSetOut := hasDeparted(h) || !h.Arrived.IsZero()
+	isAcceptedOrDeparted := h.Stage == "accepted" || h.Stage == "departed"
 	switch {
 	case h.Trouble != "":
 		return next{Trouble, thisBalai, ""}
 	case h.Turn() == referral.Nobody:
 		return afterTheEnd(h)
-	case h.Undelivered() && (h.Pending == "" || h.Pending == "offer"):
+	case h.Undelivered() && hasNoLaterStep:
 		return next{Undelivered, servers, ""}
 	case h.Pending == "receive" && fileOf(h) == FileComing:
 		return next{AwaitsFile, servers, ""}
@@ -115,9 +118,9 @@ func nextOf(h referral.Handoff) next {
 		return byStage[h.Stage]
 	case h.Died:
 		return next{Died, whoEnds(h), ""}
-	case !h.Stopped.IsZero() && !hasDeparted(h) && h.Arrived.IsZero():
+	case !h.Stopped.IsZero() && !hasSetOut:
 		return next{Stopped, whoEnds(h), ""}
-	case h.Kind == referral.Transfer && (h.Stage == "accepted" || h.Stage == "departed"):
+	case h.Kind == referral.Transfer && isAcceptedOrDeparted:
 		return onTheJourney(h)
 	}
 	if n, known := byStage[h.Stage]; known {
@@ -136,12 +139,13 @@ func whoEnds(h referral.Handoff) party {
 
 func onTheJourney(h referral.Handoff) next {
 	hasArrived := !h.Arrived.IsZero()
+	hasArrivedWithoutDeparture := hasArrived && h.NoDeparture
 	switch {
 	case h.Merger:
 		return next{Merging, servers, ""}
 	case !h.Disputed.IsZero():
 		return next{InDispute, servers, ""}
-	case hasArrived && h.NoDeparture && h.Box == referral.Out:
+	case hasArrivedWithoutDeparture && h.Box == referral.Out:
 		return next{AskStillHere, sender, ""}
 	case hasArrived:
 		return next{Handover, destination, "receive"}
@@ -153,6 +157,7 @@ func onTheJourney(h referral.Handoff) next {
 
 func afterTheEnd(h referral.Handoff) next {
 	isInCare := h.CareContinues() && !h.Died
+	isSettled := !h.Aside.IsZero() || h.CaseMovedOn || h.Died
 	switch {
 	case isInCare && !h.Returned.IsZero():
 		return next{ConfirmReturn, destination, Action(referral.NoteReturned)}
@@ -162,7 +167,7 @@ func afterTheEnd(h referral.Handoff) next {
 		return next{Lapsed, sender, Refer}
 	case !h.Unreconciled.IsZero():
 		return next{Reconcile, thisBalai, Action(referral.NoteReconciled)}
-	case h.CameToNothing() && h.Aside.IsZero() && !h.CaseMovedOn && !h.Died:
+	case h.CameToNothing() && !isSettled:
 		return next{Unplaced, sender, Refer}
 	}
 	return next{Ended, nobody, ""}

@@ -17,7 +17,8 @@ func addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error 
 	if isOwnCase && c.Died != "" { // a death stops only a handoff that is open, and only at the sender
 		h.Died = h.Died || !rec.IsOver()
 	}
-	if isOwnCase && rec.Box == referral.Out && rec.HasEnded() {
+	hasEndedAtSender := rec.Box == referral.Out && rec.HasEnded()
+	if isOwnCase && hasEndedAtSender {
 		h.CaseMovedOn = c.State != casework.Open || c.Died != ""
 	}
 	mayFollowLapse := rec.Kind == referral.Transfer && !rec.Accepted && c.Lapsed != ""
