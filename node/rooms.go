@@ -55,7 +55,7 @@ import (
 	"serasi/node/workshop"
 )
 
-// rooms are the use cases of a node. A new one gets a field here, and a line in all and in openRooms.
+// rooms are the use cases of a node. A new one is created in features.go, and gets a field here and a line in all.
 type rooms struct {
 	accounts  *access.Accounts
 	index     *search.Index
