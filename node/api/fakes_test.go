@@ -350,16 +350,16 @@ func (o fakeOwn) ConfirmTime(ctx context.Context, by casework.Actor, now time.Ti
 }
 
 func (s *fakeNode) Status(context.Context) (api.Status, error) {
-	return api.Status{Balai: "SRK", Ready: true}, nil
+	return api.Status{Balai: "SRK", Ready: true, Lamp: "healthy", Cases: map[string]int{}}, nil
 }
 
 func (s *fakeNode) Health(context.Context) api.Health {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.ready {
-		return api.Health{Ready: true}
+		return api.Health{Ready: true, Lamp: "healthy"}
 	}
-	return api.Health{Flags: []string{"the search index is still being built"}}
+	return api.Health{Lamp: "not sure", Flags: []string{"the search index is still being built"}}
 }
 
 func (s *fakeNode) VerifyTrail(context.Context, casework.Actor) (uint64, string, error) {

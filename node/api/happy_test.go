@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/caseworktest"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
+	"serasi/node/internal/answerschema"
 	"serasi/node/membership"
 	"serasi/node/waits"
 )
@@ -86,6 +87,12 @@ func (s spec) route(method, path string) string {
 	return method + " " + best
 }
 
+// operationID is empty for a route that the document lacks.
+func (s spec) operationID(route string) string {
+	method, pattern, _ := strings.Cut(route, " ")
+	return s.Paths[pattern][strings.ToLower(method)].ID
+}
+
 // form makes an upload. Its parts come in the order of the pairs; the last one
 // is the file.
 func form(pairs ...string) (body, contentType string) {
@@ -106,16 +113,26 @@ func form(pairs ...string) (body, contentType string) {
 
 const offerBody = `{"to":"BTR","reason":"keluarga di sana","wanted":"pengasuhan","residential":true,"answerIn":60,"arriveIn":120}`
 
-// TestEveryCall does every call of the document once and asks whether it works.
+// TestEveryCall does every call of the document once and asks whether it works, and whether its answer fits its schema.
 // A new route without a row here is noticed.
 func TestEveryCall(t *testing.T) {
 	w := newWorld(t)
 	seen := map[string]bool{}
 	document := w.spec()
+	schemas, err := answerschema.New(w.do("", "GET", base+"/openapi.json", "").Body.Bytes())
+	if err != nil {
+		t.Fatal(err)
+	}
 	do := func(w *world, login, method, path, body string, status int, options ...option) answer {
 		w.t.Helper()
 		a := w.do(login, method, path, body, options...).want(status)
-		seen[document.route(method, path)] = true
+		route := document.route(method, path)
+		seen[route] = true
+		if id := document.operationID(route); id != "" {
+			if err := schemas.Check(id, a.Code, a.Header(), a.Body.Bytes()); err != nil {
+				w.t.Error(err)
+			}
+		}
 		if h := a.Header(); h.Get("Cache-Control") != "no-store" || h.Get("X-Content-Type-Options") != "nosniff" ||
 			h.Get("Referrer-Policy") != "no-referrer" || h.Get("Access-Control-Allow-Origin") != "" {
 			w.t.Errorf("%s %s: headers %v", method, path, h)

@@ -25,3 +25,20 @@ func TestARenamedTypeKeepsItsSchemaNameEverywhere(t *testing.T) {
 		}
 	}
 }
+
+// HiddenFields lists the fields that the Go types have and the document leaves out.
+func (a *API) HiddenFields() (hidden []string) {
+	registry := a.document().Components.Schemas
+	for name := range registry.Map() {
+		goType := registry.TypeFromRef("#/components/schemas/" + name)
+		if goType.Kind() != reflect.Struct {
+			continue
+		}
+		for _, field := range reflect.VisibleFields(goType) {
+			if field.Tag.Get("hidden") == "true" {
+				hidden = append(hidden, name+"."+field.Name)
+			}
+		}
+	}
+	return hidden
+}

@@ -3,6 +3,7 @@ package api_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,6 +23,14 @@ func TestPublishedSchemasStay(t *testing.T) {
 		if _, ok := schemas[name]; !ok {
 			t.Errorf("the schema %s is gone; if its Go type has a new name, add it to publishedNames in schemas.go", name)
 		}
+	}
+}
+
+// A schema forbids the fields that it does not list, so an answer with a hidden field would not fit it.
+func TestNoSchemaHidesAFieldOfItsAnswer(t *testing.T) {
+	neverSent := []string{"Statement.Admins"} // mail addresses for backup peers, which cluster health removes
+	if hidden := newWorld(t).api.HiddenFields(); !slices.Equal(hidden, neverSent) {
+		t.Errorf("the document hides %v, want only %v", hidden, neverSent)
 	}
 }
 

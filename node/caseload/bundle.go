@@ -45,7 +45,7 @@ type Mark struct {
 
 	Records uint64 `json:"records,omitempty"` // sum of the versions in Care.More, whichever room wrote them
 
-	Again bool `json:"again,omitempty" hidden:"true"` // it was imported as a further stay, and Person is of its own row
+	Again bool `json:"again,omitempty" doc:"It was imported as a further stay, and person is of its own row"`
 }
 
 // Mark returns the mark of what b holds.

@@ -179,7 +179,7 @@ type Case struct {
 
 	Lapsed HandoffID `json:"lapsed,omitempty" doc:"A transfer that lapsed after the arrival, and whose destination still cares for the person"`
 
-	LostGroups int `json:"lostGroups,omitempty" hidden:"true"` // see GroupsBeforeRestore
+	LostGroups int `json:"lostGroups,omitempty" doc:"How many groups it had before a restore lost them"` // see GroupsBeforeRestore
 
 	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored
 }

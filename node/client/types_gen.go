@@ -212,7 +212,7 @@ type Alerts struct {
 type Allergies struct {
 	To       string   `json:"to,omitempty"` // Empty: it was asked, and there are none
 	Step     uint64   `json:"step"`
-	Replaces []string `json:"replaces,omitempty"`
+	Replaces []string `json:"replaces,omitempty"` // The lists that its author saw, and the mentions that they struck out
 }
 
 // AllergyInput is the schema AllergyInput of the OpenAPI document.
@@ -874,7 +874,7 @@ type Care struct {
 	Civil       []RecordCivilPaper      `json:"civil,omitempty"`
 	Programmes  []RecordProgramme       `json:"programmes,omitempty"`
 	Members     []RecordHouseholdMember `json:"members,omitempty"`
-	More        map[string][]byte       `json:"more,omitempty"`
+	More        map[string][]byte       `json:"more,omitempty"` // Further records by their kind, each kind as a list
 }
 
 // CareFile is the schema CareFile of the OpenAPI document.
@@ -959,7 +959,7 @@ type Case struct {
 	Changed      time.Time `json:"changed"`
 	FormerNumber string    `json:"formerNumber,omitempty"` // Its number in the register that it was imported from
 	Lapsed       string    `json:"lapsed,omitempty"`       // A transfer that lapsed after the arrival, and whose destination still cares for the person
-	LostGroups   int       `json:"lostGroups,omitempty"`
+	LostGroups   int       `json:"lostGroups,omitempty"`   // How many groups it had before a restore lost them
 }
 
 // CaseAttribute is the schema CaseAttribute of the OpenAPI document.
@@ -4647,7 +4647,7 @@ type Mark struct {
 	Case    uint64 `json:"case"`
 	Person  uint64 `json:"person"`
 	Records uint64 `json:"records,omitempty"`
-	Again   bool   `json:"again,omitempty"`
+	Again   bool   `json:"again,omitempty"` // It was imported as a further stay, and person is of its own row
 }
 
 // Matter is the schema Matter of the OpenAPI document.

@@ -173,7 +173,7 @@ type Allergies struct {
 	To   string `json:"to,omitempty" doc:"Empty: it was asked, and there are none"`
 	Step uint64 `json:"step"`
 
-	Replaces []ID `json:"replaces,omitempty" hidden:"true"` // the lists that its author saw, and the mentions that they struck out
+	Replaces []ID `json:"replaces,omitempty" doc:"The lists that its author saw, and the mentions that they struck out"`
 }
 
 // Check returns what is wrong with a.

@@ -76,7 +76,7 @@ type Care struct {
 	Members []Record[HouseholdMember] `json:"members,omitempty"`
 
 	// More has the records of each further table that travels, as a list. See kinds.
-	More map[table.Name]json.RawMessage `json:"more,omitempty" hidden:"true"`
+	More map[table.Name]json.RawMessage `json:"more,omitempty" doc:"Further records by their kind, each kind as a list"`
 }
 
 // The parts of care that are read together. They stand in the audit trail:

@@ -69,6 +69,7 @@ var fences = map[string][]string{
 	"github.com/andybalholm/brotli":       {"node/web/gen"},
 	"filippo.io/age":                      {"node/store"},
 	"github.com/xuri/excelize/v2":         {}, // tests read workbooks with it
+	"github.com/santhosh-tekuri":          {"node/internal/answerschema"},
 	"rsc.io/qr":                           {"node/web/ui", cliDir + "terminal"},
 	"github.com/alexedwards/scs/v2":       {"node/access"},
 	"go.opentelemetry.io/otel":            {"node/trace"},

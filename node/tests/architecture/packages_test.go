@@ -34,6 +34,7 @@ var areas = []struct{ name, about, patterns string }{
 	{"Operations", "These configure, monitor, back up and upgrade a node.", `alert backup health housekeeping internal/docarchive
 		internal/releases internal/restorestate internal/setaside keeping/... monitor/... recoverysheet settings trace trust upgrade`},
 	{"Tests and benchmarks", "Other tests lie beside the code that they test.", `bench/... casework/caseworktest
+		internal/answerschema
 		internal/medchart/chartcheck internal/simyear/... nodetest/... room/roomtest tests/... upgrade/upgradetest web/internal/webtest`},
 }
 

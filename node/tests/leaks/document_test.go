@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"serasi/node/casework"
+	"serasi/node/internal/answerschema"
 	"serasi/node/nodetest"
 )
 
@@ -17,6 +18,7 @@ import (
 type document struct {
 	calls   []*call // by path; at one path, what makes a row comes before what changes it
 	schemas map[string]*schema
+	answers *answerschema.Checker
 }
 
 type call struct {
@@ -50,7 +52,13 @@ func readDocument(t *testing.T, b *nodetest.Balai) *document {
 		Components struct{ Schemas map[string]*schema }
 	}
 	nodetest.ReadOpenAPI(b, &spec)
-	d := &document{schemas: spec.Components.Schemas}
+	var description json.RawMessage
+	nodetest.ReadOpenAPI(b, &description)
+	answers, err := answerschema.New(description)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &document{schemas: spec.Components.Schemas, answers: answers}
 	for at, methods := range spec.Paths {
 		for method, c := range methods {
 			c.method, c.path = strings.ToUpper(method), at

@@ -55,11 +55,23 @@ func (r round) note(by *account, seen string, got answer) {
 	if strings.HasSuffix(by.name, "@public") && dangersIn(got.body) != nil {
 		r.w.t.Errorf("%s by %s tells of danger: %q", seen, by.name, dangersIn(got.body))
 	}
+	r.checkSchema(by, seen, got)
 	found := append(r.w.markers.in(got.body), r.w.markers.in(fmt.Append(nil, got.header))...)
 	for _, m := range found {
 		r.saw(by, seen, m)
 	}
 	r.w.disclosed.add(disclosure{by, seen, got.asked, got.answered, found})
+}
+
+// checkSchema is here because no other test reads every call with every field filled in.
+func (r round) checkSchema(by *account, operationID string, got answer) {
+	answers := r.w.document.answers
+	if !got.ok() || !answers.Knows(operationID) {
+		return
+	}
+	if err := answers.Check(operationID, got.status, got.header, got.body); err != nil {
+		r.w.t.Errorf("%s: %v", by.name, err)
+	}
 }
 
 func (r round) saw(by *account, seen string, m *marker) {
