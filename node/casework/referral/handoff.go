@@ -109,7 +109,7 @@ type Handoff struct {
 	OwnSheet bool      `json:"-"` // it is never printed with others; not in lists
 
 	ArrivedBefore time.Time `json:"-"` // of an offer after a lapse: the arrival under the lapsed transfer; not in lists
-	CaseMovedOn   bool      `json:"-"` // at the sender, after the end: the case was referred again or closed; not in lists
+	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed at the sender; not in lists
 
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`

@@ -79,6 +79,7 @@ func TestAfterALapseTheHeadOffersAgainAndCareNeverStops(t *testing.T) {
 		form := x.sender.browser("head").open("/").follow("Rujuk ulang").says("fisioterapi")
 		form.press("Kirim rujukan", "sex", "P", "givenBy", "person", "how", "spoken")
 		x.WaitFor("the new offer", func() bool { return len(x.next.Handoffs(referral.In, "offered")) == 1 })
+		x.next.browser("head").open("/rujukan/"+string(x.id)).says("Jawab rujukan yang baru", "!Tenggat serah terima sudah lewat")
 		x.id = x.next.Handoffs(referral.In, "offered")[0].ID
 		x.wantCareAtDestination()
 		x.accept()

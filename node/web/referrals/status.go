@@ -201,6 +201,8 @@ func (v *visit) advice(h handoffView) string {
 		return v.T("arrival.ask.more", "balai", other, "time", words.Time(v.Ctx, h.Arrived))
 	case handoffstatus.Lapsed:
 		return v.T("lapse."+string(h.Box), "balai", other)
+	case handoffstatus.OfferedAgain:
+		return v.WordsIf(h.Box == referral.In, "status.in.inbox")
 	case handoffstatus.Unplaced:
 		return v.WordsIf(h.status.Place == handoffstatus.NotArrived, "status.locate")
 	case handoffstatus.Answer, handoffstatus.Waitlisted:

@@ -141,7 +141,7 @@ var examples = []example{
 	ex("withdrawn", endedAs("withdrawn")),
 	ex("lapsed on the way", departed, endedAs("lapsed")),
 	ex("lapsed after the arrival", lapsedInCare),
-	ex("lapsed, and offered again", lapsedInCare, only(referral.Out, func(h *referral.Handoff) { h.CaseMovedOn = true })),
+	ex("lapsed, and offered again", lapsedInCare, func(h *referral.Handoff) { h.CaseMovedOn = true }),
 	ex("the second offer", func(h *referral.Handoff) { h.ArrivedBefore = hoursAgo(400) }),
 	ex("lapsed, and the sender has recorded the return", lapsedInCare, func(h *referral.Handoff) { h.Returned = hoursAgo(0) },
 		only(referral.Out, func(h *referral.Handoff) { h.AfterLapse, h.MayNote = referral.LapseReturned, nil })),

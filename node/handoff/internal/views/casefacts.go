@@ -8,7 +8,7 @@ import (
 )
 
 // addCaseFacts adds what only the case knows about the person of a handoff, if the reader may read that case.
-func addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error {
+func (svc *Service) addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error {
 	c, found, err := readableCase(tx, rec)
 	if err != nil || !found {
 		return err
@@ -21,6 +21,10 @@ func addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error 
 	if isOwnCase && hasEndedAtSender {
 		h.CaseMovedOn = c.State != casework.Open || c.Died != ""
 	}
+	if rec.Box == referral.In && rec.CareContinues() {
+		h.CaseMovedOn, err = svc.isOfferedAgain(tx, rec)
+		return err
+	}
 	mayFollowLapse := rec.Kind == referral.Transfer && !rec.Accepted && c.Lapsed != ""
 	if !mayFollowLapse {
 		return nil
@@ -30,6 +34,24 @@ func addCaseFacts(tx casework.Tx, rec record.Record, h *referral.Handoff) error 
 		h.ArrivedBefore = lapsed.Arrived
 	}
 	return err
+}
+
+// isOfferedAgain reports whether the sender of a lapsed transfer has sent a new one, which is still open.
+func (svc *Service) isOfferedAgain(tx casework.Tx, lapsed record.Record) (bool, error) {
+	open, err := svc.listEntries(tx, referral.HandoffQuery{Box: referral.In, State: "open", Other: lapsed.From}, svc.cfg.Records.Now())
+	if err != nil {
+		return false, err
+	}
+	for _, entry := range open {
+		offer, _, err := record.Load(tx, entry.id)
+		if err != nil {
+			return false, err
+		}
+		if offer.Kind == referral.Transfer && offer.Handle == lapsed.Handle {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // readableCase returns the case of rec. An offer that has none here yet may be about a case that an earlier transfer brought.

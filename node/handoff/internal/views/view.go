@@ -198,7 +198,7 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		if h.Carers, err = svc.cfg.Families.CarersOf(tx, rec, p); err != nil {
 			return h, err
 		}
-		if err := addCaseFacts(tx, rec, &h); err != nil {
+		if err := svc.addCaseFacts(tx, rec, &h); err != nil {
 			return h, err
 		}
 		return svc.withholdSensitive(tx, by, h)
