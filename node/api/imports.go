@@ -38,7 +38,7 @@ func (a importCalls) importRoutes() {
 		noInput(a.uploadTable))
 	r.get("/imports", "listImports", casework.PrepareImport).does("All imports, newest first", passActor(imports.Uploads))
 	r.get("/imports/{import}", "getImport", casework.PrepareImport, importETag).does("One import; waits a moment for work under way",
-		noInput(func(c call) (exchange.Upload, error) { return imports.Get(c, c.by, c.importID(), importWait) }))
+		noInput(func(c call) (exchange.Upload, error) { return imports.GetWithPeople(c, c.by, c.importID(), importWait) }))
 	r.get("/imports/{import}/rows", "listImportRows", casework.PrepareImport).does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (casework.Page[exchange.ImportRow], error) {
 			page, err := imports.Rows(c, c.by, c.importID(), q.State, q.Cursor, q.Limit)
@@ -110,7 +110,7 @@ func (b mapImportInBody) mapping() exchange.Mapping {
 }
 
 type importRowsQuery struct {
-	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked"`
+	State  string `query:"state" enum:"good,bad,double,opened,undone,kept,aside,ready,marked,news,known,undecided"`
 	Limit  int    `query:"limit" minimum:"1" maximum:"1000" doc:"Without it 25"`
 	Cursor string `query:"cursor" maxLength:"1000" doc:"next of the page before"`
 	Detail string `query:"detail" enum:"whole,brief" doc:"brief: rows that were understood come without their cells and values"`

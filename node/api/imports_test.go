@@ -48,6 +48,32 @@ func newImports(t testing.TB, w *world) *exchange.Service {
 
 const tableFile = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"daftar.csv\"\r\n\r\nNama;L/P\nSiti Rekaan;P\n#N/A;L\n\r\n--x--\r\n"
 
+// askAboutANamesake tries a row that has only the name of a case, and throws it away.
+func askAboutANamesake(w *world, id casework.CaseID) {
+	w.t.Helper()
+	var u exchange.Upload
+	file := strings.Replace(tableFile, "Siti Rekaan;P", "Siti Rekaan;", 1)
+	w.do("head", "POST", base+"/imports", file, media("multipart/form-data; boundary=x")).want(201).into(&u)
+	at := base + "/imports/" + string(u.ID)
+	mapping := `{"targets":["name","sex"],"urgency":"normal","basis":"public task"}`
+	w.do("head", "POST", at+"/mapping", mapping, ifMatch(w.do("head", "GET", at, "").Header().Get("ETag"))).want(200)
+	a := w.do("head", "GET", at, "").want(200)
+	a.into(&u)
+	q, asked := casework.First(u.Questions, func(q exchange.ImportQuestion) bool { return q.About == exchange.AskPerson })
+	if !asked || q.Person == nil {
+		w.t.Fatalf("questions %+v", u.Questions)
+	}
+	if c := q.Choices[0]; c.Card.ID != id || *c.Person != (exchange.ImportPerson{Name: "Siti Rekaan", Sex: "P"}) {
+		w.t.Errorf("the choice has %+v and %+v", c.Card, c.Person)
+	}
+	var rows casework.Page[exchange.ImportRow]
+	w.do("head", "GET", at+"/rows?state=undecided", "").want(200).into(&rows)
+	if len(rows.Items) != 1 {
+		w.t.Errorf("undecided rows %+v", rows)
+	}
+	w.do("head", "DELETE", at, "", ifMatch(a.Header().Get("ETag"))).want(204)
+}
+
 // everyImportCall is the part of TestEveryCall about tables and archives.
 func everyImportCall(w *world, do doer) {
 	t := w.t
@@ -82,6 +108,7 @@ func everyImportCall(w *world, do doer) {
 		t.Fatalf("run %+v", u)
 	}
 	do(w, "head", "GET", at+"/rows?state=opened", "", 200).into(&rows)
+	askAboutANamesake(w, rows.Items[0].Case)
 	archive := base + "/cases/" + string(rows.Items[0].Case) + "/archive"
 	if z := do(w, "head", "POST", archive, `{"kind":"whole"}`, 200); !strings.HasPrefix(z.Body.String(), "PK") || z.Header().Get("Content-Type") != "application/zip" {
 		t.Errorf("an archive of %d bytes as %s", z.Body.Len(), z.Header().Get("Content-Type"))

@@ -264,6 +264,8 @@ type AnswerChoice struct {
 	EN       string         `json:"en"`                 // In English
 	Sets     []ColumnTarget `json:"sets,omitempty"`     // The targets that follow from it
 	Examples []string       `json:"examples,omitempty"` // Up to three cells, where the choice is a column
+	Card     *Card          `json:"card,omitempty"`     // In getImport: the case that the choice means, as a search shows it to you
+	Person   *ImportPerson  `json:"person,omitempty"`   // In getImport: whom the choice means, if you may open that case or read that row
 }
 
 // AnswerComplaintInput is the schema AnswerComplaintInBody of the OpenAPI document.
@@ -3507,6 +3509,18 @@ type ImportForecast struct {
 	NoOrigin   int `json:"noOrigin"`   // Counted, with an unknown origin
 }
 
+// ImportPerson is the schema ImportPerson of the OpenAPI document.
+type ImportPerson struct {
+	Name         string `json:"name,omitempty"`
+	Sex          string `json:"sex,omitempty"`          // L or P
+	Age          string `json:"age,omitempty"`          // In years, or from and to: 34, 9-11
+	AgeEstimated bool   `json:"ageEstimated,omitempty"` // The age comes from an estimate, and not from a birth date
+	Address      string `json:"address,omitempty"`      // As on the identity card, or else the domicile
+	Found        string `json:"found,omitempty"`        // Where the person was found
+	Intake       string `json:"intake,omitempty"`       // The day of intake
+	Number       string `json:"number,omitempty"`       // In the imported register
+}
+
 // ImportQuestion is the schema ImportQuestion of the OpenAPI document.
 type ImportQuestion struct {
 	Key        string         `json:"key"`           // Names it in answers
@@ -3524,6 +3538,7 @@ type ImportQuestion struct {
 	Examples   []string       `json:"examples,omitempty"`   // Up to three cells, of rows that the caller may read. Not in the list of imports
 	Proposed   bool           `json:"proposed,omitempty"`   // The node took the answer from the file. It holds unless somebody gives another
 	Count      int            `json:"count,omitempty"`      // Of served, worker and region: how many rows the answer is for
+	Person     *ImportPerson  `json:"person,omitempty"`     // Of person, in getImport: who the row says it is, if you may read the row
 }
 
 // ImportRepair is the schema ImportRepair of the OpenAPI document.

@@ -248,6 +248,9 @@ const (
 	RowsMarked  = "marked"  // good or imported, with a mark
 	RowsNews    = "news"    // held, and with news for a case
 	RowsUnclear = "unclear" // held, and nobody hears what it says
+
+	RowsKnown     = "known"     // doubles whose person is surely known
+	RowsUndecided = "undecided" // the other doubles, which may be registered already
 )
 
 // An ImportRow is one row of an uploaded table. Once its case is open only the
@@ -310,6 +313,10 @@ func (r ImportRow) is(state string) bool {
 		return r.State == RowDouble && r.Known == knownWithNews
 	case RowsUnclear:
 		return r.State == RowDouble && !r.isPassedOn()
+	case RowsKnown:
+		return r.State == RowDouble && r.Known != ""
+	case RowsUndecided:
+		return r.isUnclear()
 	case RowsMarked:
 		return (r.State == RowGood || r.State == RowOpened) && len(r.Doubts) > 0
 	}

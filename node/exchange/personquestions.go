@@ -23,7 +23,7 @@ func (u Upload) personAnswers() map[int]string {
 	return answers
 }
 
-// personQuestion names no person and no case, because the upload's key does not cover it. See showCandidates.
+// personQuestion names no person and no case, because the upload's key does not cover it. See showCandidates and showPeople.
 func (u Upload) personQuestion(row int, result rowmatch.Result, answer string) ImportQuestion {
 	name := u.RowName(row)
 	q := ImportQuestion{
@@ -64,7 +64,7 @@ func (u *Upload) askAboutRows(c *comparison, isUrgent map[int]bool) {
 	}
 }
 
-// showCandidates adds what the reader needs to answer: who the row says it is, its danger or allergy, and the case numbers.
+// showCandidates adds what needs no case file: who the row says it is, its danger or allergy, and the case numbers.
 func showCandidates(tx *casework.Reader, u Upload, q *ImportQuestion, r ImportRow) error {
 	var who []string
 	for _, t := range []Target{"name", "number", "born", "age"} {
@@ -83,9 +83,8 @@ func showCandidates(tx *casework.Reader, u Upload, q *ImportQuestion, r ImportRo
 		if err != nil {
 			return err
 		}
-		at := slices.IndexFunc(q.Choices, func(choice AnswerChoice) bool { return choice.Code == rowmatch.Target{Case: id}.Code() })
-		if isShown && at >= 0 {
-			q.Choices[at].ID, q.Choices[at].EN = "Orang yang sama dengan kasus "+c.Number, "The same person as in case "+c.Number
+		if choice := q.choiceOfCase(id); isShown && choice != nil {
+			choice.ID, choice.EN = "Orang yang sama dengan kasus "+c.Number, "The same person as in case "+c.Number
 		}
 	}
 	return nil

@@ -63,6 +63,8 @@ type ImportQuestion struct {
 
 	Proposed bool `json:"proposed,omitempty" doc:"The node took the answer from the file. It holds unless somebody gives another"`
 	Count    int  `json:"count,omitempty" doc:"Of served, worker and region: how many rows the answer is for"`
+
+	Person *ImportPerson `json:"person,omitempty" doc:"Of person, in getImport: who the row says it is, if you may read the row"`
 }
 
 // In returns the question in a language.
@@ -77,6 +79,9 @@ type AnswerChoice struct {
 	EN       string         `json:"en" doc:"In English"`
 	Sets     []ColumnTarget `json:"sets,omitempty" doc:"The targets that follow from it"`
 	Examples []string       `json:"examples,omitempty" doc:"Up to three cells, where the choice is a column"`
+
+	Card   *casework.Card `json:"card,omitempty" doc:"In getImport: the case that the choice means, as a search shows it to you"`
+	Person *ImportPerson  `json:"person,omitempty" doc:"In getImport: whom the choice means, if you may open that case or read that row"`
 }
 
 // In returns the choice in a language.

@@ -227,12 +227,30 @@ func (svc *Service) Uploads(ctx context.Context, by casework.Actor) (out []Uploa
 
 // Get returns one import as it stands. If the node works on it, Get waits for a
 // moment for it to end, so that a short one needs no second look.
-func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (u Upload, err error) {
+func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (Upload, error) {
+	return svc.get(ctx, by, id, patience, svc.showExamples)
+}
+
+// GetWithPeople is Get for a caller that shows the questions. Those about rows also say whom they mean, as far as by
+// may see that. The audit line covers each case of which they show more than the card.
+func (svc *Service) GetWithPeople(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration) (Upload, error) {
+	return svc.get(ctx, by, id, patience, func(tx *casework.Reader, by casework.Actor, u *Upload) error {
+		if err := svc.showExamples(tx, by, u); err != nil {
+			return err
+		}
+		return svc.showPeople(tx, by, u)
+	})
+}
+
+// A showFunc adds to an import what its reader may see.
+type showFunc func(*casework.Reader, casework.Actor, *Upload) error
+
+func (svc *Service) get(ctx context.Context, by casework.Actor, id ImportID, patience time.Duration, show showFunc) (u Upload, err error) {
 	err = svc.cfg.Read(ctx, by, casework.PrepareImport, "import", func(tx *casework.Reader) (err error) {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
-		return svc.showExamples(tx, by, &u)
+		return show(tx, by, &u)
 	})
 	if err != nil {
 		return Upload{}, err
@@ -247,7 +265,7 @@ func (svc *Service) Get(ctx context.Context, by casework.Actor, id ImportID, pat
 			return u, err
 		}
 		if !u.Working() && len(u.Questions) > 0 { // their examples come through the gate
-			return svc.Get(context.WithoutCancel(ctx), by, id, 0)
+			return svc.get(context.WithoutCancel(ctx), by, id, 0, show)
 		} else if !u.Working() {
 			return u, nil
 		}
@@ -275,7 +293,10 @@ const rowsPage = 25
 // in a state, or all if it is "".
 func (svc *Service) Rows(ctx context.Context, by casework.Actor, id ImportID, state, cursor string, limit int) (page casework.Page[ImportRow], err error) {
 	limit = cmp.Or(limit, rowsPage)
-	states := []string{"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside, RowsReady, RowsMarked, RowsNews, RowsUnclear}
+	states := []string{
+		"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside,
+		RowsReady, RowsMarked, RowsNews, RowsUnclear, RowsKnown, RowsUndecided,
+	}
 	var faults []casework.Fault
 	if !slices.Contains(states, state) {
 		faults = append(faults, casework.Fault{
