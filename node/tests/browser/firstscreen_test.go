@@ -141,12 +141,11 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 	path := "/impor/" + string(b.Upload(file.String()).ID)
 	p.visit(path)
 	p.shootBoth("import-preview")
-	p.see("41 baris dapat dimasukkan, termasuk 13 yang perlu dilihat, dan 3 baris ditunda", "Siap: 28 baris", "17 Agustus 1950")
+	p.see("41 baris dapat dimasukkan, termasuk 13 yang perlu dilihat, dan 2 baris ditunda", "Siap: 28 baris", "17 Agustus 1950")
 	p.endsAbove(900, "main tbody tr")
 	for i, want := range [][]string{
 		{"Kartini Maryanto", "pernah percobaan bunuh diri", "Mungkin berisiko", "Ikut dimasukkan"},
 		{"Ani Contoh", "mungkin sudah terdaftar", "Lihat kasus yang mungkin sama", "Ditunda, kecuali Anda ikutkan"},
-		{"Wagiyem Lestari", "L/P: P", "Hal baru untuk pekerja sosial"},
 		{"salah", "bukan L atau P", "Ditunda sampai diperbaiki"},
 	} {
 		row := p.textOf(fmt.Sprintf("main tbody tr:nth-child(%d)", i+1))
@@ -156,6 +155,7 @@ func TestTheImportPreviewBeginsWithItsDoubts(t *testing.T) {
 			}
 		}
 	}
+	p.see("Sudah terdaftar, dengan hal baru: 1 baris", "Wagiyem Lestari", "L/P: P", "Hal baru untuk pekerja sosial")
 	p.faultless("id")
 	p.visit(path)
 	p.click("Perlu dilihat")

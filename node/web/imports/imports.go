@@ -99,7 +99,7 @@ func importReloadAct(ctx context.Context, u exchange.Upload, reloads bool) ui.Ac
 
 func (v *visit) mappingPage() error {
 	f := v.Form()
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	u, err := v.exchange.GetWithPeople(v.Ctx, v.By, v.importID(), 0)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,16 @@ func (v *visit) mapImport() error {
 		m.Answers = append(m.Answers, exchange.ImportAnswer{Key: q.Key, Answer: answer})
 	}
 	_, err = v.exchange.Map(v.Ctx, v.By, u.ID, v.Version(), m)
-	return v.Finish(f, err, func(f *ui.Form) error { return v.mappingForm(f, u) }, importPath(u.ID), "")
+	return v.Finish(f, err, v.refusedMappingForm, importPath(u.ID), "")
+}
+
+// refusedMappingForm reads the import again, so that the audit trail has only the cases that a page has shown.
+func (v *visit) refusedMappingForm(f *ui.Form) error {
+	u, err := v.exchange.GetWithPeople(v.Ctx, v.By, v.importID(), 0)
+	if err != nil {
+		return err
+	}
+	return v.mappingForm(f, u)
 }
 
 func (v *visit) runImport() error {

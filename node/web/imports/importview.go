@@ -37,19 +37,28 @@ type importCount struct {
 	n           int
 }
 
-func importCounts(u exchange.Upload) []importCount {
-	ready, marked, doubles := u.Good-u.Marked, u.Marked, u.Doubles
-	if u.State != exchange.ImportChecked {
-		ready = 0
-	}
-	if u.State == exchange.ImportUndone && !u.OnlyReady {
-		marked = 0
-	}
+// knownRows counts the rows whose person is surely registered. An import by release 0.7 lacks Known.
+func knownRows(u exchange.Upload) int { return max(u.Known, u.News+u.Unchanged) }
+
+// undecidedRows counts the rows that may be registered already, and that the run has not imported anyway.
+func undecidedRows(u exchange.Upload) int {
+	doubles := u.Doubles
 	if u.Also {
 		doubles = u.Good + u.Doubles - u.Opened - u.Undone
 		if u.OnlyReady {
 			doubles -= u.Marked
 		}
+	}
+	return max(0, doubles-knownRows(u))
+}
+
+func importCounts(u exchange.Upload) []importCount {
+	ready, marked := u.Good-u.Marked, u.Marked
+	if u.State != exchange.ImportChecked {
+		ready = 0
+	}
+	if u.State == exchange.ImportUndone && !u.OnlyReady {
+		marked = 0
 	}
 	return slices.DeleteFunc([]importCount{
 		{exchange.RowOpened, ui.Good, u.Opened - u.Kept},
@@ -57,8 +66,9 @@ func importCounts(u exchange.Upload) []importCount {
 		{exchange.RowKept, ui.Wait, u.Kept},
 		{exchange.RowsReady, ui.Good, ready},
 		{exchange.RowsMarked, ui.Wait, marked},
+		{exchange.RowsUndecided, ui.Wait, undecidedRows(u)},
+		{exchange.RowsKnown, ui.Plain, knownRows(u)},
 		{exchange.RowsNews, ui.Wait, u.News},
-		{exchange.RowDouble, ui.Wait, doubles},
 		{exchange.RowBad, ui.Bad, u.Bad},
 		{exchange.RowAside, ui.Plain, u.Aside},
 	}, func(c importCount) bool { return c.n <= 0 })
@@ -110,6 +120,15 @@ func rowCasePath(r exchange.ImportRow) string {
 		return "/kasus/" + string(id)
 	}
 	return ""
+}
+
+// twinsToLink returns the cases that a row may be of, unless its name already links to the one that it is of.
+func twinsToLink(r exchange.ImportRow) []casework.CaseID {
+	isPlaced := r.For != "" && r.Case == ""
+	if isPlaced && rowName(r) != "" {
+		return nil
+	}
+	return r.Twins
 }
 
 func clip(cell string) string { return format.Excerpt(cell, 30) }
@@ -251,6 +270,9 @@ var importBases = []casework.Basis{
 
 // rowsInState is the length of a list of rows; "" lists all.
 func rowsInState(u exchange.Upload, state string) int {
+	if state == exchange.RowDouble {
+		return undecidedRows(u) + knownRows(u)
+	}
 	for _, c := range importCounts(u) {
 		if c.state == state {
 			return c.n

@@ -20,8 +20,10 @@ const (
 
 // A preview is the rows on the page of an import.
 type preview struct {
-	doubtful []exchange.ImportRow // only before the import runs
-	others   []exchange.ImportRow
+	doubtful    []exchange.ImportRow // only before the import runs
+	allDoubtful int
+	news        []exchange.ImportRow // of known people, only before the import runs
+	others      []exchange.ImportRow
 }
 
 func (v *visit) readPreview(u exchange.Upload) (preview, error) {
@@ -33,7 +35,7 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 	for _, c := range importCounts(u) {
 		limit := previewRows
 		switch c.state {
-		case exchange.RowAside, exchange.RowDouble:
+		case exchange.RowAside, exchange.RowsUndecided, exchange.RowsKnown:
 			continue
 		case exchange.RowsMarked, exchange.RowsNews:
 			limit = searchedForRisk
@@ -51,8 +53,24 @@ func (v *visit) readPreview(u exchange.Upload) (preview, error) {
 		return preview{}, err
 	}
 	held := sliceutil.Take(riskFirst(unclear.Items), previewRows)
-	doubtful := riskFirst(slices.Concat(held, news, rows[exchange.RowBad], marked))
-	return preview{doubtful: doubtful, others: rows[exchange.RowsReady]}, nil
+	allHeld := max(len(unclear.Items), undecidedRows(u)) // the list also has the rows of people who were handed over
+	return preview{
+		doubtful:    riskFirst(slices.Concat(held, rows[exchange.RowBad], marked)),
+		allDoubtful: allHeld + u.Bad + u.Marked,
+		news:        news,
+		others:      rows[exchange.RowsReady],
+	}, nil
+}
+
+// renumberedHint is for a register whose numbers may all have changed, so that they conflict with those of its cases.
+func renumberedHint(ctx context.Context, u exchange.Upload) string {
+	column := slices.Index(u.Targets, "number")
+	hasNumbers := u.OfPeople() && column >= 0 && !slices.Contains(u.RowNumbers, column)
+	isMostlyUnclear := undecidedRows(u) > max(1, u.Rows/2)
+	if !hasNumbers || !isMostlyUnclear {
+		return ""
+	}
+	return words.T(ctx, "preview.renumbered", "column", columnLabel(u, column))
 }
 
 func riskFirst(rows []exchange.ImportRow) []exchange.ImportRow {
@@ -62,7 +80,7 @@ func riskFirst(rows []exchange.ImportRow) []exchange.ImportRow {
 
 // whatWillHappen is the dry run in one sentence.
 func whatWillHappen(ctx context.Context, u exchange.Upload) string {
-	held := u.Bad + u.Doubles
+	held := u.Bad + undecidedRows(u)
 	numbers := []any{"marked", words.Of(ctx).Int(u.Marked), "held", words.Of(ctx).Int(held)}
 	switch {
 	case u.Marked > 0 && held > 0:
@@ -127,9 +145,11 @@ func rowOutcome(ctx context.Context, u exchange.Upload, r exchange.ImportRow) (k
 	case len(r.News) > 0:
 		return ui.Wait, words.T(ctx, "import.row.news")
 	case r.State == exchange.RowDouble && r.Known != "":
-		return ui.Plain, words.T(ctx, "preview.outcome.known")
+		return ui.Plain, words.T(ctx, "import.row.known")
 	case r.State == exchange.RowDouble && toRun:
 		return ui.Wait, words.T(ctx, "preview.outcome.double")
+	case r.State == exchange.RowDouble:
+		return ui.Plain, words.T(ctx, "import.row.undecided")
 	case r.State == exchange.RowGood && toRun:
 		return ui.Plain, words.T(ctx, "preview.outcome.good")
 	case r.State == exchange.RowGood, r.State == "":

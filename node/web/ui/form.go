@@ -201,8 +201,9 @@ type Option struct {
 	Value    string
 	Label    string
 	Hint     string
-	Proposed bool   // TickProposed ticks it
-	shows    string // see Showing
+	Link     NavItem // follows the hint of a radio button or a box
+	Proposed bool    // TickProposed ticks it
+	shows    string  // see Showing
 }
 
 // choiceID is the id of the nth choice; the first has the id of the field, so
