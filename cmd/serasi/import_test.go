@@ -44,6 +44,10 @@ func TestImportFromTheCommandLine(t *testing.T) {
 	do("try c.csv", "2 ready, 0 marked", 0)
 	do("try c.csv", "Answered from the file: --answer served=no", 0)
 	do("run c.csv --answer served=yes --lead "+string(b.Worker()), "Being served: 2; left: 0; applicants: 0; without a social worker: 0", 2)
+	if err := os.WriteFile("d.csv", []byte("Nama;Umur;Alamat\nBambang;40;Jl. Tiga\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	do("try d.csv", " Bambang, L, Jl. Dua\n", 2)
 	do("earlier -o json", `"items": []`, 2)
 	do("repair -o json", `"people": 0`, 2)
 }

@@ -2,6 +2,7 @@ package importcmd
 
 import (
 	"context"
+	"fmt"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -52,13 +53,18 @@ func (a Commands) importRepair() *cobra.Command {
 	return cmd
 }
 
-func (a Commands) tellForecast(f client.ImportForecast) {
+func (a Commands) tellForecast(u client.Upload) {
+	f := u.Forecast
 	if f == (client.ImportForecast{}) {
 		return
 	}
-	a.Tell(a.T("Laporan bulan ini menghitung %d. Sedang dilayani: %d; sudah keluar: %d; calon PM: %d; tanpa pekerja sosial: %d.",
-		"This month's report counts %d. Being served: %d; left: %d; applicants: %d; without a social worker: %d."),
-		f.Counted, f.Served, f.Former, f.Applicants, f.Unassigned)
+	lead := fmt.Sprintf(a.T("Laporan bulan ini menghitung %d.", "This month's report counts %d."), f.Counted)
+	if u.Known > 0 { // the report counts them too, and the forecast does not
+		lead = a.T("Angka berikut hanya untuk baris baru.", "These figures are only for the new rows.")
+	}
+	a.Tell(a.T("%s Sedang dilayani: %d; sudah keluar: %d; calon PM: %d; tanpa pekerja sosial: %d.",
+		"%s Being served: %d; left: %d; applicants: %d; without a social worker: %d."),
+		lead, f.Served, f.Former, f.Applicants, f.Unassigned)
 	if f.Undated > 0 {
 		a.Tell(a.T("Tanpa tanggal masuk, jadi dihitung masuk pada hari impor: %d.",
 			"Without a day of intake, and so admitted on the day of the import: %d."), f.Undated)

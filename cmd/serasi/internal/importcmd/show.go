@@ -125,8 +125,14 @@ func (a Commands) tellImportQuestions(u client.Upload) {
 			continue
 		}
 		a.Tell("\n%s%s", a.T(q.ID, q.EN), examples(q.Examples))
+		if q.Person != nil {
+			a.Tell("  %s", a.personSummary(*q.Person))
+		}
 		for _, c := range q.Choices {
 			a.Tell("  %-26s %s%s", "--answer "+q.Key+"="+c.Code, a.T(c.ID, c.EN), examples(c.Examples))
+			if whom := a.choiceSummary(c); whom != "" {
+				a.Tell("  %-26s %s", "", whom)
+			}
 		}
 		if len(q.Choices) == 0 {
 			a.Tell("  --answer %s=%s", q.Key, a.T("TTTT-BB-HH", "YYYY-MM-DD"))
@@ -159,7 +165,7 @@ func (a Commands) tellImportSummary(u client.Upload) {
 		}
 	}
 	a.tellImportQuestions(u)
-	a.tellForecast(u.Forecast)
+	a.tellForecast(u)
 	a.Tell(a.T("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
 		"%d ready, %d marked, %d possible duplicates, %d bad, %d set aside; %d imported."),
 		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)
