@@ -36,8 +36,8 @@ func TestNotesOnAHandoffBetweenRealNodes(t *testing.T) {
 	note := "handoff note " + string(id) + " --kind "
 
 	until(mgl, note+"planned --escort Sri --when "+time.Now().Add(time.Hour).Format(time.RFC3339), "")
-	until(mgl, "today", "Is due to set out")
-	until(srk, "today", "Is due to set out for this balai")
+	until(mgl, "today", "Due to leave")
+	until(srk, "today", "Due to travel to this balai")
 	until(srk, note+"arrived --text memar", "")
 	until(srk, "today", "write the handover record")
 	until(mgl, "handoff show "+string(id), "memar")

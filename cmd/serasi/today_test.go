@@ -44,7 +44,7 @@ func TestTodayTellsWhatWaits(t *testing.T) {
 	if said := as("desk", "--lang", "en", "case", "open", "--name", "Wulan", "--urgency", "24h", "--basis", "vital interest", "--ppks", "16"); !strings.Contains(said, "Told: Uji head") {
 		t.Errorf("after a secret emergency the counter reads %q", said)
 	}
-	if said := today("head", "--lang", "en"); !strings.Contains(said, "W. · Confidential case · Nobody looks after this case") ||
+	if said := today("head", "--lang", "en"); !strings.Contains(said, "W. · Confidential case · This case has no lead") ||
 		strings.Contains(said, "Wulan") {
 		t.Errorf("of a secret emergency the head reads %q", said)
 	}

@@ -176,7 +176,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The leader was last heard more than half a lease ago'
-              ringkasan: 'Pemimpin lama tidak terhubung'
+              ringkasan: 'Pemimpin lama tidak tersambung'
               langkah: 'serasi status; periksa jalur ke pemimpin.'
               runbook: 'serasi status; look at the line to the leader.'
   - name: 'SerasiLeaderFar is silent'
@@ -306,7 +306,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'The ledger is no longer followed here'
-              ringkasan: 'Sinkronisasi berhenti di sini'
+              ringkasan: 'Catatan antarbalai terhenti di sini'
               langkah: 'serasi status menyebut sebabnya: versi baru berlaku (perbarui paket) atau disk rusak (serasi restore).'
               runbook: 'serasi status says why: a newer version in force (upgrade) or a broken disk (serasi restore).'
   - name: 'SerasiHalted is silent'
@@ -752,7 +752,7 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'One more voter down stops the ledger'
-              ringkasan: 'Satu server inti lagi mati maka sinkronisasi berhenti'
+              ringkasan: 'Satu server inti lagi mati maka catatan antarbalai terhenti'
               langkah: 'Jangan matikan server mana pun. serasi member list: hidupkan server inti yang hilang dahulu.'
               runbook: 'Stop no node. serasi member list: bring the missing voters back first.'
   - name: 'SerasiNoSpareVoter is silent'
@@ -782,7 +782,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'A voter has not been heard'
-              ringkasan: 'Sebuah server inti tidak terhubung'
+              ringkasan: 'Sebuah server inti tidak tersambung'
               langkah: 'serasi member list menyebut balai mana. Listrik, jaringan, atau servernya? Server inti diganti otomatis setelah 15 menit.'
               runbook: 'serasi member list names it. Power, network or node? Its seat moves by itself after 15 minutes.'
   - name: 'SerasiVoterAway is silent'

@@ -38,7 +38,7 @@ var reminders = []check{
 		code:     "calendar.missing",
 		severity: Mild,
 		known:    working,
-		impact:   "Until then estimated dates are used. They may be a day off, and lack some joint leave.",
+		impact:   "Until then SERASI estimates the dates. An estimate can be wrong by a day, and some joint leave is missing.",
 		step:     holidaysStep,
 		page:     "/kalender",
 		find: func(f Facts, _ *History) []finding {

@@ -79,12 +79,12 @@ var flowColumns = []described{
 }
 
 var otherColumns = []described{
-	service("k1", "Kebutuhan hidup layak", "A decent life"),
-	service("k2", "Perawatan dan pengasuhan", "Care"),
+	service("k1", "Kebutuhan hidup layak", "Basic needs"),
+	service("k2", "Perawatan dan pengasuhan", "Social care and child care"),
 	service("k3", "Dukungan keluarga", "Family support"),
 	service("k4", "Terapi", "Therapy"),
 	service("k5", "Pelatihan kerja", "Vocational training"),
-	service("k6", "Bantuan sosial", "Social aid"),
+	service("k6", "Bantuan sosial", "Social assistance"),
 	service("k7", "Alat bantu dan akses", "Devices and access"),
 	describe(Beds, "Tempat tidur", "Beds", "Tempat tidur yang dapat dipakai.", "Beds that can be used."),
 	describe(Free, "Tempat kosong", "Free places", "Tempat tidur yang kosong pada malam terakhir bulan itu.", "Beds that were free in the last night of the month."),

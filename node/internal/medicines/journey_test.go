@@ -50,7 +50,7 @@ func withOrdinaryTransfer(t *testing.T, test func(*transfer, *walk)) {
 		x.sender.Claim(x.sender.id, casework.ClaimSex, "P", casework.Stated, "")
 		x.sender.Claim(x.sender.id, casework.ClaimBorn, "1960-03-04", casework.Stated, "")
 		w.do(x.sender, "worker", "/kasus/"+string(x.sender.id), following("Rujuk"),
-			pressing("Minta ", "to", "GWA", "residential", "1", "givenBy", "person", "how", "spoken",
+			pressing("Ajukan ke kepala", "to", "GWA", "residential", "1", "givenBy", "person", "how", "spoken",
 				"reason", "Dekat dengan keluarga", "wanted", "Asrama"))
 		w.do(x.sender, "head", "/", following("Baca dan tanda"), pressing("Tanda tangani"))
 		x.WaitFor("the offer", func() bool { return len(x.next.Handoffs(referral.In, "offered")) == 1 })

@@ -31,7 +31,7 @@ const (
 )
 
 // giveLabels begin the buttons that record doses as taken with one tap.
-var giveLabels = []string{"Catat diminum", "Berikan ", "Alergi dicek, berikan"}
+var giveLabels = []string{"Catat diberikan", "Berikan ", "Alergi dicek, berikan"}
 
 // products are what a history draws its medicines from. The first two are one substance.
 var products = []object{

@@ -107,7 +107,7 @@ func TestTheSheetHasCurrentDataWithoutTheOtherServers(t *testing.T) {
 			"Alergi: amoksisilin (bibir bengkak)", "Amoksisilin 500 mg: dihentikan 2 Jan, 05.0", "Alasan: ruam",
 			"2 Jan, 23.30 WIB (3 Jan, 00.30 WITA)", "3 Jan, 05.00 WIB (06.00 WITA) · 2 tablet", "Mulai 3 Jan, 00.00 WIB (01.00 WITA)",
 			"1 dosis belum dicatat, terbaru: 2 Jan, 03.00 WIB", "untuk kejang, paling banyak 2 kali", "Resep dr. Laksmi",
-			"Ditahan. Telepon balai asal dahulu.", "!2 Jan, 09.00 WIB",
+			"Obat ditunda. Telepon balai asal dahulu.", "!2 Jan, 09.00 WIB",
 		)
 		sheet, _ := r.sheetOf("worker")
 		r.same(sheet.Medicines[0].Last.Given.What, "Metformin 500 mg, 1 tablet")

@@ -50,7 +50,7 @@ func TestALateInjectionIsStoredOnTheDayOfTheTypedTime(t *testing.T) {
 		r.write(takenAt(tablets, "07:00", jan(30, 7, 0)))
 		next := r.chart("").OpenDoses[0]
 		r.same([]any{next.Holds, next.Last.Own.GivenAt.Equal(jan(23, 10, 50)), next.NotBefore.Equal(jan(44, 10, 50))}, "[[gap] true true]")
-		r.browser("worker").open(r.listPage()).says("obat ini sendiri 23 Jan")
+		r.browser("worker").open(r.listPage()).says("khusus obat ini 23 Jan")
 	})
 }
 

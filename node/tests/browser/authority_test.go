@@ -162,7 +162,7 @@ func TestTheHeadReadsTheRiskOfACarrierAndAcceptsIt(t *testing.T) {
 	shootBoth(p, "passage")
 	p.fill("words", "saya menerima risikonya")
 	p.click("Buka dengan risiko ini")
-	p.see("telah menerima risiko", "tidak meneruskan pengunjung")
+	p.see("telah menerima risiko", "tidak meneruskan akses")
 	p.click("Tarik kembali")
 	p.see("belum aman")
 }

@@ -13,7 +13,7 @@ import (
 	"serasi/testdata/long"
 )
 
-var _ = addRows([]pageRow{{name: "batches", as: "worker", path: "/kasus/bersama", says: "Riwayat tindakan bersama"}})
+var _ = addRows([]pageRow{{name: "batches", as: "worker", path: "/kasus/bersama", says: "Riwayat tindakan massal"}})
 
 // act presses the button of an action below the case list.
 func (p *tab) act(action string) {
@@ -206,7 +206,7 @@ func TestEveryActionOnASelection(t *testing.T) {
 	p.fill("closure.destination", "Rumah")
 	p.submit()
 	inspect("preview")
-	save("2", "Marsinah", "perlu persetujuan")
+	save("2", "Marsinah", "harus disetujui")
 
 	begin("/rujukan/kolektif", "refer")
 	p.click("Tulis surat rujukan")

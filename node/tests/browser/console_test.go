@@ -28,7 +28,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 	}
 	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
 	p.click("Muat ulang halaman")
-	p.see("Tidak terhubung")
+	p.see("Tidak tersambung")
 	mgl.Start()
 	p.quiet()
 }
@@ -39,7 +39,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 var networkPages = []pageRow{
 	{name: "watch", as: "admin", path: "/pantau", says: "Rujukan terlambat"},
 	{name: "watch, forbidden", as: "worker", path: "/pantau", says: "Tidak diizinkan"},
-	{name: "watch, a balai", as: "admin", path: "/pantau/MGL", says: "Terakhir terhubung"},
+	{name: "watch, a balai", as: "admin", path: "/pantau/MGL", says: "Terakhir tersambung"},
 	{name: "watch, this node", as: "admin", path: "/pantau/SRK", says: "Bisa bekerja sendiri"},
 	{name: "watch, history", as: "admin", path: "/pantau/riwayat", says: "Riwayat gangguan"},
 	{name: "watch, hours", as: "admin", path: "/pantau/jam", says: "Kapan server ini menyala?"},

@@ -168,7 +168,7 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 		steps()
 		worker.pick("givenBy", "person")
 		worker.pick("how", "spoken")
-		worker.click("Minta persetujuan kepala")
+		worker.click("Ajukan ke kepala")
 		worker.see("Kepala balai yang akan memutuskan", "pemeriksaan tulang")
 		return worker.clicks
 	}

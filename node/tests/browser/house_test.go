@@ -231,7 +231,7 @@ func (h *fullHouse) refusal(p *tab) {
 	h.inspect(p, "refusal")
 	p.fill("reason", "mual")
 	p.submit()
-	p.see("Tidak mau · mual", "Obat terlewat: 1")
+	p.see("PM menolak · mual", "Obat terlewat: 1")
 	for _, paper := range []string{"/cetak", "/kartu-obat?pm=" + h.people[0]} {
 		p.visit(h.path(paper))
 		p.see("Warga Za", "Alergi: penisilin", "Fenitoin 100 mg")

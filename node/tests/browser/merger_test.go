@@ -19,7 +19,7 @@ func TestBothHeadsApproveAMerger(t *testing.T) {
 		head = open(t, b)
 		head.signIn("head")
 		head.visit("/penggabungan")
-		head.see(merged.Name(), successor.Name(), "Menunggu persetujuan kepala balai")
+		head.see(merged.Name(), successor.Name(), "Menunggu keputusan kepala balai")
 		head.click("Setujui pemindahan semua kasus")
 		head.proveAgain()
 		head.see("Disetujui")

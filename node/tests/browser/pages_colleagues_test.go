@@ -208,25 +208,25 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 		p.see("Alergi: Amoksisilin")
 	}
 	yanti.shootBoth("nurse")
-	yanti.click("Catat diminum")
+	yanti.click("Catat diberikan")
 	yanti.accessible()
-	wulan.click("Catat diminum")
+	wulan.click("Catat diberikan")
 	wulan.see("Jangan diberikan lagi", "Uji yanti")
 	wulan.shootBoth("dose")
 	planChange(wulan, id, now)
 	yanti.visit("/dampingan/" + string(id))
-	yanti.click("Diminum")
+	yanti.click("Diberikan")
 	yanti.pick("outcome", care.DoseRefused)
 	yanti.fill("remark", "dimuntahkan")
 	yanti.click("Simpan catatan obat")
-	yanti.see("Tidak mau", "dimuntahkan")
+	yanti.see("PM menolak", "dimuntahkan")
 	yanti.visit("/")
 	yanti.lacks("Obat pukul " + now.Format("15.04"))
 
 	head := signedIn(t, b, "head")
 	head.visit("/kasus/" + string(id) + "/layanan")
 	head.see("Metformin")
-	head.lacks("Dolutegravir", "Catat diminum")
+	head.lacks("Dolutegravir", "Catat diberikan")
 }
 
 // planChange doubles a daily dose from the day after tomorrow.

@@ -86,7 +86,7 @@ var privacyPages = []pageRow{
 	{name: "expiry dates", as: "head", path: "/masa-berlaku", says: "Menurut hari terakhir"},
 	{name: "grants, of the officer", as: "dpo", path: "/izin", says: "berlaku"},
 	{name: "notices", as: "head", path: "/pemberitahuan", says: "Akses darurat ke berkas"},
-	{name: "today, of the officer", as: "dpo", path: "/", says: "Nilai akses darurat"},
+	{name: "today, of the officer", as: "dpo", path: "/", says: "Tinjau akses darurat"},
 	{name: "privacy", as: "dpo", path: "/privasi", says: "Akses darurat"},
 	{name: "privacy, one kind", as: "dpo", path: "/privasi?jenis=permintaan", says: "Salinan data · wali"},
 	{name: "privacy, forbidden", as: "admin", path: "/privasi", says: "Tidak diizinkan"},

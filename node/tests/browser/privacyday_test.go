@@ -89,7 +89,7 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 	dpo.recordRequest(access.AskRestrict)
 	dpo.click("Batasi sekarang")
 	dpo.click("Privasi")
-	look("daftar", "2 urusan", "sisa 71 jam", "Tetapkan dasar pemrosesan lain")
+	look("daftar", "2 urusan", "sisa 71 jam", "Tetapkan dasar hukum lain")
 	if n := strings.Count(dpo.text(), stays.Number+" W. C."); n != 1 {
 		t.Errorf("a withdrawal, two requests and a notice of one person make %d matters", n)
 	}

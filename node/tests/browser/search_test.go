@@ -27,7 +27,7 @@ func TestSearchShowsOwnCasesFirstAndSaysWhomToAsk(t *testing.T) {
 		shown, never []string
 	}{
 		{"karni", []string{"Sri Karnie Lestari", "25 kasus rekan kerja cocok", "Tanyakan kepada Uji worker"}, []string{"…"}},
-		{"paimin wiryo", []string{"Tidak ada kasus Anda", "Mungkin ini PM", "P…in W…o", "Tanyakan kepada Uji worker"}, []string{"Paimin"}},
+		{"paimin wiryo", []string{"Tidak ada kasus Anda", "dicari mungkin", "P…in W…o", "Tanyakan kepada Uji worker"}, []string{"Paimin"}},
 	} {
 		p.visit("/kasus")
 		p.search(tt.text)

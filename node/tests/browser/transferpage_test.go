@@ -84,7 +84,7 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 
 	worker.pick("setuju."+string(child)+".how", "written")
 	worker.submit()
-	worker.see("Menunggu persetujuan kepala")
+	worker.see("Menunggu keputusan kepala")
 	head := signedIn(t, tmg, "head")
 	head.visit(worker.where())
 	head.submit()

@@ -118,7 +118,7 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 			t.Errorf("a watcher reads %s: %v", path, err)
 		}
 	}
-	if page := pageOf(t, gwa, "pantau", "/"); !strings.Contains(page, "Pemimpin sinkronisasi") {
+	if page := pageOf(t, gwa, "pantau", "/"); !strings.Contains(page, "Server pemimpin") {
 		t.Errorf("the first page of a watcher is another: %s", page)
 	}
 	var own, all access.Watching

@@ -23,14 +23,14 @@ func caseAtRisk(t *testing.T) (*webtest.World, casework.Case, string) {
 
 func TestClosingWithARiskNeedsTheSupervisorAndAContact(t *testing.T) {
 	w, c, at := caseAtRisk(t)
-	const needed = "perlu persetujuan supervisor"
+	const needed = "harus disetujui supervisor"
 	form := w.Get(at + "/selesai")
 	w.See(form, needed, "Ajukan ke supervisor")
 	w.See(w.Post(at+"/selesai", "_versi", form.Seen(), "given", "Informasi", "destination", "Selo"), needed)
 	record := []string{"_versi", form.Seen(), "reason", "reunifikasi", "outcome", "sebagian", "destination", "Selo", "after", "Kunjungan"}
 	w.See(w.Post(at+"/terminasi", record...), "Ada yang perlu diperbaiki", needed)
 	record = append(record, "contact", "Pak Darmo 0812", "contactDay.d", "1", "contactDay.m", "1", "contactDay.y", "2040")
-	w.See(w.Post(at+"/terminasi", record...), "Terminasi menunggu persetujuan")
+	w.See(w.Post(at+"/terminasi", record...), "Terminasi menunggu keputusan")
 
 	w.Become(unitSupervisor)
 	w.See(w.Get(at+"/terminasi"), suicidePlan, "Pak Darmo", "Setujui terminasi", "kembalikan?hal=closure")

@@ -129,7 +129,7 @@ func TestAStaleEditOnItsPage(t *testing.T) {
 func TestStagesOnPages(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	a := w.Ask(w.At + "/tahap")
-	if !a.Has("1 hal belum ada") {
+	if !a.Has("1 hal belum lengkap") {
 		t.Error("the page does not say that something is missing")
 	}
 	refused := w.Post(w.At+"/tahap", "_versi", a.Seen(), "stage", "2")

@@ -54,7 +54,7 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	w.See(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
 	w.See(w.Post("/kasus/baru", "sini", id), "sudah diberi tahu") // the button in the list of cases
 	w.See(w.Get("/kasus/baru"), "Siti; P; 7")
-	w.See(w.Post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "ikut sebagai catatan")
+	w.See(w.Post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "disimpan sebagai catatan")
 
 	notes, err := w.Cases.Notes(t.Context(), webtest.Ani, c.ID, "", 10)
 	if err != nil || len(notes.Items) != 1 || !notes.Items[0].Confidential {

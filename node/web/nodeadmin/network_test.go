@@ -28,8 +28,8 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 	w.SignIn()
 	page := w.Get("/pantau").HTML
 	saysInOrder(t, page, "<h1>Rujukan berjalan, tetapi dengan 2 balai bisa tertunda", "Server Pangudi Luhur dan Antasena mengalami gangguan",
-		"5 dari 5 menjawab. Diperlukan: 3", "Pemimpin", "Prof. Dr. Soeharso", "Yang perlu dilakukan", "Telepon balai itu",
-		"/pantau/BKS", "Tidak terhubung", "sudah 14 jam", "Kemungkinan listrik", `href="tel:0800`,
+		"5 dari 5 menjawab. Diperlukan: 3", "Server pemimpin", "Prof. Dr. Soeharso", "Yang perlu dilakukan", "Telepon balai itu",
+		"/pantau/BKS", "Tidak tersambung", "sudah 14 jam", "Kemungkinan listrik", `href="tel:0800`,
 		"/pantau/MGL", "100 %", "30 hari: 29 normal, 0 perlu perhatian, 1 gangguan", "Disk penuh", `href="tel:0800`, ">Belum ada<",
 		"Balai ini belum melaporkan statusnya", "35 normal", "</table>", "Antasena ke Pangudi Luhur", "2 belum sampai", "13 jam",
 		"Pembaruan ke versi 1.5", "Sudah memakai", "Sudah mengunduh", "Inten Soeweno", "12 balai", "Belum mengunduh", "Insyaf", "1 balai",

@@ -22,9 +22,11 @@ func TestHandoffPages(t *testing.T) {
 		id, en   []string
 		wouldNot string
 	}{
-		"list":      {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"}, []string{"1 waits for an answer", "Tomorrow"}, "kursi"},
-		"sent":      {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu persetujuan kepala"}, []string{"Not sent yet"}, "S. R."},
-		"ended":     {"/kotak?lihat=ended", []string{"Tidak ada apa-apa"}, []string{"There is nothing in this list"}, "S. R."},
+		"list": {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"},
+			[]string{"1 is waiting for an answer", "Tomorrow"}, "kursi"},
+		"sent": {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu keputusan kepala"},
+			[]string{"Not sent yet"}, "S. R."},
+		"ended":     {"/kotak?lihat=ended", []string{"Daftar ini kosong"}, []string{"This list is empty"}, "S. R."},
 		"one":       {"/rujukan/" + webtest.HandoffID, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Tolak, dengan saran"}, []string{"Accept", "Decline, with a suggestion", "Reason for the referral"}, "<roda>"},
 		"balai":     {"/rujukan/" + webtest.HandoffID, []string{"Sentra Antasena"}, []string{"Sentra Antasena"}, "Disarankan ke balai"},
 		"group":     {"/rujukan/kelompok/" + webtest.GroupID, []string{"Rujukan kolektif untuk 1 orang", "S. R."}, []string{"Collective referral for 1 person"}, "<roda>"},
@@ -33,7 +35,8 @@ func TestHandoffPages(t *testing.T) {
 		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
 		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum tersambung"}, []string{"2 of 5 places free", "Not connected yet"}, ""},
 		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
-		"prepared":  {"/rujukan/disiapkan/" + webtest.HandoffID, []string{"Menunggu persetujuan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"}, []string{"Waiting for the head"}, "<b>surat"},
+		"prepared": {"/rujukan/disiapkan/" + webtest.HandoffID, []string{"Menunggu keputusan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"},
+			[]string{"Waiting for the head"}, "<b>surat"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := webtest.New(t, webtest.WithHandoffs(&webtest.FakeHandoffs{H: webtest.Offered()}))
@@ -117,7 +120,7 @@ func TestFilterHandoffs(t *testing.T) {
 	at := "/rujukan?bagian=jawab&oleh=" + webtest.HandoffID + "&tenggat="
 	for query, want := range map[string][]string{
 		"/rujukan?tenggat=3": {"S. R.", `href="/kotak?pintu=balai"`, "dalam 3 hari, atau sudah lewat"},
-		at + "lewat":         {"Tidak ada apa-apa", `href="/kotak?pintu=balai"`},
+		at + "lewat":         {"Daftar ini kosong", `href="/kotak?pintu=balai"`},
 	} {
 		a := w.Get(query)
 		for _, s := range want {

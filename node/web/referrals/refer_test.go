@@ -22,7 +22,7 @@ func TestAnOfferSaysWhatAnOldNodeDrops(t *testing.T) {
 	}
 	c.Cleared = []casework.Secrecy{casework.SecretHIV}
 	w.Put(table.Cases, string(c.ID), string(c.ID), c)
-	if a := w.Get(at); strings.Count(a.HTML, "tidak ikut sampai: bahwa kasus ini sudah dikeluarkan dari kelompok rahasia.") != 1 {
+	if a := w.Get(at); strings.Count(a.HTML, "tidak ikut sampai: bahwa kasus ini sudah dikeluarkan dari kelompok kerahasiaan.") != 1 {
 		t.Errorf("one of three balai has an old node:\n%s", a.HTML)
 	}
 }

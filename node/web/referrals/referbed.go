@@ -46,7 +46,7 @@ func bedFaults(f *ui.Form) []casework.Fault {
 func (v *visit) offerFaults(f *ui.Form, o referral.NewOffer) []casework.Fault {
 	faults := slices.Concat(bedFaults(f), o.WithDefaults().Check(v.Balai))
 	if i := slices.IndexFunc(faults, func(x casework.Fault) bool { return x.Field == "to" }); i >= 0 && o.To == "" {
-		faults[i].Words = v.T("handoff.balai.choose")
+		faults[i].Words = "is missing"
 	}
 	return faults
 }

@@ -75,7 +75,7 @@ func TestTheInboxIsSearchedAndWhatWasAnsweredLeavesIt(t *testing.T) {
 		}
 	}
 	w.See(w.Post("/kotak", "nomor", "Zainal"), "Tidak ada yang cocok")
-	w.See(w.Get("/kotak?lihat=ended"), "Tidak ada apa-apa")
+	w.See(w.Get("/kotak?lihat=ended"), "Daftar ini kosong")
 	complaint := regexp.MustCompile(`/pengaduan/\d[\d-]+`).FindString(w.Get("/kotak").HTML)
 	w.See(w.Post(complaint, "_versi", "1", "answer", "Kami minta maaf"), "4 menunggu jawaban")
 	w.See(w.Get("/kotak?lihat=ended"), complaint)

@@ -134,7 +134,7 @@ func pageExamples(f *ui.Form) []example {
 			ui.PracticeBanner(), ui.OfflineVisits(ui.OfflineProps{}), ui.FieldApp("{}", "Halaman ini memerlukan JavaScript."),
 		),
 		show("Fold and facts",
-			with(ui.Fold("Data orang", ui.FoldProps{Note: "2 keterangan", Open: true}),
+			with(ui.Fold("Identitas PM", ui.FoldProps{Note: "2 keterangan", Open: true}),
 				ui.FactList([]ui.Fact{{Label: "Lahir", Value: "2015"}, {Label: "Rumah", Value: "Wonosobo", Change: "#"}})),
 		),
 	}
@@ -287,7 +287,7 @@ func pictureExamples() []example {
 
 func doseExamples() []example {
 	columns := []ui.DoseColumn{{Label: "Pagi 07.00"}, {Label: "Siang 12.00", Now: true}}
-	due := ui.Dose{Word: "Waktunya", About: "Metformin, 12.00", Acts: []ui.Act{ui.PostTo("#", "Catat diminum").Filled()}}
+	due := ui.Dose{Word: "Waktunya", About: "Metformin, 12.00", Acts: []ui.Act{ui.PostTo("#", "Catat diberikan").Filled()}}
 	return []example{
 		show("Goal",
 			with(ui.Group("Tujuan", ui.GroupProps{}), with(ui.Lines(),
@@ -296,8 +296,8 @@ func doseExamples() []example {
 		),
 		show("Doses",
 			ui.Doses("Obat hari ini", "Obat", columns, []ui.DoseRow{
-				{Name: "Metformin 500 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Good, Word: "Diminum", Note: "07.10"}}, {due}}},
-				{Name: "Amlodipin 10 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Bad, Word: "Tidak mau"}}, nil}},
+				{Name: "Metformin 500 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Good, Word: "Diberikan", Note: "07.10"}}, {due}}},
+				{Name: "Amlodipin 10 mg", Note: "1 tablet", Cells: [][]ui.Dose{{{Kind: ui.Bad, Word: "PM menolak"}}, nil}},
 			}),
 		),
 		show("Beds",

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"serasi/node/casework"
 )
 
 // replacedIndonesian maps translated metaphors to the terms of the ministry, the law and Indonesian IT.
@@ -18,12 +20,12 @@ var replacedIndonesian = map[string]string{
 	`keadaan`:                                  "status, kondisi",
 	`bahaya`:                                   "risiko tinggi",
 	`simpul`:                                   "server",
-	`buku besar`:                               "catatan antarbalai, sinkronisasi",
+	`buku besar`:                               "catatan antarbalai",
 	`pemilih`:                                  "server inti",
 	`petugas federasi|pejabat federasi`:        "admin pusat",
 	`titipan|dititipkan|penyimpan`:             "cadangan, server cadangan",
 	`relakan|merelakan|direlakan`:              "abaikan",
-	`terdengar|ditolong`:                       "terhubung, gangguan",
+	`terdengar|ditolong`:                       "tersambung, gangguan",
 	`sidik`:                                    "kode verifikasi",
 	`kode kedua`:                               "kode OTP",
 	`tersandi|tersegel`:                        "terenkripsi",
@@ -67,14 +69,8 @@ var (
 
 func TestReplacedWordsStayOut(t *testing.T) {
 	indonesian := pageTexts(t, "id")
-	for file, raw := range readAll(t, "../../casework/say/*.json") {
-		var table map[string]string
-		if err := json.Unmarshal([]byte(raw), &table); err != nil {
-			t.Fatal(err)
-		}
-		for english, said := range table {
-			indonesian[file+": "+english] = said
-		}
+	for _, s := range sayings(t) {
+		indonesian[s.where()] = s.text.ID
 	}
 	code := readAll(t, "../../../cmd/*/*.go", "../../../cmd/internal/*/*.go", "../../../cmd/serasi/internal/*/*.go",
 		"../../settings/settings.go", "../../officer/describe*.go", "../../casework/danger/kind.go")
@@ -88,6 +84,28 @@ func TestReplacedWordsStayOut(t *testing.T) {
 	}
 	forbid(t, replacedIndonesian, "nya", indonesian)
 	forbid(t, replacedEnglish, "s", pageTexts(t, "en"))
+}
+
+// A saying is an error or a finding in both languages.
+type saying struct {
+	file string
+	text casework.Label
+}
+
+func (s saying) where() string { return s.file + ": " + s.text.EN }
+
+func sayings(t *testing.T) (all []saying) {
+	t.Helper()
+	for file, raw := range readAll(t, "../../casework/say/*.json") {
+		var table map[string]string
+		if err := json.Unmarshal([]byte(raw), &table); err != nil {
+			t.Fatal(err)
+		}
+		for english, said := range table {
+			all = append(all, saying{file, casework.Label{ID: said, EN: english}})
+		}
+	}
+	return all
 }
 
 // pageTexts returns the catalogue and the handbook of a language, by where each text stands.

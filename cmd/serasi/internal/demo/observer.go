@@ -133,7 +133,7 @@ func (o *observer) readMembers(ctx context.Context, from *server) {
 			o.events.addNow("Server lain mendeteksi bahwa %s mati.", "The others noticed that %s is gone.", townOf(m.Code))
 		case isBack && o.missed[m.Code]:
 			o.missed[m.Code] = false
-			o.events.addNow("%s terhubung lagi.", "%s is connected again.", townOf(m.Code))
+			o.events.addNow("%s tersambung lagi.", "%s is connected again.", townOf(m.Code))
 		}
 	}
 }

@@ -123,7 +123,7 @@ func (a Commands) placeOffer() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		a.Tell("%s", a.T("Menunggu persetujuan kepala balai.", "It waits for the head."))
+		a.Tell("%s", a.T("Menunggu keputusan kepala balai.", "It waits for the head."))
 		return a.Facts(p, "ID", p.ID)
 	})
 	f := cmd.Flags()

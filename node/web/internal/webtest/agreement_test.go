@@ -20,7 +20,7 @@ func TestPagesAgreeOnTaskStageAndCount(t *testing.T) {
 		at := "/kasus/" + string(c.ID)
 		for _, page := range []string{"/", "/?bagian=nanti", "/kasus", at, at + "/tugas"} {
 			w.See(w.Get(page), task)
-			w.SeeNone(w.Get(page), "Selesaikan tahap")
+			w.SeeNone(w.Get(page), "Selesaikan tahap", "Kasus menunggu langkah berikutnya")
 		}
 		w.See(w.Get("/kasus"), "1 Akses")
 		if page := w.Get(at); !page.Has("Tahap: 1 Akses") && !page.Has("Tahap 1 dari 7") {
