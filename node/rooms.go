@@ -213,6 +213,9 @@ func (n *Node) openCases() (err error) {
 	}
 	n.editor = formedit.New(f.Base(), n.cases.Forms(), n.accounts.Tell)
 	n.waits = waits.Over(n.cases)
+	if f.Config.IsDemo() { // nobody has a decree to type, and the calendar goes on saying that its dates are estimated
+		n.waits.OmitDecreeTask()
+	}
 	f.DB.Watch(n.waits.Wrote)
 	return nil
 }

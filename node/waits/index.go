@@ -49,7 +49,8 @@ type Index struct {
 	reading sync.Mutex // held by the one who reads the store
 	likes   likeWaits
 
-	reports Reports // nil: no month lies before the balai began
+	reports     Reports // nil: no month lies before the balai began
+	omitsDecree bool    // see OmitDecreeTask
 
 	monthSigned atomic.Bool // signed must be read again
 

@@ -19,9 +19,12 @@ import (
 // DecreeMissing is the kind of the errand to enter the holidays of a year. Words holds the year.
 const DecreeMissing = "decree"
 
+// OmitDecreeTask keeps the task to enter the holidays off the head's list. Call it before anybody asks the index.
+func (x *Index) OmitDecreeTask() { x.omitsDecree = true }
+
 // ofDecree asks the head for the holidays of a year that are only expected so far. Index.mu is held.
 func (x *Index) ofDecree(by casework.Actor, now time.Time) []candidate {
-	if !slices.Contains(by.Roles, casework.Head) {
+	if x.omitsDecree || !slices.Contains(by.Roles, casework.Head) {
 		return nil
 	}
 	year := x.calendar.Missing(casework.DayOf(now.In(x.cfg.Zone)))
