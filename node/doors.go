@@ -148,6 +148,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 		Training:    n.training,
 		Practice:    n.ground != nil,
 		Demo:        f.Config.IsDemo(),
+		StartPage:   demoStartPage(f.Config),
 		Behind:      n.keeping.IsBehind,
 		Replaced:    n.member.IsReplaced,
 		Damaged:     f.DamagedCases,

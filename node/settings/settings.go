@@ -414,5 +414,5 @@ var keys = []Key{
 	},
 }
 
-// DemoMarker is an empty file that serasi demo leaves in the folders of its nodes. Their pages then say that all is invented.
+// DemoMarker is a file that serasi demo leaves in the folders of its nodes. Their pages then say that all is invented.
 const DemoMarker = "demo"

@@ -32,7 +32,7 @@ var PartFiles = map[string]string{
 	"papers.css":        "/aset/app-papers.817a823154b6.css",
 	"person.css":        "/aset/app-person.dd410cb89b97.css",
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
-	"practice.css":      "/aset/app-practice.7647f35ae85f.css",
+	"practice.css":      "/aset/app-practice.6d7e2a89087b.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.09310506eb3c.css",
 	"roster.js":         "/aset/app-roster.26ce65bc8b3d.js",

@@ -39,6 +39,8 @@ type Config struct {
 	Behind   func() bool    // reports whether backup peers have work that this node lacks; nil: never
 	Damaged  func() int     // counts the cases that a damaged database may lack; nil: none
 
+	StartPage string // address of the demo's start page, if it has one
+
 	// NoMajority returns the sentence about missing voters, or "", and whether this node hears nobody. It may be nil.
 	NoMajority func() (words string, isOffline bool)
 

@@ -240,6 +240,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	p.Behind = isStaff && !p.Replaced && v.site.cfg.Behind != nil && v.site.cfg.Behind()
 	p.Damaged = isStaff && v.site.cfg.Damaged != nil && v.site.cfg.Damaged() > 0
 	p.Public, p.Help = v.PublicPort, v.helpForPage()
+	v.fillDemoBanner(&p)
 	p.Look, p.Balai, p.Style, p.Script = v.display, v.SiteName, styleFile, scriptFile
 	if v.Request.Method == http.MethodGet {
 		p.Here = v.Request.URL.Path
@@ -312,6 +313,8 @@ func (v *Visit) ErrorText(err error) string {
 func (v *Visit) ShowWall(wall templ.Component) error {
 	var page bytes.Buffer
 	p := ui.PageProps{Title: v.T("wall.title"), Style: styleFile, Practice: v.practises(), Demo: v.site.cfg.Demo}
+	v.fillDemoBanner(&p)
+	p.StartPage = "" // nobody presses anything on a wall display
 	if err := ui.WriteWallPage(v.Ctx, &page, p, wall); err != nil {
 		return err
 	}

@@ -54,6 +54,7 @@ func trainingBannerHeights(t *testing.T, b *nodetest.Balai) []int64 {
 	p.visit("/latihan")
 	p.click("Mulai berlatih")
 	p.visit("/kasus")
+	p.lacks("DEMO", "halaman awal")
 	heights := make([]int64, len(firstScreens))
 	for i, s := range firstScreens {
 		p.screen(s.width, s.height)

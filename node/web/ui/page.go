@@ -51,6 +51,9 @@ type PageProps struct {
 	Demo     bool   // a page of the demo
 	Public   bool   // served at the public port
 	SignOut  string // where a partner signs out there
+
+	RoleAndPlace string // in the demo: as whom the visitor is signed in, and at which balai
+	StartPage    string // in the demo: the address that leads back to its stories
 }
 
 // A NavItem leads to a section of the site.
