@@ -13,9 +13,8 @@ import (
 )
 
 // seeTheExchange looks at what the demo shows of the balai together, on the pages where a visitor would.
-func seeTheExchange(t *testing.T, f demoFile, said string) {
+func seeTheExchange(t *testing.T, f demoFile) {
 	t.Helper()
-	endsWithTheMinistry(t, said)
 	home := f.Nodes[0].URL
 	country := browseAs(t, home, demo.MinistryLogin, f.Password)
 	for back := 1; back <= 3; back++ {

@@ -38,7 +38,7 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 	}
 	_, first := open(http.MethodGet, "/?lang=id", "")
 	_, english := open(http.MethodGet, "/", "")
-	if !strings.Contains(first, "Lima balai, tanpa") || !strings.Contains(english, "Five centres") {
+	if !strings.Contains(first, "<h1>SERASI: lima balai") || !strings.Contains(english, "<h1>SERASI: five balai") {
 		t.Fatalf("the first page, in either language:\n%s\n%s", first, english)
 	}
 	buttons := regexp.MustCompile(`name="as" value="([^"]+)"`).FindAllStringSubmatch(first, -1)
@@ -55,12 +55,33 @@ func enterByTheFirstPage(t *testing.T, printed string) {
 		if at := resp.Request.URL.Path; resp.StatusCode != http.StatusOK || at != as[2] && at != "/pantau" || as[1] != "-" && !signedIn {
 			t.Errorf("%s leads to %s: %d, signed in: %t", as, at, resp.StatusCode, signedIn)
 		}
+		checkBanner(t, page, lobby, as[0], as[1])
 	}
 	if resp, _ := open(http.MethodPost, "/masuk", "as=SRK+kepala+/", "Sec-Fetch-Site", "cross-site"); resp.StatusCode != http.StatusForbidden {
 		t.Errorf("a form of another site gets %d", resp.StatusCode)
 	}
 	if resp, said := open(http.MethodPost, "/masuk", "as=SRK+nobody+/"); resp.StatusCode != http.StatusBadGateway || !strings.Contains(said, "refused") {
 		t.Errorf("an account that there is not: %d, %s", resp.StatusCode, said)
+	}
+}
+
+// checkBanner wants the role, the town and the balai above an Indonesian page, and the way back to the start page.
+func checkBanner(t *testing.T, page, startPage, balai, login string) {
+	t.Helper()
+	place := map[string]string{
+		"SRK": "Surakarta (Sentra Prof. Dr. Soeharso)", "MGL": "Magelang (Sentra Antasena)", "GWA": "Gowa (Sentra Gau Mabaji)",
+		"BTR": "Baturraden (Sentra Satria)", "BKS": "Bekasi (Sentra Pangudi Luhur)",
+	}[balai]
+	role, isKnown := map[string]string{
+		"kepala": "Kepala balai · ", "peksos": "Pekerja sosial · ", "admin": "Admin IT · ", demo.PartnerLogin: "Mitra · ", "-": "",
+	}[login]
+	want := " · " + place
+	if isKnown {
+		want = ">" + role + place
+	}
+	banner := regexp.MustCompile(`(?s)<aside class="practice demo".*?</aside>`).FindString(page)
+	if !strings.Contains(banner, want) || !strings.Contains(banner, `href="`+startPage+`/?lang=id#story"`) {
+		t.Errorf("the banner of %s at %s: %s", login, balai, banner)
 	}
 }
 
@@ -78,14 +99,18 @@ func askForOtherPorts(t *testing.T, dir string) {
 	}
 }
 
-// readStartPage checks that the demo's output ends briefly, and returns the English page to which it points.
+// briefOutput is all that the demo prints without --once: its address, its progress, and that it is ready.
+var briefOutput = regexp.MustCompile(`^The start page is open.*: (\S+)\nSetting five balai up.*\n(?: +\d+%  .*\n|Still waiting.*\n)+` +
+	`Five balai are at work.*\n\nThe demo is ready. Start at (\S+)\nCtrl-C stops the demo.*\n?$`)
+
+// readStartPage checks the demo's output, and returns the English page to which it points.
 func readStartPage(t *testing.T, printed string) string {
 	t.Helper()
-	ending := regexp.MustCompile(`Five balai are at work.*\n\n.*Start at (\S+)\nCtrl-C stops the demo.*\n?$`).FindStringSubmatch(printed)
-	if ending == nil {
-		t.Fatalf("the demo does not end with its address and how to stop:\n%s", printed)
+	addresses := briefOutput.FindStringSubmatch(printed)
+	if addresses == nil || addresses[1] != addresses[2] {
+		t.Fatalf("the demo prints more or less than its address, its progress and how to stop:\n%s", printed)
 	}
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, ending[1], nil)
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, addresses[1], nil)
 	if err != nil {
 		t.Fatal(err)
 	}

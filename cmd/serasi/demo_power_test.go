@@ -117,7 +117,7 @@ func (v *powerVisitor) loseTheLeaderAndTheMajority() {
 	first, began := v.await(leads)[1], time.Now()
 	v.press("off", first)
 	second := v.await(leads)[1]
-	v.await(`(?s)Transfers go on.*4 of 5.*was elected leader.*You cut the power`)
+	v.await(`(?s)Referrals go on.*4 of 5.*was elected leader.*You cut the power`)
 	v.Logf("%s leads after %s in %v", second, first, time.Since(began))
 
 	rest := slices.DeleteFunc(slices.Clone(v.codes), func(code string) bool { return code == first })
@@ -125,9 +125,9 @@ func (v *powerVisitor) loseTheLeaderAndTheMajority() {
 	v.await("Referrals waiting for it: 1")
 	v.press("off", rest[2:]...)
 	v.offer(rest[0], rest[1])
-	v.await(`(?s)Transfers wait.*3 servers must agree.*Waiting to be sent: [1-9]`)
+	v.await(`(?s)Referrals wait.*3 servers must agree.*Waiting to be sent: [1-9]`)
 	v.press("on", v.codes...)
-	v.await("Transfers go on")
+	v.await("Referrals go on")
 }
 
 // offer is casework and an offer, neither of which needs another node.
@@ -189,7 +189,7 @@ func (v *powerVisitor) pressAtRandom(presses int) {
 		v.press(map[bool]string{true: "on", false: "off"}[isOff[code]], code)
 		isOff[code] = !isOff[code]
 		if i%5 == 4 { // else no election would ever end, and no transfer would move
-			v.await("Transfers (go on|wait)")
+			v.await("Referrals (go on|wait)")
 		}
 	}
 	v.press("on", v.codes...)

@@ -18,6 +18,8 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
+	"serasi/node/casework/care"
+	"serasi/node/client"
 	"serasi/node/nodetest/wait"
 	"serasi/testdata/long"
 )
@@ -50,14 +52,16 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	out, stop := playDemo(t, demo.Options{Dir: dir})
 	at := readDemo(t, dir)
 	startPage := readStartPage(t, out.String())
-	carried := regexp.MustCompile(`Nobody can dial (\w+), .* relayed by (SRK|MGL|GWA|BTR)`).FindAllStringSubmatch(startPage, -1)
-	if len(carried) != 1 || carried[0][1] != "BKS" {
+	carried := regexp.MustCompile(`(\w+) cannot be reached directly.* relays: (Surakarta|Magelang|Gowa|Baturraden)`).
+		FindAllStringSubmatch(startPage, -1)
+	if len(carried) != 1 || carried[0][1] != "Bekasi" {
 		t.Errorf("BKS alone is carried, and the demo says %q", carried)
 	}
 	lookAround(t, at)
 	readStories(t, at)
 	findTheOneFault(t, dir)
-	seeTheExchange(t, at, out.String())
+	seeTheExchange(t, at)
+	meetNoHolidayTask(t, at)
 	openPrintedAddresses(t, startPage, at.Password)
 	enterByTheFirstPage(t, out.String())
 	_, try, _ := strings.Cut(startPage, `<pre id="command">`)
@@ -98,6 +102,22 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	askForOtherPorts(t, moved)
 	if os.Getenv("PROOF") != "" { // two more starts of five nodes
 		lookAtTheQueueTomorrow(t, moved)
+	}
+}
+
+// meetNoHolidayTask also makes sure that the demo has not passed estimated or invented days off as decreed.
+func meetNoHolidayTask(t *testing.T, f demoFile) {
+	t.Helper()
+	for _, n := range f.Nodes {
+		head := client.Client{URL: n.URL, Token: n.Tokens[demo.Head], HTTP: demo.FreshConnections}
+		tasks, err := head.ListErrands(t.Context(), client.ListErrandsQuery{Kind: "decree"})
+		if err != nil || len(tasks.Items) > 0 {
+			t.Errorf("the head of %s is asked for holidays: %+v, %v", n.Balai, tasks.Items, err)
+		}
+		calendar, err := head.GetCalendar(t.Context())
+		if err != nil || len(calendar.Holidays) != len(care.DefaultCalendar().Holidays) {
+			t.Errorf("%s has other holidays than those that come with the program: %+v, %v", n.Balai, calendar.Holidays, err)
+		}
 	}
 }
 
@@ -238,7 +258,6 @@ func lookAround(t *testing.T, f demoFile) {
 		if month { // every head has it until the month is signed
 			waits--
 		}
-		waits -= strings.Count(now, ">Isi hari libur dari") // and this while a year lacks its decree
 		if login == "peksos" {
 			waits -= strings.Count(now, "Dalam perjalanan dari ") // somebody on the road stands near the top, but needs no work yet
 		}

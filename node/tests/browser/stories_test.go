@@ -105,6 +105,7 @@ func playDemo(t *testing.T, program string, languageOf func(title string) string
 	demo := startDemo(t, program, "--year")
 	v := &visitor{tab: openAt(t, demo.startPage)}
 	v.visit("/?lang=en")
+	v.see("SERASI", "To start afresh", demo.dir)
 	var stories []struct {
 		Title string
 		Steps int
@@ -124,16 +125,63 @@ func playDemo(t *testing.T, program string, languageOf func(title string) string
 				continue
 			}
 			t.Run(fmt.Sprint("story ", story+1, " in ", v.lang), func(t *testing.T) {
+				v.in(t)
+				v.visit("/?lang=" + v.lang)
 				for step := range stories[story].Steps {
-					v.in(t)
 					v.play(story, step)
 				}
+				v.seeFinished(story)
 			})
 		}
 	}
 	v.in(t)
 	v.visit("/?lang=en")
 	v.awaitWords("Surakarta took a case over from Gowa")
+	v.width(360)
+	v.narrow("the start page on a phone")
+	v.measureBanner()
+}
+
+// measureBanner keeps the budgets of the case list below the demo's banner, at the balai with the longest name.
+func (v *visitor) measureBanner() {
+	v.t.Helper()
+	v.pressInThisTab(`document.querySelector('.row [value="SRK kepala /"]')`)
+	startPage := v.origin
+	v.must("location.origin", &v.origin)
+	defer func() { v.origin = startPage }()
+	for _, s := range firstScreens {
+		v.screen(s.width, s.height)
+		v.cold()
+		v.visit("/kasus")
+		v.lean()
+		shoot(v.tab, fmt.Sprint("demo-banner-", s.width))
+		v.narrow("below the demo's banner")
+		var people int64
+		v.must(`[...document.querySelectorAll('main tbody tr')]
+			.filter(row => row.getBoundingClientRect().bottom <= innerHeight).length`, &people)
+		if people < s.people {
+			v.t.Errorf("%d × %d: %d people below the demo's banner, want %d", s.width, s.height, people, s.people)
+		}
+	}
+}
+
+func storyList(story int) string {
+	return fmt.Sprintf("document.querySelectorAll('.tours ol')[%d]", story)
+}
+
+// seeFinished wants a story marked as finished, with none of its steps offered as the next.
+func (v *visitor) seeFinished(story int) {
+	v.t.Helper()
+	v.waitFor("the story to be finished", "!!"+storyList(story)+".parentElement.querySelector('.tag.good')")
+	if v.has("#story .main") {
+		v.t.Errorf("the finished story offers a step:\n%s", v.textOf("#story"))
+	}
+}
+
+func (v *visitor) pressInThisTab(button string) {
+	v.t.Helper()
+	v.must("void setTimeout(b => { b.form.target = ''; b.click(); }, 0, "+button+")", nil)
+	v.waitFor("the first page at the balai", loaded+" && location.origin !== "+quote(v.origin))
 }
 
 // storyOrder puts a story last that cuts the power, because it waits until the demo has loaded.
@@ -153,13 +201,16 @@ type visitor struct {
 // A mark is a part of a step's text that is set off: B is pressed, KBD typed, and Q looked for.
 type mark struct{ Tag, Text string }
 
+// play begins on the start page, and returns there by the link in the banner.
 func (v *visitor) play(story, step int) {
 	v.t.Helper()
-	item := fmt.Sprintf("document.querySelectorAll('.tours ol')[%d].children[%d]", story, step)
+	item := fmt.Sprintf("%s.children[%d]", storyList(story), step)
 	button := item + ".querySelector('button')"
-	v.visit("/?lang=" + v.lang)
 	v.awaitStory(button)
-	v.must("void "+item+".closest('details')?.querySelector('summary').click()", nil)
+	if step == 0 {
+		v.must("void "+item+".closest('details:not([open])')?.querySelector('summary').click()", nil)
+	}
+	v.waitFor(fmt.Sprint("step ", step+1, " to be offered as the next"), button+".matches('.main') && "+button+".checkVisibility()")
 	var pressed struct{ Name, Value string }
 	v.must("(b => ({Name: b.name, Value: b.value}))("+button+")", &pressed)
 	if pressed.Name != "as" {
@@ -168,17 +219,22 @@ func (v *visitor) play(story, step int) {
 		return
 	}
 	var marks []mark
-	v.must("[..."+item+".querySelectorAll('.how > *')].map(e => ({Tag: e.tagName, Text: e.textContent}))", &marks)
-	v.must("void setTimeout(b => { b.form.target = ''; b.click(); }, 0, "+button+")", nil)
-	v.waitFor("the first page of the step", loaded+" && location.origin !== "+quote(v.origin))
+	v.must("[..."+item+".querySelectorAll('.how > *')].filter(e => e.checkVisibility())"+
+		".map(e => ({Tag: e.tagName, Text: e.textContent}))", &marks)
+	if len(marks) == 0 {
+		v.t.Fatalf("step %d does not show what to press", step+1)
+	}
+	v.pressInThisTab(button)
 	v.near = ""
 	for len(marks) > 0 {
 		v.waitFor("the mark of the demo", "document.querySelector('.demo')?.checkVisibility() && document.documentElement.lang === "+quote(v.lang))
 		marks = marks[v.follow(marks):]
+		if v.isError() || v.has(".summary[role=alert]") {
+			v.t.Fatalf("step %d meets a refusal:\n%s", step+1, v.text())
+		}
 	}
-	if v.isError() || v.has(".summary[role=alert]") {
-		v.t.Fatalf("step %d ends in an error:\n%s", step+1, v.text())
-	}
+	v.hit("document.querySelector('.demo a')", "the link to the start page")
+	v.waitFor("the start page", loaded+" && location.origin === "+quote(v.origin)+" && document.documentElement.lang === "+quote(v.lang))
 }
 
 // awaitStory relies on the page to renew itself.
@@ -254,6 +310,24 @@ func (v *visitor) typeInto(label, text string) {
 	v.typeOver(text)
 }
 
+// hitUnlessMoved presses again if the page updated itself between aiming and pressing. A page ignores a press on a button
+// that has just moved, and a transfer's page updates about a second after it was first read.
+func (v *visitor) hitUnlessMoved(control, words string) {
+	v.t.Helper()
+	for wasIgnored := true; wasIgnored; {
+		v.must(`(e => {
+			const press = window.__press = {};
+			window.__before = document.querySelector('main').innerText;
+			addEventListener('renewed', () => { press.isRenewed = true; });
+			e.addEventListener('click', click => { press.isTaken = !click.defaultPrevented; });
+		})(`+control+`)`, nil)
+		v.hit(control, words)
+		if v.js("!!window.__press?.isRenewed && !window.__press.isTaken", &wasIgnored) != nil {
+			return // the next page is loading
+		}
+	}
+}
+
 func (v *visitor) pressPrinted(words string) {
 	v.t.Helper()
 	control := v.printed(words, "a, button, summary, label, input[type=checkbox]")
@@ -262,8 +336,7 @@ func (v *visitor) pressPrinted(words string) {
 	v.must("(e => e.matches('a, button') && !e.closest('[data-field]'))("+control+")", &leaves)
 	switch {
 	case leaves:
-		v.must(`void (window.__before = document.querySelector('main').innerText)`, nil)
-		v.hit(control, words)
+		v.hitUnlessMoved(control, words)
 		v.waitFor("what "+words+" leads to", loaded+` && (!window.__before || window.__before !== document.querySelector('main').innerText &&
 			!document.querySelector('[aria-busy=true], [aria-disabled=true]'))`)
 	case v.has("[data-field]"): // notices about sending move this page at any time

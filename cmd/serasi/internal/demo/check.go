@@ -58,9 +58,11 @@ func (d *Cluster) check(ctx context.Context) error {
 			Cause:   err,
 		}
 	}
-	d.Tell("")
-	d.Tell("%s", d.Paint(terminal.Green, fmt.Sprintf(d.T("Diperiksa di kelima server: %d kasus di tempat yang benar, epoch sama, hash catatan antarbalai sama (peristiwa %d, %.12s).",
-		"Checked on all five nodes: %d cases where they belong, one epoch, one ledger (event %d, %.12s)."), checked, first.head, first.hash)))
+	verdict := d.T(
+		"Diperiksa di kelima server: %d kasus di tempat yang benar, epoch sama, hash catatan antarbalai sama (peristiwa %d, %.12s).",
+		"Checked on all five nodes: %d cases where they belong, one epoch, one ledger (event %d, %.12s).")
+	d.narrate("")
+	d.narrate("%s", d.Paint(terminal.Green, fmt.Sprintf(verdict, checked, first.head, first.hash)))
 	return nil
 }
 

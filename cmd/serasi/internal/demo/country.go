@@ -108,7 +108,7 @@ func (d *Cluster) showTheCountry(ctx context.Context) {
 	if err != nil || c.Total.Counted < 2 {
 		return
 	}
-	d.Tell("")
+	d.narrate("")
 	d.scene(first.Code, MinistryLogin, d.T("melihat seluruh Indonesia, %s: paling sedikit %d orang di %d dari %d balai: %s",
 		"sees the whole country, %s: at least %d people in %d of %d balai: %s"),
 		c.Month, c.Total.Figures["close"].N, c.Total.Counted, c.Total.Expected, "http://"+first.People+"/nasional")

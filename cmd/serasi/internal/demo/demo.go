@@ -44,6 +44,8 @@ type Cluster struct {
 	withYear   bool                      // the first balai is founded with a simulated year
 	gateway    string                    // URL to which the nodes send alerts; none if empty
 	isDemo     bool                      // and no benchmark: the pages say that all is invented
+	isBrief    bool                      // the terminal shows progress instead of each scene
+	lobbyHost  string                    // host and port of the start page; empty if there is none
 	slowAfter  time.Duration             // when a read is repeated and a wait is reported; 0: they fail
 	State      *State
 
@@ -71,8 +73,13 @@ func (a Commands) DemoCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "demo", Args: cobra.NoArgs,
 		Short: a.T("Lima balai di komputer ini, dengan orang karangan", "Five balai on this machine, with invented people"),
-		Long: a.T("Menjalankan lima balai percontohan sebagai lima server sungguhan di loopback, dengan sekitar lima puluh orang karangan dan pekerjaan\nsebelas pekan, memainkan satu serah terima di layar, lalu tetap hidup sampai Ctrl-C. Folder dipakai lagi pada jalan berikutnya.",
-			"Runs the five pilot balai as five real nodes on loopback, with about fifty invented people and eleven weeks of work, plays one\nhandoff on the screen, and stays up until Ctrl-C. The folder is used again next time."),
+		Long: a.T("Menjalankan lima balai percontohan sebagai lima server sungguhan di loopback,\n"+
+			"dengan sekitar lima puluh orang karangan dan pekerjaan sebelas pekan.\n"+
+			"Demo menampilkan alamat halaman awalnya, lalu tetap hidup sampai Ctrl-C.\n"+
+			"Demo berikutnya memakai folder yang sama. Hapus folder itu untuk mengulang dari awal.",
+			"Runs the five pilot balai as five real nodes on loopback, with about fifty invented people and eleven weeks of work.\n"+
+				"It prints the address of its start page, and stays up until Ctrl-C.\n"+
+				"The folder is used again next time. Delete it to start afresh."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			w.portGiven = cmd.Flags().Changed("port")
 			return a.Run(cmd.Context(), w)
@@ -81,9 +88,11 @@ func (a Commands) DemoCommand() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&w.Dir, "dir", "demo-data", a.T("folder demo", "folder of the demo"))
 	f.IntVar(&w.port, "port", 8441, a.T("port pertama untuk petugas; 0: port bebas mana pun", "first port for people; 0: any that are free"))
-	f.BoolVar(&w.Once, "once", false, a.T("mainkan ketiga cerita, periksa, lalu selesai", "play all three stories, check, and end"))
+	f.BoolVar(&w.Once, "once", false, a.T("mainkan tiga rujukan di terminal, periksa, lalu selesai",
+		"play three transfers in the terminal, check, and end"))
 	f.BoolVar(&w.Keep, "keep", false, a.T("dengan --once: tetap hidup sesudahnya", "with --once: stay up afterwards"))
-	f.BoolVar(&w.Again, "again", false, a.T("mainkan lagi cerita yang sudah selesai, dengan kasus baru", "play stories that are done again, with new cases"))
+	f.BoolVar(&w.Again, "again", false, a.T("ulangi rujukan yang dimainkan demo sendiri, dengan kasus baru",
+		"repeat the transfers that the demo plays itself, with new cases"))
 	f.BoolVar(&w.Year, "year", false, a.T("di folder baru: Surakarta mendapat sekitar 600 orang dan riwayat satu tahun",
 		"in a new folder: give Surakarta about 600 people and a year of history"))
 	return cmd
@@ -108,6 +117,7 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		day:       w.Day,
 		withYear:  w.Year,
 		isDemo:    true,
+		isBrief:   !w.Once,
 		Env:       relaxedGC(),
 		Processes: map[string]*Process{},
 	}
@@ -165,12 +175,14 @@ func (d *Cluster) perform(ctx context.Context, w Options) error {
 		return err
 	}
 	d.Tell("")
-	d.Tell(d.T("Masuk dengan satu klik, dan ikuti ceritanya. Mulai di %s", "Sign in by a click, and follow the stories. Start at %s"), address)
+	d.Tell(d.T("Demo sudah siap. Mulai di %s", "The demo is ready. Start at %s"), address)
 	return d.stay(ctx)
 }
 
 // playAll returns when all is entered and checked.
 func (d *Cluster) playAll(ctx context.Context, w Options) error {
+	stopReporting := d.reportProgress(ctx)
+	defer stopReporting()
 	if err := d.bringUp(ctx); err != nil {
 		return err
 	}
@@ -192,8 +204,9 @@ func (d *Cluster) playAll(ctx context.Context, w Options) error {
 	if err != nil {
 		return err
 	}
+	stopReporting()
 	d.reach(checked, relayed...)
-	d.Tell("")
+	d.narrate("")
 	d.Tell(d.T("Lima balai bekerja setelah %.1f detik.", "Five balai are at work after %.1f seconds."), time.Since(d.began).Seconds())
 	if w.Once {
 		return d.listNodes(relayed)
@@ -201,8 +214,8 @@ func (d *Cluster) playAll(ctx context.Context, w Options) error {
 	return nil
 }
 
-// tellStories plays all three, one after another with --once. Else the first is
-// followed on the screen, while the others happen.
+// tellStories plays all three, one after another with --once. Else they happen at
+// the same time, and only the first is played in full.
 func (d *Cluster) tellStories(ctx context.Context, w Options) error {
 	if w.Once {
 		for n := range stories {
@@ -337,9 +350,18 @@ func (d *Cluster) tokenPath(code, file string) string {
 	return filepath.Join(d.Folder(code), "tokens", file)
 }
 
+// narrate prints a line about what the demo plays itself. Those are not the stories of the start page, so its visitor is spared them.
+func (d *Cluster) narrate(format string, args ...any) {
+	if !d.isBrief {
+		d.Tell(format, args...)
+	}
+}
+
 // scene prints one thing that somebody does.
 func (d *Cluster) scene(balai, role, format string, args ...any) {
-	d.Tell("  %s %s %s", d.Paint(terminal.Blue, fmt.Sprintf("%-3s", balai)), d.Paint(terminal.Dim, fmt.Sprintf("%-17s", d.inWords(role))), fmt.Sprintf(format, args...))
+	where := d.Paint(terminal.Blue, fmt.Sprintf("%-3s", balai))
+	who := d.Paint(terminal.Dim, fmt.Sprintf("%-17s", d.inWords(role)))
+	d.narrate("  %s %s %s", where, who, fmt.Sprintf(format, args...))
 }
 
 // inWords is a role in the reader's language.

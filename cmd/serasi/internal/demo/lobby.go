@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"serasi/cmd/serasi/internal/format"
@@ -38,13 +39,15 @@ const displayCookie = "tampilan"
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
 type lobby struct {
 	*Cluster
-	host  string
 	books words.Books
 	page  *template.Template
 
 	observer *observer
 	lifetime context.Context // ends when the page closes
 	powerMu  sync.Mutex      // lets one power button act at a time
+
+	marks   atomic.Pointer[bookmarks] // replaced, never changed
+	marksMu sync.Mutex                // lets one press at a time replace them
 }
 
 // openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
@@ -58,12 +61,18 @@ func (d *Cluster) openLobby() (address string, stop func(), err error) {
 	if err := errors.Join(err1, err2); err != nil {
 		return "", nil, err
 	}
+	marks, err := readBookmarks(d.Dir)
+	if err != nil {
+		return "", nil, err
+	}
 	ln, err := net.Listen("tcp", at)
 	if err != nil {
-		return "", nil, fmt.Errorf("the first page: %w", err)
+		return "", nil, fmt.Errorf("the start page: %w", err)
 	}
 	lifetime, end := context.WithCancel(context.Background())
-	l := &lobby{Cluster: d, host: ln.Addr().String(), books: books, page: page, observer: newObserver(d), lifetime: lifetime}
+	d.lobbyHost = ln.Addr().String()
+	l := &lobby{Cluster: d, books: books, page: page, observer: newObserver(d), lifetime: lifetime}
+	l.marks.Store(marks)
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", l.show)
 	mux.HandleFunc("POST /masuk", l.signIn)
@@ -77,15 +86,15 @@ func (d *Cluster) openLobby() (address string, stop func(), err error) {
 		defer l.powerMu.Unlock()
 		_ = server.Close()
 	}
-	return "http://" + l.host, stop, nil
+	return "http://" + d.lobbyHost, stop, nil
 }
 
 // underItsName sends a visitor of another name, such as localhost, to the host for which the cookies hold.
 // That also keeps out a stranger's site whose name is made to point here.
 func (l *lobby) underItsName(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Host != l.host {
-			http.Redirect(w, r, "http://"+l.host, http.StatusSeeOther)
+		if r.Host != l.lobbyHost {
+			http.Redirect(w, r, "http://"+l.lobbyHost, http.StatusSeeOther)
 			return
 		}
 		w.Header().Set("Content-Security-Policy", lobbyPolicy)
@@ -101,11 +110,13 @@ func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 		return id
 	}
 	return template.FuncMap{
-		"t":    either,
-		"join": strings.Join,
-		"lang": func() string { return string(words.Lang(ctx)) },
-		"role": func(role string) string { return words.Code(ctx, "role", role) },
-		"say":  func(text [2]string) template.HTML { return stepHTML(ctx, either(text[0], text[1])) },
+		"t":     either,
+		"town":  townOf,
+		"towns": townsOf,
+		"lang":  func() string { return string(words.Lang(ctx)) },
+		"label": func(id string) string { return words.T(ctx, id) },
+		"role":  func(role string) string { return words.Code(ctx, "role", role) },
+		"say":   func(text [2]string) template.HTML { return stepHTML(ctx, either(text[0], text[1])) },
 	}
 }
 
@@ -140,8 +151,8 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 		err = page.Funcs(l.helpers(ctx)).Execute(&body, map[string]any{
 			"Now": now, "Land": web.MapOutline, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
 			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
-			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now),
-			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin,
+			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now, l.marks.Load()),
+			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin, "Folder": l.typed,
 			"Relayed": p.Relayed, "Token": p.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})
 	}
@@ -179,6 +190,10 @@ func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 		}
 		w.Header()["Set-Cookie"] = cookies
 	}
+	if err := l.notePress(r); err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
 	if r.URL.Query().Has("lang") { // the stories quote the pages, so both need one language
 		http.SetCookie(w, &http.Cookie{Name: displayCookie, Value: string(l.language(r)), Path: "/", SameSite: http.SameSiteLaxMode})
 	}
@@ -194,11 +209,11 @@ func (l *lobby) sendPassword(ctx context.Context, at, login string) (cookies []s
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := FreshConnections.Transport.RoundTrip(req) // follows no redirect
 	if err != nil {
-		return nil, errors.New(l.T("servernya tidak menjawab", "its node does not answer"))
+		return nil, errors.New(l.T("servernya tidak menjawab", "its server does not answer"))
 	}
 	_ = resp.Body.Close() // only its head is wanted
 	if resp.StatusCode != http.StatusSeeOther {
-		return nil, errors.New(l.T("sandi demo ditolak", "the demo's password was refused"))
+		return nil, errors.New(l.T("kata sandi demo ditolak", "the demo's password was refused"))
 	}
 	return resp.Header["Set-Cookie"], nil
 }

@@ -37,7 +37,8 @@ addEventListener('click', e => { if (e.detail > 1 && e.target.form?.id === 'powe
 document.getElementById('power').addEventListener('submit', async (/** @type {SubmitEvent} */ e) => {
   e.preventDefault();
   try {
-    const answer = await fetch(e.target.action, {method: 'POST', body: new URLSearchParams({[e.submitter.name]: e.submitter.value})});
+    const action = e.submitter.getAttribute('formaction') ?? e.target.action;
+    const answer = await fetch(action, {method: 'POST', body: new URLSearchParams({[e.submitter.name]: e.submitter.value})});
     const text = await answer.text();
     failure.hidden = answer.ok;
     if (answer.ok) show(text);

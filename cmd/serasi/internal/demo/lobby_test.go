@@ -1,11 +1,15 @@
 package demo
 
 import (
+	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"os/exec"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/node/client"
@@ -18,7 +22,7 @@ func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
 		page := startPageOf(t, &State{Nodes: nodes, AppToken: "serasi_mitra_x"}, checked)
 		for text, want := range map[string]bool{
 			`href="http://127.0.0.1:8441/layar"`: true,
-			"diteruskan oleh SRK, MGL.":          true,
+			"Perantaranya: Surakarta, Magelang.": true,
 			"demo.json</pre>":                    true,
 			`href="` + public + `/minta"`:        public != "",
 			public + "/fhir/Task":                public != "",
@@ -42,6 +46,74 @@ func TestTheStartPageOpensEachStoryWhenItIsReady(t *testing.T) {
 			t.Errorf("at milestone %d the page shows progress: %t", reached, showsProgress)
 		}
 	}
+}
+
+func TestTheStartPageOffersTheNextStepOfAStory(t *testing.T) {
+	transferred := []string{"offer", "accept", "depart", "receive"}
+	for name, c := range map[string]struct {
+		acts    []string
+		presses []int
+		next    int
+	}{
+		"not begun":                          {nil, nil, 0},
+		"the first step was opened":          {nil, []int{0}, 1},
+		"the head looked, and did not sign":  {nil, []int{0, 1}, 1},
+		"a look at the last step":            {nil, []int{5}, 0},
+		"accepted":                           {transferred[:2], []int{0, 1, 2}, 3},
+		"transferred without the start page": {transferred, nil, 5},
+		"finished":                           {transferred, []int{5}, 6},
+		"finished, and back at the first":    {transferred, []int{5, 0}, 6},
+	} {
+		d := &Cluster{App: cli.Silent(), Dir: t.TempDir(), State: &State{}}
+		d.reach(checked)
+		l := &lobby{Cluster: d, observer: newObserver(d)}
+		l.observer.handles[transferTour.ID], l.observer.acts["case"] = "case", c.acts
+		restart := func() {
+			marks, err := readBookmarks(d.Dir)
+			if err != nil {
+				t.Fatal(err)
+			}
+			l.marks.Store(marks)
+		}
+		restart()
+		for _, step := range append(c.presses, -1, 6) { // the last two are no steps
+			press := httptest.NewRequestWithContext(t.Context(), http.MethodPost, fmt.Sprint("/masuk?story=transfer&step=", step), nil)
+			if err := l.notePress(press); err != nil {
+				t.Fatal(err)
+			}
+			restart()
+		}
+		shown := toursAt(checked, l.observer.look(t.Context()), l.marks.Load())[0]
+		if shown.Next != c.next || shown.IsFinished() != (c.next == 6) {
+			t.Errorf("%s: the next step is %d, want %d", name, shown.Next, c.next)
+		}
+	}
+}
+
+func TestTheTerminalIsNeverSilentForLong(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		said := make(lines, 100)
+		d := &Cluster{App: cli.Silent(), State: &State{}, isBrief: true}
+		d.Stderr = said
+		d.reach(begun)
+		stop := d.reportProgress(t.Context())
+		defer stop()
+		for range 5 {
+			select {
+			case <-said:
+			case <-time.After(15 * time.Second):
+				t.Fatal("a step that takes long is not reported")
+			}
+		}
+	})
+}
+
+// lines hands on each write.
+type lines chan string
+
+func (l lines) Write(b []byte) (int, error) {
+	l <- string(b)
+	return len(b), nil
 }
 
 func TestOnlyTheStartPageItselfCutsThePower(t *testing.T) {

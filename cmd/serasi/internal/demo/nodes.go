@@ -86,7 +86,7 @@ func (d *Cluster) Start(ctx context.Context, n *Node) error {
 		program = d.program(n.Code)
 	}
 	if d.isDemo {
-		if err := files.Write(filepath.Join(d.Folder(n.Code), settings.DemoMarker), nil, 0o600); err != nil {
+		if err := files.Write(filepath.Join(d.Folder(n.Code), settings.DemoMarker), []byte(d.lobbyHost), 0o600); err != nil {
 			return err
 		}
 	}

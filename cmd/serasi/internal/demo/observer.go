@@ -2,6 +2,7 @@ package demo
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -21,11 +22,16 @@ type observer struct {
 	missed      map[string]bool          // nodes that the others no longer reach
 	term        uint64                   // of the last leader that was seen
 	ledgerRead  uint64
-	undelivered map[string]string // the receiver of each offer that has not reached it
+	undelivered map[string]string   // the receiver of each offer that has not reached it
+	acts        map[string][]string // by the handle of a case
+	handles     map[string]string   // by story
 }
 
 func newObserver(d *Cluster) *observer {
-	return &observer{cluster: d, last: map[string]client.Status{}, missed: map[string]bool{}, undelivered: map[string]string{}}
+	return &observer{
+		cluster: d, last: map[string]client.Status{}, missed: map[string]bool{}, undelivered: map[string]string{},
+		acts: map[string][]string{}, handles: map[string]string{},
+	}
 }
 
 func (o *observer) look(ctx context.Context) overview {
@@ -48,13 +54,37 @@ func (o *observer) look(ctx context.Context) overview {
 		defer cancel()
 		o.readLedger(ctx, furthest)
 		o.readMembers(ctx, furthest)
+		o.findHandles(ctx)
 	}
 	o.noteLeader(view.Leader())
 	for _, s := range view.Servers {
 		s.Undelivered = o.undeliveredTo(s.Code)
 	}
 	view.Events = o.events.newest()
+	view.Acts = map[string][]string{}
+	for story, handle := range o.handles {
+		view.Acts[story] = slices.Clone(o.acts[handle])
+	}
 	return view
+}
+
+// findHandles asks once under which number the ledger knows the case of each story. After an error the next look asks again.
+func (o *observer) findHandles(ctx context.Context) {
+	d := o.cluster
+	for _, tour := range demoTours {
+		if o.handles[tour.ID] != "" || d.progress.Load().Reached < tour.Needs {
+			continue
+		}
+		d.stateMu.Lock()
+		id := d.State.Cases[tour.Person]
+		d.stateMu.Unlock()
+		if id == "" {
+			continue
+		}
+		if custody, err := d.As(tour.Home, Head).Custody(ctx, id, client.CustodyQuery{}); err == nil {
+			o.handles[tour.ID] = custody.Handle
+		}
+	}
 }
 
 func (o *observer) askAll(ctx context.Context) (servers []*server) {
@@ -100,6 +130,9 @@ func (o *observer) readLedger(ctx context.Context, from *server) {
 		for _, e := range page.Items {
 			o.ledgerRead = e.Index
 			o.events.addFromLedger(e)
+			if e.Handle != "" {
+				o.acts[e.Handle] = append(o.acts[e.Handle], e.Act)
+			}
 			delete(o.undelivered, e.Subject)
 			if e.Act == "offer" {
 				o.undelivered[e.Subject] = e.To
@@ -130,7 +163,7 @@ func (o *observer) readMembers(ctx context.Context, from *server) {
 		switch {
 		case isGone && !o.missed[m.Code]:
 			o.missed[m.Code] = true
-			o.events.addNow("Server lain mendeteksi bahwa %s mati.", "The others noticed that %s is gone.", townOf(m.Code))
+			o.events.addNow("Server lain mendeteksi bahwa %s mati.", "The others noticed that %s is off.", townOf(m.Code))
 		case isBack && o.missed[m.Code]:
 			o.missed[m.Code] = false
 			o.events.addNow("%s terhubung lagi.", "%s is connected again.", townOf(m.Code))

@@ -3,6 +3,7 @@ package demo
 import (
 	"cmp"
 	"image"
+	"strings"
 
 	"serasi/node/client"
 	"serasi/node/web"
@@ -21,6 +22,14 @@ var towns = map[string]struct {
 }
 
 func townOf(code string) string { return cmp.Or(towns[code].name, code) }
+
+func townsOf(codes []string) string {
+	var names []string
+	for _, code := range codes {
+		names = append(names, townOf(code))
+	}
+	return strings.Join(names, ", ")
+}
 
 // A server is one node as the start page shows it.
 type server struct {
@@ -45,6 +54,7 @@ func (s *server) LabelAt() image.Point { return s.At().Add(towns[s.Code].label) 
 type overview struct {
 	Servers []*server
 	Events  []event
+	Acts    map[string][]string // by story: what the ledger says has happened to its case
 }
 
 // Voters is how many nodes vote, as the node with the newest ledger knows it.

@@ -27,6 +27,9 @@ func (l *lobby) switchPower(w http.ResponseWriter, r *http.Request) {
 	} else {
 		err = l.switchOn(l.lifetime, n) // a visitor who closes the tab must not leave it half done
 	}
+	if err == nil {
+		err = l.notePress(r)
+	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return

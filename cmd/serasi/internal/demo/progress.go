@@ -1,6 +1,16 @@
 package demo
 
-import "serasi/node/client"
+import (
+	"context"
+	"sync"
+	"time"
+
+	"serasi/cmd/serasi/internal/poll"
+	"serasi/node/client"
+)
+
+// reportEvery is the longest that the terminal is silent while the demo is being set up.
+const reportEvery = 10 * time.Second
 
 // A milestone is how far a start of the demo has come.
 type milestone int
@@ -44,8 +54,34 @@ func (p *progress) doing() [2]string {
 			"Magelang and Gowa are ready. Surakarta's history is being entered.",
 		},
 		fiveBalai: {
-			"Beberapa rujukan masih dimainkan. Sesudah itu Anda dapat memutus listrik.",
-			"A few transfers are still being played. After that you can cut the power.",
+			"Beberapa rujukan terakhir sedang diisi. Sesudah itu Anda dapat memutus listrik.",
+			"The last few transfers are being entered. After that you can cut the power.",
 		},
 	}[p.Reached]
+}
+
+// reportProgress prints how far the setup is, at each milestone and in between. It prints nothing after stop has returned.
+func (d *Cluster) reportProgress(ctx context.Context) (stop func()) {
+	if !d.isBrief {
+		return func() {}
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var reporter sync.WaitGroup
+	reporter.Go(func() {
+		var reported milestone
+		var reportedAt time.Time
+		for poll.Pause(ctx, 250*time.Millisecond) == nil {
+			p := d.progress.Load()
+			if p.Reached == reported && time.Since(reportedAt) < reportEvery {
+				continue
+			}
+			reported, reportedAt = p.Reached, time.Now()
+			doing := p.doing()
+			d.Tell("  %3d%%  %s", p.percent(int(d.pastPercent.Load())), d.T(doing[0], doing[1]))
+		}
+	})
+	return func() {
+		cancel()
+		reporter.Wait()
+	}
 }

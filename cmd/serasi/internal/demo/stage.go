@@ -47,13 +47,13 @@ func (d *Cluster) play(ctx context.Context, n int, again, quiet bool) error {
 	r := d.roundOf(n, again)
 	if r == nil {
 		if !quiet {
-			d.Tell("%s: %s", d.title(n), d.T("sudah dimainkan; pakai --again untuk mengulang", "played already; --again plays it anew"))
+			d.narrate("%s: %s", d.title(n), d.T("sudah dimainkan; pakai --again untuk mengulang", "played already; --again plays it anew"))
 		}
 		return nil
 	}
 	if !quiet {
-		d.Tell("")
-		d.Tell("%s", d.Paint(terminal.Bold, d.title(n)))
+		d.narrate("")
+		d.narrate("%s", d.Paint(terminal.Bold, d.title(n)))
 	}
 	for steps := stories[n-1].steps; r.Step < len(steps); {
 		s := &stage{Cluster: d, r: r.copy(), quiet: quiet}
@@ -280,7 +280,7 @@ func (s *stage) showTicks(h client.Handoff) {
 	} {
 		parts = append(parts, format.Either(t.at.IsZero(), "· "+t.word, s.Paint(terminal.Green, "✓ "+t.word)))
 	}
-	s.Tell("      %s %s", s.Paint(terminal.Dim, h.From+":"), strings.Join(parts, "  "))
+	s.narrate("      %s %s", s.Paint(terminal.Dim, h.From+":"), strings.Join(parts, "  "))
 }
 
 // record is a handover record (BAST) of this round.

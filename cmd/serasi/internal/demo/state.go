@@ -75,13 +75,29 @@ type Account struct {
 
 // Accounts are the accounts of every balai.
 var Accounts = []Account{
-	{Worker, "peksos", "worker", []string{"read", "write", "handoff", "stepup"}, "social worker", [2]string{"hari kerja: tugas, kasus, asrama", "a working day: tasks, cases, beds"}},
-	{Head, "kepala", "head", []string{"read", "write", "handoff", "stepup"}, "head of the balai", [2]string{"rujukan yang menunggu jawaban, surat, laporan bulanan", "referrals that wait for an answer, letters, the month's report"}},
-	{"supervisor", "supervisor", "supervisor", []string{"read", "write", "handoff"}, "supervisor", [2]string{"rencana, pengaduan, impor", "plans, complaints, imports"}},
-	{desk, "loket", "desk", []string{"read", "write"}, "front desk", [2]string{"siapa yang datang", "who comes in"}},
-	{"ppdp", "ppdp", "dpo", []string{"read"}, "privacy officer", [2]string{"siapa melihat apa, permintaan, insiden", "who saw what, requests, incidents"}},
-	{"auditor", "auditor", "auditor", []string{"read"}, "auditor", [2]string{"membaca laporan dan jejak", "reads reports and the trail"}},
-	{Admin, "admin", "admin", []string{"read", "node", "stepup"}, "IT", [2]string{"/pantau: sebulan keadaan semua balai; akun; tidak ada kasus", "/pantau: a month of all balai; the accounts; no case"}},
+	{Worker, "peksos", "worker", []string{"read", "write", "handoff", "stepup"}, "social worker", [2]string{
+		"Mengerjakan tugas, kasus, dan asrama.", "Works on tasks, cases and the dormitories.",
+	}},
+	{Head, "kepala", "head", []string{"read", "write", "handoff", "stepup"}, "head of the balai", [2]string{
+		"Menjawab rujukan, dan menandatangani surat serta laporan bulanan.", "Answers referrals, and signs letters and the monthly report.",
+	}},
+	{"supervisor", "supervisor", "supervisor", []string{"read", "write", "handoff"}, "supervisor", [2]string{
+		"Menyetujui rencana layanan, menjawab pengaduan, dan mengimpor daftar.", "Approves plans, answers complaints and imports registers.",
+	}},
+	{desk, "loket", "desk", []string{"read", "write"}, "front desk", [2]string{
+		"Mendaftarkan orang yang datang.", "Registers whoever comes.",
+	}},
+	{"ppdp", "ppdp", "dpo", []string{"read"}, "privacy officer", [2]string{
+		"Memeriksa siapa melihat apa, dan menangani permohonan subjek data serta insiden.",
+		"Checks who saw what, and handles data subject requests and incidents.",
+	}},
+	{"auditor", "auditor", "auditor", []string{"read"}, "auditor", [2]string{
+		"Membaca laporan dan jejak audit.", "Reads the reports and the audit trail.",
+	}},
+	{Admin, "admin", "admin", []string{"read", "node", "stepup"}, "IT", [2]string{
+		"Memantau semua balai dan mengelola akun, tetapi tidak dapat membaca kasus.",
+		"Watches the health of all balai and manages accounts, but cannot read cases.",
+	}},
 }
 
 const (
@@ -138,6 +154,9 @@ func (d *Cluster) begin() error {
 				return err
 			}
 		}
+	}
+	if err := os.RemoveAll(filepath.Join(d.Dir, bookmarksFile)); err != nil {
+		return err
 	}
 	if err := d.ChoosePorts(); err != nil {
 		return err
