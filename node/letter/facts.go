@@ -357,7 +357,7 @@ func (svc *Service) ofCare(tx casework.Tx, c *casework.Case, f facts) error {
 	e := ends[0].Data
 	for name, v := range map[string]string{
 		"end.reason":      e.Reason,
-		"end.outcome":     e.Outcome,
+		"end.outcome":     care.StatedOutcome(ends[0]),
 		"end.results":     e.Results,
 		"end.destination": e.Destination,
 		"end.with":        e.With,

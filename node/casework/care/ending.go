@@ -127,15 +127,31 @@ func (s Settlement) Service(day casework.Day) Service {
 	return Service{Day: day, Component: s.Component, Activity: s.Given, Base: "harian", Item: s.Item, Amount: s.Amount, Value: s.Value}
 }
 
-// Record makes a record of termination from s, because every ended case needs one.
+// settledOutcome fills the outcome that a record of termination must have. Nobody is asked for it.
+const settledOutcome = "tercapai"
+
+// Record makes a record of termination from s, because every ended case needs one. Print its outcome with StatedOutcome.
 func (s Settlement) Record() Discharge {
 	return Discharge{
 		Reason:      casework.EndedHere,
-		Outcome:     "tercapai",
+		Outcome:     settledOutcome,
 		Results:     s.Given,
 		Destination: s.Destination,
 		Day:         s.Day,
 	}
+}
+
+// StatedOutcome returns the outcome of an ending, or "" if Settlement.Record may have filled it in.
+// A corrected record may have been a settlement, whatever its reason is now.
+func StatedOutcome(r Record[Discharge]) string {
+	d := r.Data
+	saysMore := d.Functioning > 0 || d.With != "" || len(d.Papers) > 0 || d.After != ""
+	isCorrected := r.Version > 1
+	mayBeSettlement := !saysMore && (d.Reason == casework.EndedHere || isCorrected)
+	if mayBeSettlement && d.Outcome == settledOutcome {
+		return ""
+	}
+	return d.Outcome
 }
 
 // A Visit is one contact after the end of the service (form F11).

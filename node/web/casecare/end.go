@@ -180,7 +180,7 @@ func dischargeOf(file care.File) *care.Record[care.Discharge] {
 func (v *visit) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
 	d := r.Data
 	for _, x := range [][2]string{
-		{"reason", v.Code("care.reason", d.Reason)}, {"outcome.all", v.Code("care.outcome", d.Outcome)},
+		{"reason", v.Code("care.reason", d.Reason)}, {"outcome.all", v.Code("care.outcome", care.StatedOutcome(*r))},
 		{"results", d.Results}, {"functioning", v.Code("care.functioning", format.CountNote(d.Functioning))},
 		{"destination", d.Destination}, {"with", d.With},
 		{"papers", strings.Join(d.Papers, ", ")}, {"after", d.After}, {"noAfter", d.NoAfter},
