@@ -2,10 +2,25 @@ package main
 
 import (
 	"net/http"
+	"regexp"
+	"strings"
 	"testing"
 
 	"serasi/node/nodetest"
 )
+
+// wantAtTerminal checks what a command prints for a worker who reads it on the screen.
+func wantAtTerminal(t *testing.T, b *nodetest.Balai, line, want string) {
+	t.Helper()
+	var said screen
+	args := append(strings.Fields(line), "--lang", "en", "--url", b.URL(), "--token-file", tokenOf(t, b, "worker"))
+	a := newApp(args, strings.NewReader(""), &said, &said)
+	a.StdoutIsTerminal = true
+	a.Finish(a.Execute(t.Context()))
+	if !regexp.MustCompile(want).MatchString(said.String()) {
+		t.Errorf("%s does not print %q:\n%s", line, want, &said)
+	}
+}
 
 func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 	inEmptyFolder(t)
@@ -20,7 +35,12 @@ func TestGoalsReferralsAndTheReportByTheCommandLine(t *testing.T) {
 	worker("case consent Rizal --scope sharing --recipient M00001 --purpose rujukan", "")
 	head("case refer Rizal --partner M00001 --reason demam --wanted periksa", "RSUD")
 
-	b.Open("Dewi", nil)
+	dewi := b.Open("Dewi", map[string]string{"basis": "consent"})
+	worker("case show Dewi", "Basis +consent\n")
+	wantAtTerminal(t, b, "case show Dewi", "Legal basis +consent: not asked yet\n")
+	answer := map[string]any{"scope": "processing", "purpose": "layanan", "givenBy": "person", "how": "spoken"}
+	b.Consent(dewi.ID, answer)
+	wantAtTerminal(t, b, "case show Dewi", "Legal basis +consent\n")
 	worker("case settle Dewi --given informasi --destination rumah", "closed")
 	worker("case ending Dewi --reason lainnya", "closed")
 	worker("case filter status=closed column=stage sort=name", "Dewi")

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -39,22 +40,60 @@ func (a Commands) caseShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show CASE", Short: a.T("Satu kasus", "One case"), Args: cobra.ExactArgs(1),
 		RunE: a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
-			return a.showOverview(c.GetCase(ctx, id))
+			return a.showCase(ctx, c, id)
 		}),
 	}
 }
 
-func (a Commands) showOverview(o client.Overview, err error) error {
-	person, err := cli.Convert[node.Person](o.Person, err)
+func (a Commands) showCase(ctx context.Context, c *client.Client, id string) error {
+	o, err := c.GetCase(ctx, id)
 	if err != nil {
 		return err
 	}
-	basis := format.Either(a.ForPeople(), a.T("Dasar pemrosesan", "Legal basis"), a.T("Dasar", "Basis"))
+	return a.showOverview(ctx, c, o)
+}
+
+// basisWords tells a person if nobody was asked for the consent that a case rests on. Scripts get the stored value.
+func (a Commands) basisWords(ctx context.Context, c *client.Client, o client.Overview) (string, error) {
+	stored := a.Translate(o.Case.Basis)
+	if !a.ForPeople() || o.Case.Basis != "consent" {
+		return stored, nil
+	}
+	if o.Initials != "" { // the reader no longer sees the consents
+		return "", nil
+	}
+	var consents client.Page[client.Consent]
+	if o.Consents > 0 {
+		var err error
+		if consents, err = c.ListConsents(ctx, o.Case.ID); err != nil {
+			return "", err
+		}
+	}
+	answers := slices.DeleteFunc(consents.Items, func(one client.Consent) bool { return one.Scope != "processing" || one.InError })
+	switch {
+	case len(answers) == 0:
+		return a.T("persetujuan: belum ditanyakan", "consent: not asked yet"), nil
+	case !slices.ContainsFunc(answers, func(one client.Consent) bool { return one.Withdrawn.IsZero() }):
+		return a.T("persetujuan: ditolak atau ditarik", "consent: refused or withdrawn"), nil
+	}
+	return stored, nil
+}
+
+func (a Commands) showOverview(ctx context.Context, c *client.Client, o client.Overview) error {
+	person, err := cli.Convert[node.Person](o.Person, nil)
+	if err != nil {
+		return err
+	}
+	basis, err := a.basisWords(ctx, c, o)
+	if err != nil {
+		return err
+	}
+	basisLabel := format.Either(a.ForPeople(), a.T("Dasar pemrosesan", "Legal basis"), a.T("Dasar", "Basis"))
 	facts := []string{
 		a.T("Nomor", "Number"), o.Case.Number, "Id", o.Case.ID, a.T("Nama", "Name"), cmp.Or(o.Initials, person.Name()),
 		a.T("Status", "State"), a.Translate(o.Case.State) + format.Either(o.Checking, a.T(" (masih diperiksa)", " (still being checked)"), ""),
 		a.T("Tahap", "Stage"), fmt.Sprintf("%d %s", o.Case.Stage, a.stage(int(o.Case.Stage))),
-		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), basis, a.Translate(o.Case.Basis), a.T("Kebutuhan", "Need"), o.Case.Need,
+		a.T("Urgensi", "Urgency"), a.Translate(o.Case.Urgency), basisLabel, basis, a.T("Kebutuhan", "Need"), o.Case.Need,
 		"PPKS", strings.Join(o.Case.PPKS, ", "), a.T("Dari balai", "From balai"), o.Case.From, a.T("Ke balai", "To balai"), o.Case.To,
 		a.T("Serah terima", "Handoff"), o.Case.Handoff, a.T("Dibuka", "Opened"), a.Time(o.Case.Opened),
 		a.T("Catatan, dokumen, persetujuan", "Notes, documents, consents"), fmt.Sprintf("%d, %d, %d", o.Notes, o.Documents, o.Consents),

@@ -17,10 +17,14 @@ import (
 func editCase[T any](a Commands, in *T, edit func(*client.Client, context.Context, string, uint64, T) (client.Case, error)) cli.RunFunc {
 	return a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
 		o, err := c.GetCase(ctx, id)
-		if err == nil {
-			o.Case, err = edit(c, ctx, id, o.Case.Version, *in)
+		if err != nil {
+			return err
 		}
-		return a.showOverview(o, err)
+		o.Case, err = edit(c, ctx, id, o.Case.Version, *in)
+		if err != nil {
+			return err
+		}
+		return a.showOverview(ctx, c, o)
 	})
 }
 
@@ -135,7 +139,7 @@ func (a Commands) caseClaim() *cobra.Command {
 				return err
 			}
 			a.warn(out.Warnings)
-			return a.showOverview(c.GetCase(ctx, id))
+			return a.showCase(ctx, c, id)
 		}),
 	}
 	cmd.Flags().StringArrayVar(&claims, "claim", nil, a.T("JENIS=NILAI[;STATUS[;SUMBER]]", "KIND=VALUE[;STANDING[;SOURCE]]"))

@@ -30,7 +30,7 @@ func (a Commands) caseDeath() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.showOverview(c.GetCase(ctx, id))
+			return a.showCase(ctx, c, id)
 		}),
 	}
 	cmd.Flags().StringVar(&in.Day, "day", "", a.T("tanggal meninggal, mis. 2026-03-19", "day of death, such as 2026-03-19"))

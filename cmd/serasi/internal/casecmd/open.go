@@ -128,7 +128,7 @@ func (a Commands) caseOpen() *cobra.Command {
 				}
 				a.Tell("%s %s", a.T("Sudah diberi tahu:", "Told:"), format.Plain(strings.Join(names, ", ")))
 			}
-			err = a.showOverview(client.Overview{Case: out.Case, Person: out.Person}, nil)
+			err = a.showOverview(ctx, c, client.Overview{Case: out.Case, Person: out.Person})
 			a.SuggestNext("case", "note", out.Case.Number, "--text", "…")
 			return err
 		}),
