@@ -19,7 +19,7 @@ var PartFiles = map[string]string{
 	"country.css":       "/aset/app-country.2298fc7e1eaf.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
-	"field.js":          "/aset/app-field.2888d5d53719.js",
+	"field.js":          "/aset/app-field.a87903ed2eff.js",
 	"grid.css":          "/aset/app-grid.c54ddbba26d9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",

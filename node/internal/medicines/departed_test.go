@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework/care"
 	"serasi/node/internal/shift"
+	"serasi/node/nodetest/dom"
 	"serasi/node/waits"
 )
 
@@ -27,6 +28,16 @@ func (r resident) isAwayFromCourse(attendancePath string) bool {
 	return list.People[0].Away
 }
 
+// proposedForSession counts whom one button ticks in a group session of the house.
+func (r resident) proposedForSession(words ...string) (n int) {
+	for _, box := range r.browser("worker").open("/sesi-kelompok?wisma=" + string(r.house.ID)).says(words...).inputs("present") {
+		if dom.HasAttr(box, "data-proposed") {
+			n++
+		}
+	}
+	return n
+}
+
 func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
 	withOffer(t, func(x *transfer) {
 		at := x.sender
@@ -37,7 +48,7 @@ func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
 			at.housePage("").says("1 dari 2 orang hadir", words)
 			at.housePage("/cetak").says(words, "!☐ "+words)
 			at.browser("worker").open("/hunian").says(words)
-			at.same([]int{at.takenBeds(), len(at.tasks("worker", waits.ToGiveDose))}, "[2 0]")
+			at.same([]int{at.takenBeds(), len(at.tasks("worker", waits.ToGiveDose)), at.proposedForSession(words)}, "[2 0 1]")
 		}
 		at.housePage("").says("2 dari 2 orang hadir")
 		x.depart()
@@ -59,6 +70,7 @@ func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
 		x.WaitFor("the return", func() bool { return at.file().Lapsed == "" })
 		at.housePage("").says("2 dari 2 orang hadir")
 		at.same([]bool{at.isAwayFromCourse(course)}, "[false]")
+		at.same([]int{at.proposedForSession()}, "[2]")
 	})
 }
 

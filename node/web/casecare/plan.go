@@ -185,8 +185,16 @@ func (v *visit) goalPairs(err error, typed care.Goal) []web.Difference {
 	return append([]web.Difference{}, web.Differ(g, typed)...)
 }
 
+// dropGoal begins no revision, because its button cannot ask with whom that was made.
 func (v *visit) dropGoal() error {
-	_, err := v.care.DropGoal(v.Ctx, v.By, v.CaseID(), v.Version(), care.ID(v.Part("row")))
+	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	if err != nil {
+		return err
+	}
+	if file.Write == nil && file.Plan.Draft == nil {
+		return casework.Conflict.Because("someone else changed this meanwhile")
+	}
+	_, err = v.care.DropGoal(v.Ctx, v.By, v.CaseID(), v.Version(), care.ID(v.Part("row")))
 	return v.Pressed(err, paths.Case(v.CaseID(), "rencana"), v.T("care.goal.dropped"))
 }
 

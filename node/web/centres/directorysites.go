@@ -84,6 +84,9 @@ func (v *visit) siteFacts(c directory.SiteCheck) []ui.Fact {
 
 // siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
 // so that nobody renews the day without looking.
+// fieldLastDay is the day of the check from which the form takes the rooms.
+const fieldLastDay = "lalu.day"
+
 func (v *visit) siteCheckPage() error {
 	p, err := v.directory.Profile(v.Ctx, v.By)
 	if err != nil {
@@ -93,8 +96,11 @@ func (v *visit) siteCheckPage() error {
 	f.SetDate("day", string(v.Today()))
 	last, _ := casework.First(p.Registers.SiteChecks, func(c directory.SiteCheck) bool { return c.IsOf(f.Value("site")) })
 	f.Set("lalu", last.ID)
+	f.Set(fieldLastDay, string(last.Day))
 	for _, room := range directory.RoomItems {
-		f.Set(room, last.Condition(room))
+		if condition := last.Condition(room); condition != "" {
+			f.Set(room, condition)
+		}
 	}
 	return v.showSiteCheck(f)
 }

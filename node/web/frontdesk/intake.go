@@ -33,7 +33,6 @@ func intakeRoutes(r router) {
 const intakeDraft = "daftar"
 
 func setIntakeDefaults(form *ui.Form) {
-	form.Set("urgency", string(casework.NotUrgent))
 	form.Set("standing", string(casework.Stated))
 }
 

@@ -84,6 +84,7 @@ func (v *visit) intakeOfArrival(typed *ui.Form, a counter.Arrival) error {
 // fillIntake puts what a visitor said into an intake. The desk is an answer of the full form only.
 func (v *visit) fillIntake(form *ui.Form, a counter.Arrival, full bool) error {
 	ui.Fill(form, a, "name", "sex", "need", "alert", "urgency")
+	form.Set("urgency", string(casework.NotUrgent)) // as the counter takes a blank
 	form.Set("age", a.Years())
 	if a.BroughtBy != "" {
 		form.Set(broughtByField, a.BroughtBy)

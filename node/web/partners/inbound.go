@@ -113,17 +113,24 @@ func (v *visit) showInbound(f *ui.Form) error {
 			known = append(known, ui.Option{Value: string(d.Card.ID), Label: label})
 		}
 	}
-	f.Set("known", "")
 	lead := words.Dotted(v.inboundAbout(r), r.PartnerName, r.Number)
 	page := ui.PageProps{Title: v.T("inbound.title"), Head: v.inboundName(r), Lead: lead, Form: f}
 	return v.Show(page, inboundBody(v, f, r, known))
 }
+
+// fieldAsksKnown marks a form that asks whether the person already has a case. Its answer "no" is sent as "".
+const fieldAsksKnown = "_dikenal"
 
 func (v *visit) actOnInbound() (err error) {
 	f, register := v.Form(), v.district
 	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
 	if err := consentparts.WholeConsent(f, "agrees", "agreesHow"); err != nil {
 		return v.ShowFaults(f, err, v.showInbound)
+	}
+	isUnanswered := f.Value(fieldAsksKnown) != "" && !f.Values.Has("known")
+	if isUnanswered && f.Value("buat") == "terima" {
+		f.RequireChoice(v.Ctx, "known")
+		return v.showInbound(f)
 	}
 	var r district.InboundReferral
 	switch do := f.Value("buat"); do {

@@ -69,9 +69,8 @@ export class Questions {
     if (this.prefix) options.push({code: notYet, id: t('unknown')});
     const type = field.kind === 'multi' ? 'checkbox' : 'radio';
     const given = answersTo(this.values, key);
-    // An option without a code, such as "no danger", stands for no answer.
-    const checked = given.length ? given : [''];
-    const inputs = options.map(option => choice(type, this.prefix + key, option.code, labelText(option), checked.includes(option.code)));
+    // An option without a code, such as "no danger", saves nothing. It starts unchecked too, because nobody has said so.
+    const inputs = options.map(option => choice(type, this.prefix + key, option.code, labelText(option), given.includes(option.code)));
     const hint = field.hint && el('p', {class: 'hint'}, labelText(field.hint));
     let list = /** @type {HTMLElement} */ (el('div', isYesNo ? {class: 'inline'} : {}, ...inputs));
     if (options.length > 15 && !given.length) list = el('details', {class: 'fold'}, el('summary', {}, t('choose')), list);

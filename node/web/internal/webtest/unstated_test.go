@@ -54,6 +54,28 @@ func TestConsentIsTheBasisOnlyOnceSomebodyHasAgreed(t *testing.T) {
 	w.See(w.Get(w.CaseOf("Yusuf")+"/berkas"), "Kepentingan vital")
 }
 
+func TestTheIntakeAsksHowUrgentItIs(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	refused := w.Post("/kasus/baru", webtest.WithHiddenFields(w.Ask("/kasus/baru?lengkap=1"), "name", "Karto", "standing", "stated")...)
+	refusedAt(w.World, refused, "urgency")
+	w.See(refused, `value="Karto"`)
+}
+
+func TestHelpOnTheSpotShowsNoOutcome(t *testing.T) {
+	w := webtest.NewCareWorld(t)
+	given := []string{"_versi", w.Ask(w.At + "/selesai").Seen(), "given", "tiket bus", "destination", "Klaten"}
+	w.Send(w.At+"/selesai", w.At, given...)
+	ending := w.Get(w.At + "/rencana")
+	w.See(ending, "tiket bus")
+	w.SeeNone(ending, "Tercapai")
+
+	correction := w.At + "/terminasi/ralat"
+	w.Post(correction, "_versi", w.Ask(correction).Seen(), "reason", "reunifikasi")
+	ending = w.Get(w.At + "/rencana")
+	w.See(ending, "tiket bus", "Reunifikasi")
+	w.SeeNone(ending, "Tercapai")
+}
+
 func TestARevisedPlanAsksWithWhomItWasMade(t *testing.T) {
 	w := webtest.NewCareWorld(t)
 	goals := w.At + "/rencana/tujuan"
@@ -67,7 +89,13 @@ func TestARevisedPlanAsksWithWhomItWasMade(t *testing.T) {
 	w.Send(w.At+"/rencana/setujui", w.At, "_versi", "2")
 	w.Become(webtest.Ani)
 
+	approved, err := w.Cases.Care().File(t.Context(), webtest.Ani, w.C.ID, care.PartPlan)
+	w.OK(err)
 	form := w.Ask(goals)
+	drop := goals + "/" + string(approved.Plan.Current.Data.Goals[0].ID) + "/hapus"
+	if a := w.Post(drop, "_versi", form.Seen()); a.StatusCode != http.StatusConflict {
+		t.Errorf("dropping a goal of the approved plan answers %d", a.StatusCode)
+	}
 	w.See(form, `name="_revisi"`, `name="withPerson" value="1">`)
 	goal = append(goal, "_versi", form.Seen(), "_revisi", "1")
 	refusedAt(w.World, w.Post(goals, goal...), "withPerson")
@@ -105,4 +133,19 @@ func TestAPaperReferralAsksHowUrgentItIs(t *testing.T) {
 	refused := w.Post("/kiriman/baru", "need", "tongkat ketiak")
 	refusedAt(w, refused, "urgency")
 	w.See(refused, "tongkat ketiak")
+}
+
+func TestAcceptingAReferralAsksWhetherThePersonIsKnown(t *testing.T) {
+	w := webtest.NewStrict(t, webtest.Ani)
+	w.OpenCase(casework.NotUrgent, webtest.Named("Karsinem Wulandari"))
+	w.Become(webtest.Head)
+	w.Post("/mitra/baru", "name", "LKS Kasih", "kind", "lks")
+	w.Become(webtest.Ani)
+	page := w.Post("/kiriman/baru", "partner", "M00001", "number", "9/RS", "name", "Karsinem Wulandari",
+		"need", "tongkat", "urgency", "normal")
+	at, accept := page.Request.URL.Path, webtest.WithHiddenFields(page, "buat", "terima", "text", "datang Senin")
+	refused := w.Post(at, accept...)
+	refusedAt(w, refused, "known")
+	w.See(refused, "datang Senin")
+	w.SeeNone(w.Post(at, append(accept, "known", "")...), `name="known"`)
 }
