@@ -161,9 +161,12 @@ func (s *formSweep) isExcused(route web.Route) bool {
 // unreached names the forms that save and were on no page, unless testdata/unreached.txt says why.
 func (s *formSweep) unreached() (faults []string) {
 	for _, route := range s.posts {
-		if !s.reached[route.Path] && !s.isExcused(route) {
+		if s.reached[route.Path] || !saves(route) {
+			continue
+		}
+		if _, isListed := s.excused.lookUp(web.FormPath(route.Path)); !isListed {
 			faults = append(faults, "no page showed the form "+web.FormPath(route.Path)+
-				": have testdata/story_forms.txt make what it needs, or give a reason in testdata/unreached.txt")
+				": have testdata/story_forms.txt or rarestates_test.go make what it needs")
 		}
 	}
 	return faults
@@ -183,11 +186,7 @@ func (s *formSweep) lacksFormOf(link string) bool {
 // before opens the pages that a step names, or that offer its call. Many forms exist only at that moment.
 func (s *formSweep) before(p *person, next step) {
 	if next.call == "LINK" {
-		for link := range strings.FieldsSeq(p.expand(next.arguments)) {
-			if !strings.HasPrefix(link, rest) {
-				s.tryAll(link, s.users())
-			}
-		}
+		s.openLinks(p, next)
 	}
 	for _, form := range s.posts {
 		if !slices.Contains(strings.Fields(form.Calls), next.call) {
@@ -201,6 +200,18 @@ func (s *formSweep) before(p *person, next step) {
 			users = append(users, s.users()...)
 		}
 		for _, link := range links {
+			s.tryAll(link, users)
+		}
+	}
+}
+
+func (s *formSweep) openLinks(p *person, links step) {
+	users := s.users()
+	if links.who != "" {
+		users = []*account{s.w.writer(links, links.who)}
+	}
+	for link := range strings.FieldsSeq(p.expand(links.arguments)) {
+		if !strings.HasPrefix(link, rest) {
 			s.tryAll(link, users)
 		}
 	}
@@ -251,7 +262,7 @@ var storyNames = map[string]string{
 	"kursus": "courses", "bengkel": "devices", "pertanyaan": "inquiries", "tujuan": "goals", "tugas": "tasks", "obat": "medicine",
 	"bagian": "asked", "pengaduan": "complaints", "bersama": "batches", "persetujuan": "consents", "sesi": "session",
 	"obat/{id}": "cases", "masih": "cases", "asrama": "houses", "telusur": "contact", "pascalayanan": "visits",
-	"permintaan/{case}": "cases", "darurat": "cases", "{case}/{request}": "request", "{case}/{glass}": "emergency",
+	"permintaan/{case}": "cases", "darurat": "cases", "{case}/{request}": "request", "{case}/{glass}": "break-glass",
 }
 
 // fillPath leaves the variable parts that p has no id for.

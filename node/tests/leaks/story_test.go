@@ -82,7 +82,8 @@ func (w *world) untold() (all []*call) {
 	told := map[string]bool{"beginSheet": true, "saveSection": true} // FORMS makes them
 	for _, steps := range w.story {
 		for _, s := range steps {
-			told[s.call] = true
+			isOfAllTests := !strings.Contains(s.at, "story_forms.txt")
+			told[s.call] = told[s.call] || isOfAllTests
 		}
 	}
 	for _, c := range w.document.calls {
@@ -215,7 +216,9 @@ func (w *world) sendPage(p *person, s step) {
 		}
 		form[name] = []string{value}
 	}
-	if got := w.writer(s, cmp.Or(s.who, "lead")).submit(address, form); got.status >= http.StatusBadRequest {
+	got := w.writer(s, cmp.Or(s.who, "lead")).submit(address, form)
+	if got.status >= http.StatusBadRequest {
 		w.t.Errorf("%s: %s for %s: %d %.300s", s.at, address, p.name, got.status, got.body)
 	}
+	p.knows["page"] = got.header.Get("Location")
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"image"
+	"image/png"
 	"io"
 	"maps"
 	"net/http"
@@ -12,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/net/html"
 
@@ -20,6 +23,7 @@ import (
 	"serasi/node/nodetest/dom"
 	"serasi/node/nodetest/virtual"
 	"serasi/node/web"
+	"serasi/node/web/words"
 	"serasi/testdata/long"
 )
 
@@ -27,46 +31,76 @@ import (
 // testdata/proposals.txt. deploy/guide/development/pages.md has the rule.
 func TestNoFormProposesAFact(t *testing.T) {
 	long.Test(t)
-	virtual.Test(t, testNoFormProposesAFact)
+	t.Parallel()
+	var s *formSweep
+	var check *proposalCheck
+	virtual.Run(t, "the story", func(t *testing.T) {
+		w := newWorld(t)
+		check = w.newProposalCheck()
+		s = w.newFormSweep(check.look)
+		s.sweepStay(check.readCases)
+		s.sweepOpenWork()
+		s.sweepTransfers()
+		w.cluster.Check()
+	})
+	if t.Failed() {
+		return
+	}
+	for _, state := range rareStates {
+		virtual.Run(t, state.name, func(t *testing.T) { state.sweep(scene{t: t, forms: s, check: check}) })
+	}
+	report(t, check.faults(), check.stale(), s.unreached(), s.excused.stale(), s.faults)
+	t.Logf("%d forms of %d on %d pages", len(s.reached), len(s.posts), s.pages)
+	noticesPlantedDefaults(t, s, check)
+	noticesStaleLines(t, s, check)
 }
 
-func testNoFormProposesAFact(t *testing.T) {
-	w := newWorld(t)
-	check := w.newProposalCheck()
-	s := w.newFormSweep(check.look)
-	tell := func(p *person, titles string) {
-		for _, title := range chapters(titles) {
-			for _, next := range w.story[title] {
-				s.before(p, next)
-				w.take(p, next)
-			}
-			w.stopIfFailed()
+// tell takes a person through chapters of the story, and opens the pages of each step before it is taken.
+func (s *formSweep) tell(p *person, titles string) {
+	for _, title := range chapters(titles) {
+		for _, next := range s.w.story[title] {
+			s.before(p, next)
+			s.w.take(p, next)
 		}
+		s.w.stopIfFailed()
 	}
-	stays := w.newPerson(ordinaryEpisode, "stays", true)
-	tell(stays, "beds, arrival")
-	s.sweepAll(stays, s.users()...) // an empty file shows the defaults that a full one hides
-	s.sweepSecondSteps(stays)
-	tell(stays, "care, office, abroad, side doors, tracing, open work")
-	check.readCases()
+}
+
+// sweepStay opens every page for an empty file and for a full one. An empty file shows the defaults that a full one hides.
+func (s *formSweep) sweepStay(whenFull func()) {
+	stays := s.w.newPerson(ordinaryEpisode, "stays", true)
+	s.tell(stays, "beds, arrival")
 	s.sweepAll(stays, s.users()...)
-	s.sweepAll(stays, w.writers["partner"])
-	tell(stays, "ending, after the ending, second thoughts")
+	s.sweepSecondSteps(stays)
+	s.tell(stays, "care, office, abroad, side doors, tracing, open work")
+	whenFull()
+	s.sweepAll(stays, s.users()...)
+	s.sweepAll(stays, s.w.writers["partner"])
+	s.tell(stays, "ending, after the ending, second thoughts, a new episode")
+}
 
-	moves := w.newPerson(ordinaryEpisode, "moves", false)
-	tell(moves, "arrival, offer")
-	s.sweepHandoff(moves)
-	tell(moves, "acceptance")
-	s.sweepHandoff(moves)
-	tell(moves, "journey")
-	s.sweepHandoff(moves)
-	tell(moves, "receipt")
-	s.sweepHandoff(moves)
+// sweepOpenWork stops at the steps that the long story passes in one go.
+func (s *formSweep) sweepOpenWork() {
+	waits := s.w.newPerson(ordinaryEpisode, "waits", false)
+	waits.knows["born"] = s.w.begun.AddDate(-15, 0, 0).Format(time.DateOnly)
+	s.tell(waits, "arrival")
+	var photo bytes.Buffer
+	if err := png.Encode(&photo, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
+		s.w.t.Fatal(err)
+	}
+	s.w.cluster.Of(home).Document(casework.CaseID(waits.knows["cases"]), "photo", "Pasfoto", photo.String())
+	s.tell(waits, "first steps, waiting for others, a partner's work, settings")
+}
 
-	report(t, check.faults(), s.unreached(), s.faults)
-	noticesPlantedDefaults(t, s, check)
-	t.Logf("%d forms of %d on %d pages", len(s.reached), len(s.posts), s.pages)
-	w.cluster.Check()
+func (s *formSweep) sweepTransfers() {
+	moves := s.w.newPerson(ordinaryEpisode, "moves", false)
+	s.tell(moves, "arrival")
+	for _, title := range []string{"offer", "acceptance", "journey", "receipt"} {
+		s.tell(moves, title)
+		s.sweepHandoff(moves)
+	}
+	s.tell(moves, "requests from the next balai")
+	s.tell(s.w.newPerson(ordinaryEpisode, "is expected", false), "beds, arrival, a service elsewhere, offer, acceptance, an early arrival")
 }
 
 // noticesPlantedDefaults is the control: a check that never fails may not be looking.
@@ -81,15 +115,29 @@ func noticesPlantedDefaults(t *testing.T, s *formSweep, check *proposalCheck) {
 		aCase + "/persetujuan": `<input type="radio" name="answer" value="agrees" checked>`,
 		aCase + "/dokumen":     `<input type="hidden" name="kind" value="ktp">`,
 		aCase + "/ubah":        `<textarea name="need">Baik, tanpa keluhan</textarea>`,
+		"/kasus/baru":          `<input type="radio" name="urgency" value="normal" checked>`,
+		aCase + "/terminasi":   `<select name="outcome"><option value="">Tercapai</option></select>`,
+		aCase + "/obat/alergi": `<input type="radio" name="has" value="" checked>`,
 		"/sesi-kelompok":       `<input type="checkbox" name="present" value="` + s.w.cases[home][0] + `" checked>`,
 		"/baru":                `<select name="result"><option value="lulus"></option></select>`,
 	} {
 		check.sent = map[proposal]bool{}
 		page := `<form method="post" action="` + action + `">` + field + `</form>`
-		s.read(s.w.writers["lead"], "/", answer{status: http.StatusOK, header: http.Header{"Content-Type": {"text/html"}}, body: []byte(page)})
+		s.read(&account{t: t}, "/", answer{status: http.StatusOK, header: http.Header{"Content-Type": {"text/html"}}, body: []byte(page)})
 		if len(check.faults()) != 1 {
 			t.Errorf("%s in %s is not noticed", field, action)
 		}
+	}
+}
+
+// noticesStaleLines adds to each list a line that nothing needs.
+func noticesStaleLines(t *testing.T, s *formSweep, check *proposalCheck) {
+	stale := len(check.stale()) + len(s.excused.stale())
+	check.allowed = append(check.allowed, allowedProposal{forms: patternsOf("/kasus/{}/persetujuan"), fields: patternsOf("answer=agrees")})
+	s.excused = append(s.excused, listed{names: patternsOf("/kasus/{}/persetujuan")})
+	s.unreached() // notes the lines that it needs
+	if len(check.stale())+len(s.excused.stale()) != stale+2 {
+		t.Error("a line that nothing needs is not noticed")
 	}
 }
 
@@ -108,10 +156,13 @@ func (s *formSweep) sweepHandoff(p *person) {
 	}
 }
 
-// sweepSecondSteps opens the topics of an intake and the forms of a batch.
+// sweepSecondSteps opens the topics of an intake, the searches for namesakes, and the forms of a batch.
 func (s *formSweep) sweepSecondSteps(p *person) {
 	for _, topic := range []string{"1", "identitas", "kedatangan", "keluarga", "berkas", "kategori"} {
 		s.submit(s.w.writers["lead"], "/kasus/baru", url.Values{"lengkap": {topic}})
+	}
+	for _, form := range []string{"/loket", "/kasus/baru"} {
+		s.submit(s.w.writers["lead"], form, url.Values{"name": {p.knows["name"]}, "cari": {"1"}})
 	}
 	for _, action := range batch.Actions {
 		by := s.w.writers["lead"]
@@ -128,6 +179,7 @@ type proposalCheck struct {
 	allowed []allowedProposal
 	stored  map[string]bool // "ID FIELD=VALUE", for each record in an answer of REST
 	staff   map[string]bool // the ids and names of accounts
+	prompts map[string]bool // the texts of prompts
 	sent    map[proposal]bool
 }
 
@@ -140,14 +192,19 @@ type proposal struct {
 
 // An allowedProposal is a line of testdata/proposals.txt.
 type allowedProposal struct {
+	at            string
 	forms, fields patterns
 }
 
 func (w *world) newProposalCheck() *proposalCheck {
 	c := &proposalCheck{w: w, stored: map[string]bool{}, staff: map[string]bool{}, sent: map[proposal]bool{}}
+	c.prompts = map[string]bool{"": true}
+	for _, id := range prompts {
+		c.prompts[words.T(w.t.Context(), id)] = true
+	}
 	for _, l := range linesOf(w.t, "proposals.txt") {
 		columns := l.columns(w.t, 3)
-		c.allowed = append(c.allowed, allowedProposal{patternsOf(columns[0]), patternsOf(columns[1])})
+		c.allowed = append(c.allowed, allowedProposal{l.at, patternsOf(columns[0]), patternsOf(columns[1])})
 	}
 	for _, by := range slices.Concat(slices.Collect(maps.Values(w.writers)), w.readers[home], w.readers[away]) {
 		if by.token != "" {
@@ -258,14 +315,33 @@ var (
 // needsNoEntry is true for times, tokens, hidden ids and the names of staff. A tick is always a statement.
 func (c *proposalCheck) needsNoEntry(control *html.Node, name, value string) bool {
 	switch {
-	case value == "" || frameField.match(name) || datePart.match(name):
+	case frameField.match(name) || datePart.match(name):
 		return true
+	case value == "":
+		return !c.isAnswerWithoutValue(control)
 	case control == nil && aReference.MatchString(value):
 		return true
 	case control != nil && dom.Attr(control, "type") == "checkbox":
 		return false
 	}
 	return aTime.MatchString(value) || c.staff[value]
+}
+
+// prompts are the texts of a list's first line that only asks for a choice.
+var prompts = []string{
+	"care.choose", "casefile.notsaid", "handoff.balai.choose", "import.word.unknown", "letter.account.none", "outside.choose", "team.choose",
+}
+
+// isAnswerWithoutValue is true for a choice that sends "" and yet reads as an answer, such as "No, somebody else".
+func (c *proposalCheck) isAnswerWithoutValue(control *html.Node) bool {
+	if control == nil {
+		return false
+	}
+	blank, found := casework.First(dom.Elements(control, "option"), func(n *html.Node) bool { return dom.Attr(n, "value") == "" })
+	if found {
+		return !c.prompts[dom.Text(blank)]
+	}
+	return dom.Attr(control, "type") == "radio"
 }
 
 func (c *proposalCheck) look(route web.Route, action string, form *html.Node) {
@@ -303,11 +379,24 @@ func (c *proposalCheck) spell(value string) string {
 	return anID.ReplaceAllString(strings.Join(strings.Fields(value), " "), "ID")
 }
 
+// isAllowed notes what was needed of the first line that allows a value.
 func (c *proposalCheck) isAllowed(sent proposal) bool {
 	return c.stored[sent.stored] || slices.ContainsFunc(c.allowed, func(a allowedProposal) bool {
-		isListed := a.fields.match(sent.text) || sent.isHidden && a.fields.match("hidden "+sent.text)
-		return isListed && a.forms.match(sent.form)
+		if !a.forms.match(sent.form) {
+			return false
+		}
+		isListed := a.fields.use(sent.text) || sent.isHidden && a.fields.use("hidden "+sent.text)
+		return isListed && a.forms.use(sent.form)
 	})
+}
+
+// stale names the forms and fields of testdata/proposals.txt that faults has not needed. They would let a default come back unseen.
+func (c *proposalCheck) stale() []string {
+	var lines list
+	for _, a := range c.allowed {
+		lines = append(lines, listed{at: a.at, names: slices.Concat(a.forms, a.fields)})
+	}
+	return lines.stale()
 }
 
 func (c *proposalCheck) faults() (faults []string) {

@@ -1,0 +1,332 @@
+package leaks_test
+
+import (
+	"errors"
+	"maps"
+	"net"
+	"net/http"
+	"net/textproto"
+	"net/url"
+	"os"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/pquerna/otp/totp"
+
+	"serasi/node"
+	"serasi/node/access"
+	"serasi/node/caseload"
+	"serasi/node/casework"
+	"serasi/node/casework/stored"
+	"serasi/node/casework/table"
+	"serasi/node/client"
+	"serasi/node/directory"
+	"serasi/node/folder"
+	"serasi/node/internal/fieldwork"
+	"serasi/node/nodetest"
+	"serasi/node/nodetest/virtual"
+	"serasi/node/partnerapp"
+)
+
+// rareStates have forms that the story cannot reach. Each begins with a small federation of its own.
+var rareStates = []struct {
+	name  string
+	sweep func(scene)
+}{
+	{"accounts", scene.sweepAccounts},
+	{"settings", scene.sweepSettings},
+	{"rows of earlier releases", scene.sweepOldRows},
+	{"a month later", scene.sweepNextMonth},
+	{"a restore from a file", scene.sweepRestore},
+	{"a reverted disk", scene.sweepRevert},
+	{"a merger", scene.sweepMerger},
+}
+
+// A scene is a balai in one of the rareStates.
+type scene struct {
+	*nodetest.Balai
+	t       *testing.T
+	cluster *nodetest.Cluster
+	forms   *formSweep
+	check   *proposalCheck
+}
+
+type object = map[string]any
+
+// start founds a federation, and puts the scene at its last balai.
+func (x *scene) start(adjust func(*node.Config), codes ...string) {
+	x.cluster = nodetest.Start(x.t, adjust, codes...)
+	x.Balai = x.cluster.Of(codes[len(codes)-1])
+	var users casework.Page[casework.User]
+	x.Must("admin", http.MethodGet, "/users", nil, &users)
+	for _, u := range users.Items {
+		x.check.staff[string(u.ID)], x.check.staff[u.Name] = true, true
+	}
+}
+
+func (x scene) browser(login string) *account {
+	by := visitor(x.t, login, x.Balai, x.URL())
+	by.login = login
+	by.openBrowser()
+	return by
+}
+
+func (x scene) open(login string, links ...string) {
+	by := x.browser(login)
+	for _, link := range links {
+		if got := by.get(link); got.status != http.StatusOK || !x.forms.read(by, link, got) {
+			x.t.Errorf("%s answers %s with %d", link, login, got.status)
+		}
+	}
+}
+
+func (x scene) today() time.Time { return x.Now().In(time.FixedZone("WIB", 7*60*60)) }
+
+func (x scene) must(err error) {
+	x.t.Helper()
+	if err != nil {
+		x.t.Fatal(err)
+	}
+}
+
+// sweepAccounts has a mail server, a second factor, and a request that waits for a second person.
+func (x scene) sweepAccounts() {
+	alerts := listenForMail(x.t)
+	x.start(func(cfg *node.Config) { cfg.Alerts = alerts }, home)
+	ctx, admin := x.t.Context(), x.SignIn("admin")
+	_, err := admin.SetAlerts(ctx, client.AlertAddress{Mail: "admin@balai.test"})
+	x.must(err)
+	x.cluster.WaitFor("a test mail", func() bool {
+		got, err := admin.GetAlerts(ctx)
+		return err == nil && !got.LastMail.IsZero()
+	})
+	x.open("admin", "/akun/kabar")
+
+	_, err = admin.CreateUser(ctx, client.NewUser{Login: "wakil", Name: "Wakil", Roles: []string{string(casework.Head)}})
+	if !client.IsStatus(err, http.StatusForbidden) {
+		x.t.Fatalf("a second head needs no second person: %v", err)
+	}
+	x.open("head", "/penegasan")
+
+	x.forms.submit(x.browser("desk"), "/akun/kode", nil)
+	var factor client.SecondFactor
+	x.Must("", http.MethodPost, "/second-factor", object{"login": "worker", "password": nodetest.Password}, &factor)
+	code, err := totp.GenerateCode(factor.Secret, time.Now())
+	x.must(err)
+	worker := x.Worker()
+	x.Must("", http.MethodPost, "/second-factor/confirm", object{"login": "worker", "password": nodetest.Password, "first": code}, nil)
+	x.open("admin", "/pengguna/"+string(worker))
+}
+
+// listenForMail starts a mail server that takes everything.
+func listenForMail(t *testing.T) node.Alerts {
+	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var running sync.WaitGroup
+	t.Cleanup(func() {
+		_ = ln.Close()
+		running.Wait()
+	})
+	running.Go(func() {
+		for conn, err := ln.Accept(); err == nil; conn, err = ln.Accept() {
+			takeMail(conn)
+		}
+	})
+	relay := "smtp://" + ln.Addr().String()
+	return node.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+}
+
+// takeMail ignores errors: the test waits until the node says that a mail has left.
+func takeMail(conn net.Conn) {
+	defer func() { _ = conn.Close() }()
+	smtp := textproto.NewConn(conn)
+	_ = smtp.PrintfLine("220 ready")
+	for line, err := smtp.ReadLine(); err == nil && line != "QUIT"; line, err = smtp.ReadLine() {
+		if line == "DATA" {
+			_ = smtp.PrintfLine("354 go on")
+			_, _ = smtp.ReadDotBytes()
+		}
+		_ = smtp.PrintfLine("250 ok")
+	}
+}
+
+// sweepSettings switches on what would change the pages of the story.
+func (x scene) sweepSettings() {
+	x.start(nil, home)
+	x.Must("head", http.MethodPut, "/training", object{"on": true}, nil)
+	var draft client.FormDraft
+	x.Must("head", http.MethodPost, "/form-drafts", object{"title": "Kebun", "questions": "Apa yang ditanam?"}, &draft)
+	partner := x.Allow("Dinas Sosial", partnerapp.Changes)
+	x.open("head", "/latihan", "/susun-formulir/"+draft.Form.Code, "/mitra/"+partner+"/webhook")
+
+	site := directory.SiteReport{Site: "Gedung utama", Day: casework.DayOf(x.today())}
+	for _, item := range slices.Concat(directory.AccessItems, directory.EnvironmentItems, []string{"asrama"}) {
+		site.Findings = append(site.Findings, directory.SiteFinding{Item: item, Condition: directory.Good})
+	}
+	x.Must("head", http.MethodPost, "/directory/own/sites", site, nil)
+	x.open("head", "/direktori/lokasi/periksa?site="+url.QueryEscape(site.Site))
+
+	visitor(x.t, "stranger", x.Balai, x.PublicURL()).submit("/minta", url.Values{"need": {"kursi roda"}})
+	var requests client.PublicRequests
+	x.Must("desk", http.MethodGet, "/public-requests", nil, &requests)
+	for _, r := range requests.Items {
+		x.open("desk", "/kotak?pintu=home&jaringan="+r.Network)
+	}
+
+	x.AllowFieldWork()
+	id := x.Open("Paimin", nil).ID
+	phone := x.TakeAlong("worker", id)
+	for range 2 {
+		entry := phone.Seal(fieldwork.FieldEntry{Kind: fieldwork.KindVisit, Case: id, Values: map[string][]string{"text": {"Sehat."}}})
+		entry.Clock = time.Now().AddDate(0, 0, 1)
+		x.Must("worker", http.MethodPost, "/field/entries", entry, nil)
+	}
+	x.open("worker", "/lapangan/isian")
+}
+
+// sweepOldRows writes into the store what only an earlier release or a phone without a network leaves there.
+func (x scene) sweepOldRows() {
+	x.start(nil, home)
+	id, worker := string(x.Open("Paimin", nil).ID), string(x.Worker())
+	x.RunImport(x.Upload("Nama;L/P\nSuparmi;P\n"))
+	imported, _ := casework.First(x.Cases(), func(c casework.Card) bool { return string(c.ID) != id })
+	x.Stop()
+	f, err := folder.Open(folder.Config{Dir: x.Dir, Key: "file:" + x.Dir + ".root", Tuning: folder.Tuning{MinFree: 1}}, nil)
+	x.must(err)
+	err = f.DB.Update(x.t.Context(), func(tx casework.Tx) error { return writeOldRows(tx, id, imported.ID, worker) })
+	x.must(errors.Join(err, f.Close()))
+	x.Start()
+	x.open("head", "/rahasia", "/impor/lama", "/unit-kerja", "/lapangan")
+	x.open("worker", "/lapangan?draf="+id)
+}
+
+func writeOldRows(tx casework.Tx, id string, imported casework.CaseID, worker string) error {
+	type change struct {
+		table     table.Name
+		owner, id string
+		fields    object
+	}
+	visit := caseload.UnfiledVisit + id
+	unfiled := object{"form": visit, "by": worker, "at": time.Now().AddDate(0, 0, -8), "fields": url.Values{"text": {"Sehat."}}}
+	changes := []change{
+		{table.Cases, id, id, object{"ppks": []string{"16"}}}, // a confidential category in no group
+		{table.Settings, casework.NodeOwner, access.OneUnitRow, object{"since": nil}},
+		{table.Drafts, casework.NodeOwner, worker + " " + visit, unfiled},
+	}
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, imported)
+	if err != nil {
+		return err
+	}
+	for _, step := range steps {
+		changes = append(changes, change{table.Steps, string(imported), step.ID, object{"imported": nil}})
+	}
+	for _, c := range changes {
+		row := object{}
+		if _, err := tx.Get(c.table, c.owner, c.id, &row); err != nil {
+			return err
+		}
+		maps.Copy(row, c.fields)
+		if err := tx.Put(c.table, c.owner, c.id, row); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sweepNextMonth leaves the only server off for weeks. Doses are then unanswered, a month has ended, and the clock has leapt.
+func (x scene) sweepNextMonth() {
+	x.start(nil, home)
+	id, today := string(x.Open("Paimin", nil).ID), x.today()
+	month := today.Format("2006-01")
+	x.CountFrom(month)
+	order := object{"name": "Amlodipin", "dose": "1 tablet", "prescriber": "dokter", "times": []string{"12:00"}}
+	x.Must("worker", http.MethodPost, "/cases/"+id+"/medicines", order, nil)
+	x.Stop()
+	virtual.Sleep(35 * 24 * time.Hour)
+	x.Start()
+	x.RenewTokens()
+	x.cluster.WaitFor("the question about the clock", func() bool { return x.LedgerTime().LeapSeconds > 0 })
+	x.open("admin", "/konsensus/waktu")
+	x.ConfirmTime()
+	x.open("worker", "/kasus/"+id+"/obat/tertunda", "/dampingan/"+id+"/obat/tertunda")
+
+	x.open("head", "/laporan/"+month+"/tandatangan")
+	var report client.Report
+	x.Must("head", http.MethodGet, "/reports/"+month, nil, &report)
+	x.Must("head", http.MethodPost, "/reports/"+month+"/sign", object{"hash": report.Hash}, nil)
+	x.cluster.WaitFor("the month to be sent", func() bool {
+		own, err := x.As("head").GetOwnMonth(x.t.Context(), month)
+		return err == nil && own.Revision > 0
+	})
+	late := object{"day": casework.DayOf(today), "component": "K1", "activity": "sembako", "base": "harian"}
+	x.Must("worker", http.MethodPost, "/cases/"+id+"/services", late, nil)
+	x.open("head", "/laporan/"+month+"/ralat", "/nasional/"+month+"/ralat")
+
+	x.SetClock(20 * 24 * time.Hour)
+	x.cluster.WaitFor("the question about the wrong clock", func() bool { return x.LedgerTime().LeapSeconds > 0 })
+	x.ConfirmTime()
+	x.cluster.WaitFor("the ledger to follow it", func() bool { return time.Until(x.LedgerTime().Ledger) > 24*time.Hour })
+	x.SetClock(0)
+	x.open("admin", "/konsensus/waktu")
+}
+
+// sweepRestore has a confidential case and an unsent offer in the backup.
+func (x scene) sweepRestore() {
+	x.start(nil, away, home)
+	x.GrantAllToHead()
+	grant := object{"user": x.Worker(), "group": casework.SecretHIV, "until": time.Now().AddDate(0, 0, 20), "why": "penanggung jawab"}
+	x.Must("head", http.MethodPost, "/grants", grant, nil)
+	x.Open("Suparmi", object{"secrecy": []casework.Secrecy{casework.SecretHIV}})
+	x.cluster.Cut(home)
+	x.Offer(x.Open("Paimin", nil).ID, away, nil)
+	backup := x.Backup()
+	x.Stop()
+	links := x.RestoreSuspended(backup)
+	x.Start()
+	x.open("worker", "/pemulihan")
+	head := x.browser("head")
+	head.submit("/pemulihan/buka", url.Values{"link": {links[0]}})
+	x.forms.read(head, "/pemulihan", head.get("/pemulihan"))
+	x.PassReview()
+	x.open("head", "/antrean", "/antrean?keadaan=undecided")
+}
+
+// sweepRevert works on a disk that is behind its backup peer, and then restores from that peer.
+func (x scene) sweepRevert() {
+	x.start(nodetest.WithBackupPeers, away, home)
+	c, sheet := x.Open("Paimin", nil), x.Backup()
+	hidden := x.Open("Suparmi", nil)
+	x.WaitKept()
+	x.Stop()
+	disk := x.Image()
+	x.Start()
+	x.Open("Sumini", nil)
+	x.WaitKept()
+	x.Stop()
+	x.PutBack(disk)
+	x.Start()
+	x.cluster.WaitFor("the node to notice", func() bool { return x.Checkup().Has("keeper.newer") })
+	x.open("head", "/server-lama", "/titipan")
+	x.Note(c.ID, "progress", "Sudah makan.")
+	x.Edit(hidden, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+
+	x.Stop()
+	former := x.Dir
+	setAside := func() { x.must(os.Rename(former, node.FormerFolder(x.Dir, time.Now()))) }
+	_, err := x.ComeBack(nodetest.Comeback{Key: sheet, Inviter: x.cluster.Of(away), Meanwhile: setAside})
+	x.must(err)
+	x.Start()
+	x.WaitLevel()
+	x.open("worker", "/server-lama")
+}
+
+func (x scene) sweepMerger() {
+	x.start(nil, away, home)
+	x.Open("Paimin", nil)
+	x.cluster.Merge(x.Balai, x.cluster.Of(away))
+	x.open("head", "/penggabungan")
+}
