@@ -82,11 +82,11 @@ func (v *visit) siteFacts(c directory.SiteCheck) []ui.Fact {
 	return f
 }
 
-// siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
-// so that nobody renews the day without looking.
 // fieldLastDay is the day of the check from which the form takes the rooms.
 const fieldLastDay = "lalu.day"
 
+// siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
+// so that nobody renews the day without looking.
 func (v *visit) siteCheckPage() error {
 	p, err := v.directory.Profile(v.Ctx, v.By)
 	if err != nil {
