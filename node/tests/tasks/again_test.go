@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/casework"
 	"serasi/node/nodetest/virtual"
 )
 
@@ -159,6 +160,27 @@ func TestACopyIsCurrentHoweverSoonADepartureIsTakenBack(t *testing.T) {
 			j.atOnce("head@MGL", "GET", "/handoffs/$handoff -> copy.state==complete")
 			j.atOnce("head", "POST", `/handoffs/$handoff/notes {"kind":"not-departed"}`)
 			j.must("after 10s", "head@MGL: GET /handoffs/$handoff -> copy.state==current")
+		}
+	})
+}
+
+// After a restore, the former balai sends its late entries again.
+func TestAnOldCopyDoesNotRepeatADeathThatWasTakenBack(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.must(`worker: POST /cases/$case/medicines/$insulin/stop@1 {"why":"hasil laboratorium"}`, arrives)
+		j.must(handsOver...)
+		j.must(`worker@MGL: POST /cases/$there/death {"day":"$today"}`, "dpo: task wish decide")
+		j.must(`worker@MGL: POST /cases/$there/death/take-back {"why":"salah orang yang dicatat"}`)
+		destination := j.Of("MGL")
+		backup := destination.Backup()
+		destination.Stop()
+		destination.Restore(backup)
+		destination.Start()
+		virtual.Sleep(3 * time.Minute)
+		file, err := destination.Case(casework.CaseID(j.vars["there"]))
+		if err != nil || file.Case.Died != "" {
+			t.Errorf("the day of death is %q: %v", file.Case.Died, err)
 		}
 	})
 }

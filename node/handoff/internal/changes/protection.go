@@ -41,6 +41,11 @@ func takeProtection(tx casework.Tx, id casework.CaseID, rec record.Record, state
 	}
 	taken := record.Protection{Groups: state.Groups, Death: state.Death}
 	hasLastWord := rec.IsOver() && rec.Follow != record.FollowWanted
+	if hasLastWord {
+		if err := set.dropDisprovedDeath(tx, c); err != nil {
+			return err
+		}
+	}
 	set.noteNews(c, &taken, !hasLastWord)
 	if len(set.ToldGroups) > 0 && set.LostGroups == 0 {
 		set.ToldGroups = knownGroups(slices.Concat(set.ToldGroups, set.Groups))
@@ -61,6 +66,9 @@ func takeEarlierProtection(tx casework.Tx, id casework.CaseID, set *changeSet) e
 	}
 	first, err := firstTransferOf(tx, id)
 	if err != nil {
+		return err
+	}
+	if err := set.dropDisprovedDeath(tx, c); err != nil {
 		return err
 	}
 	set.noteNews(c, &first.Changes.Earlier, false)
@@ -90,6 +98,24 @@ func firstTransferOf(tx casework.Tx, id casework.CaseID) (first transfer, _ erro
 	}
 	first.Correspondence, err = record.LoadCorrespondence(tx, first.Record)
 	return first, err
+}
+
+// dropDisprovedDeath is for an author who does not care for the person any more. Its copy may still have a death that was
+// taken back since. A death that it has recorded itself also comes as a notice, which staff here decide.
+func (s *changeSet) dropDisprovedDeath(tx casework.Tx, c casework.Case) error {
+	if s.Death.Day == "" {
+		return nil
+	}
+	steps, err := stored.Rows[casework.Step](tx, table.Steps, c.ID)
+	if err != nil {
+		return err
+	}
+	const easternIndonesia = 9 * time.Hour
+	knownAlive := caseload.Bundle{Case: c, Steps: steps}.DeathTakenBack()
+	if dayBegins := s.Death.Day.In(time.UTC).Add(-easternIndonesia); knownAlive.After(dayBegins) {
+		s.Death = record.DeathClaim{}
+	}
+	return nil
 }
 
 // noteNews takes each group and each claim of a death once, so that the responsible balai can lift it. An author who
