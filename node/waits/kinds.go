@@ -252,6 +252,7 @@ var kinds = map[string]Kind{
 	Suspended:         toChase,
 
 	// After a restore or a repair.
+	ToCheckGap:    toWarn,
 	SetAsideCare:  toWarn,
 	ToEnterAgain:  {Harm: HarmCare},
 	ToCheckRepair: {Harm: HarmRights},

@@ -68,6 +68,10 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 	if h.Merger { // the nodes take its steps
 		return list
 	}
+	if !h.Died && hasDiedAtDestination(h, here) { // the sender's answer may be days away
+		e.Kind, e.Urgency = ToTellOfDeath, ""
+		return append(list, Wait{Errand: e, For: heads})
+	}
 	if !h.Stopped.IsZero() {
 		stop := e
 		stop.Kind, stop.Since, stop.Due = ToStop, h.Stopped, h.Stopped.Add(within)
@@ -100,6 +104,10 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 		list = append(list, Wait{Errand: e, For: who})
 	}
 	return list
+}
+
+func hasDiedAtDestination(h referral.Handoff, here *casework.Case) bool {
+	return h.Box == referral.In && here != nil && here.Died != ""
 }
 
 func handoverPath(id casework.HandoffID) string { return "/rujukan/" + string(id) + "/serah-terima" }

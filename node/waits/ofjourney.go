@@ -70,8 +70,6 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 	}
 	j := journey{notedHandoff: h, here: c, leads: For{Roles: chiefs, May: casework.PrepareAnswer}}
 	switch {
-	case c != nil && c.Died != "":
-		return nil, nil
 	case c != nil:
 		j.leads.Users, j.leads.May = r.staff.active(c.Lead), casework.ReadCase
 	case h.Case != "": // erased
@@ -83,10 +81,13 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 	}
 	j.heads = For{Roles: []casework.Role{casework.Head}, May: j.leads.May}
 	switch {
+	case c != nil && c.Died != "":
+		t.followsCase = true // the death may be taken back
+		return j.ofDeathAtDestination(c.Died.In(r.cfg.Zone)), nil
 	case h.Ended.IsZero():
-		return j.ofDelay(), nil
+		return append(j.ofDelay(), j.ofUnheardArrival()...), nil
 	case h.Box == referral.In:
-		return j.ofLapseAtDestination(), nil
+		return append(j.ofLapseAtDestination(), j.ofUnheardArrival()...), nil
 	}
 	return r.ofLapseAtSender(j)
 }
@@ -110,6 +111,27 @@ func (j journey) ofDelay() []Wait {
 		w.Urgency = ""
 	}
 	w.From = w.Since
+	return []Wait{w}
+}
+
+// ofUnheardArrival has the destination phone a sender that may still have the person on its round and its roll call.
+func (j journey) ofUnheardArrival() []Wait {
+	isHere := j.Box == referral.In && j.here != nil && j.here.AwaitsHandover()
+	isUnheard := !j.Sender.Last && j.Sender.Outage.Cause != ""
+	if !isHere || !isUnheard || !j.Departed.IsZero() {
+		return nil
+	}
+	return []Wait{j.task(NoteUnheard, j.leads, j.Arrived)}
+}
+
+// ofDeathAtDestination asks to end the care under a lapsed transfer. Nothing else would end that copy, and until then
+// it cannot be erased.
+func (j journey) ofDeathAtDestination(died time.Time) []Wait {
+	if j.Box != referral.In || !j.CareContinues() {
+		return nil
+	}
+	w := j.task(ToTellOfDeath, j.heads, died)
+	w.Form, w.Urgency, w.Due = w.Page()+formsBelow[ToConfirmReturn], "", time.Time{}
 	return []Wait{w}
 }
 

@@ -28,6 +28,10 @@ func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []Wait, _ error) 
 	if c.State == casework.HandedOver {
 		return nil, nil
 	}
+	if c.Died != "" { // only the end of care is left to check, until the death is taken back
+		notices = slices.DeleteFunc(notices, func(n caseload.RemovalNotice) bool { return n.Kind != caseload.RemovedCare })
+		t.followsCase = true
+	}
 	nurses, err := r.nursesOf(id)
 	if err != nil {
 		return nil, err

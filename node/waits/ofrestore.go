@@ -14,6 +14,7 @@ const (
 	ToReadmit = "restore"   // access is suspended, and waits for two people
 	Suspended = "suspended" // the same for all others, who have to know why they see less
 
+	ToCheckGap    = "restore gap"    // the work of some time may be lost, and no list says which
 	SetAsideCare  = "set aside care" // a dose, an allergy or a danger is only in a former data folder
 	ToEnterAgain  = "set aside"      // any work that is only there
 	ToCheckRepair = "repair check"   // a case has rows from an older copy
@@ -31,6 +32,20 @@ func ofSuspension(s access.Suspension) []Wait {
 }
 
 const restoredWorkPage = "/server-lama"
+
+var gapsRow = row{table.Settings, casework.NodeOwner, restorestate.GapsRow}
+
+// ofGaps warns all who give or record care, because the node cannot know whose doses, bans or deaths it has lost.
+// It lasts a week, so that each shift reads it.
+func ofGaps(gaps []restorestate.Gap) []Wait {
+	if len(gaps) == 0 {
+		return nil
+	}
+	latest := slices.MaxFunc(gaps, func(a, b restorestate.Gap) int { return a.To.Compare(b.To) })
+	e := Errand{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: casework.Within24h}
+	who := For{Roles: slices.Concat(workers, []casework.Role{access.Nurse, access.Carer})}
+	return []Wait{{Errand: e, For: who, Until: latest.To.Add(week)}}
+}
 
 // ofSetAside asks the lead to enter the work again, and warns lead and nurses at once if care may depend on it.
 func (r *reader) ofSetAside(t *entry, work restorestate.SetAsideWork) ([]Wait, error) {

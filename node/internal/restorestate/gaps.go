@@ -8,10 +8,10 @@ import (
 	"serasi/node/casework/table"
 )
 
-const (
-	gapsRow  = "gaps in work"
-	keptGaps = 20
-)
+// GapsRow is the row of Settings that holds the gaps.
+const GapsRow = "gaps in work"
+
+const keptGaps = 20
 
 // A Gap is a time whose work may be missing.
 type Gap struct {
@@ -21,7 +21,7 @@ type Gap struct {
 
 // Gaps returns the latest gaps, in the order in which they were found.
 func Gaps(tx stored.Tx) ([]Gap, error) {
-	return stored.Row[[]Gap](tx, table.Settings, casework.NodeOwner, gapsRow)
+	return stored.Row[[]Gap](tx, table.Settings, casework.NodeOwner, GapsRow)
 }
 
 // AddGap records a gap.
@@ -31,5 +31,5 @@ func AddGap(tx casework.Tx, gap Gap) error {
 		return err
 	}
 	all = append(all, gap)
-	return tx.Put(table.Settings, casework.NodeOwner, gapsRow, all[max(0, len(all)-keptGaps):])
+	return tx.Put(table.Settings, casework.NodeOwner, GapsRow, all[max(0, len(all)-keptGaps):])
 }

@@ -21,6 +21,7 @@
 //	head: POST /path@/other                                      with the version that /other has, or @1, @2
 //	worker: page /path a=b                                       posts a form
 //	store {"table":…,"owner":…,"id":…,"set":{…}}                 changes a row, as a fault or an older release would
+//	store {"table":…,"id":…,"rows":[…]}                          replaces a row that is a list
 //	once STEP, again STEP                                        not the second time; only then
 //
 // The remaining steps are the keys of commands in steps_test.go. $today, $day+3, $now, $month, $n, $id, $name

@@ -172,3 +172,47 @@ func TestADeathBeforeTheStayIsAskedAbout(t *testing.T) {
 		j.must(death+" sure=1", "worker: GET /cases/$case -> case.died==2018-03-01")
 	})
 }
+
+func TestAnArrivalOrADeathThatTheSenderCannotHearOfIsPhoned(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.Cut("MGL")
+		j.must(arrives)
+		virtual.Sleep(2 * time.Minute)
+		j.wantTasks("worker@MGL", "note unheard", 1)
+		j.Heal("MGL")
+		j.wantTasks("worker@MGL", "note unheard", 0)
+
+		j.Cut("MGL")
+		j.wantTasks("head@MGL", "handover", 1)
+		j.must(`worker@MGL: POST /cases/$there/death {"day":"$today"}`)
+		j.wantTasks("head@MGL", "death tell", 1)
+		j.wantTasks("head@MGL", "handover", 0)
+	})
+}
+
+func TestNobodyIsAskedToCheckTheChartOfTheDead(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.must(arrives, `worker: POST /cases/$case/medicines/$insulin/stop@1 {"why":"hasil laboratorium"}`)
+		j.wantTasks("worker@MGL", "removed medicine", 1)
+		j.must(`worker@MGL: POST /cases/$there/death {"day":"$today"}`)
+		j.wantTasks("worker@MGL", "removed medicine", 0)
+		j.must(`worker@MGL: POST /cases/$there/death/take-back {"why":"salah orang yang dicatat"}`)
+		j.wantTasks("worker@MGL", "removed medicine", 1)
+	})
+}
+
+func (j journey) wantTasks(login, kind string, want int) {
+	j.T.Helper()
+	err := eventually(func() error {
+		list, err := j.user(login).tasksOf(kind)
+		if err == nil && len(list) != want {
+			return fmt.Errorf("%s has %d tasks %q, want %d", login, len(list), kind, want)
+		}
+		return err
+	})
+	if err != nil {
+		j.T.Fatal(err)
+	}
+}

@@ -92,6 +92,7 @@ func (w *world) store(b *nodetest.Balai, args string) error {
 		Table     table.Name
 		Owner, ID string
 		Set       map[string]json.RawMessage
+		Rows      []json.RawMessage // in place of Set, for a row that is a list
 	}
 	if err := json.Unmarshal([]byte(args), &change); err != nil {
 		return err
@@ -102,6 +103,9 @@ func (w *world) store(b *nodetest.Balai, args string) error {
 		return err
 	}
 	err = f.DB.Update(w.T.Context(), func(tx casework.Tx) error {
+		if change.Rows != nil {
+			return tx.Put(change.Table, change.Owner, change.ID, change.Rows)
+		}
 		row := map[string]json.RawMessage{}
 		if _, err := tx.Get(change.Table, change.Owner, change.ID, &row); err != nil {
 			return err

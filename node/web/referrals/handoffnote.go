@@ -93,6 +93,13 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 	return f
 }
 
+func (v *visit) aboutNote(h referral.Handoff, kind referral.NoteKind) string {
+	if kind == referral.NoteReturned && h.Died {
+		return v.T("lapse.died")
+	}
+	return v.T("handoff.note.about." + string(kind))
+}
+
 func hasOptionalText(kind referral.NoteKind) bool {
 	return kind.TakesBack() || kind == referral.NoteReturned
 }
