@@ -2,6 +2,7 @@ package continuity
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,6 +13,8 @@ import (
 	"serasi/node/internal/shift"
 	"serasi/node/waits"
 )
+
+const unheardArrival = "an arrival that the sender cannot hear of"
 
 // An item is one thing on the pages of a resident: her bed, an order, yesterday's dose, her allergy, a danger or a ban.
 type item struct{ kind, id string }
@@ -42,11 +45,15 @@ func (w *world) read(b *balai) pages {
 		out.given[row.Person.Case] = slices.ContainsFunc(dosesOf(row), func(d shift.RoundDose) bool { return d.State == care.DoseTaken })
 	}
 	for _, login := range []string{nurse, lead, head} {
-		var list waits.Errands
-		b.Must(login, http.MethodGet, "/errands", nil, &list)
-		out.tasks[login] = list.Items
+		out.tasks[login] = b.tasksOf(login)
 	}
 	return out
+}
+
+func (b *balai) tasksOf(login string) []waits.Errand {
+	var list waits.Errands
+	b.Must(login, http.MethodGet, "/errands", nil, &list)
+	return list.Items
 }
 
 func dosesOf(row shift.Resident) (doses []shift.RoundDose) {
@@ -101,22 +108,36 @@ func (g pages) has(login string, p *person, kinds ...string) bool {
 	})
 }
 
+func (g pages) hasKey(login, key string) bool {
+	return slices.ContainsFunc(g.tasks[login], func(e waits.Errand) bool { return e.Key == key })
+}
+
+// isNewToday reports whether a user has a new task of a kind, which need not name anybody.
+func (b *balai) isNewToday(login, kind string) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool { return e.Kind == kind && !b.yesterday.hasKey(login, e.Key) })
+}
+
 // isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
 func (b *balai) isToldToday(login string, p *person) bool {
 	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool {
-		isOld := slices.ContainsFunc(b.yesterday.tasks[login], func(old waits.Errand) bool { return old.Key == e.Key })
+		isOld := b.yesterday.hasKey(login, e.Key)
 		return !isOld && e.Name == p.name && waits.KindOf(e.Kind).Harm == waits.HarmSafety
 	})
 }
 
 func (w *world) breach(p *person, format string, args ...any) {
 	w.Helper()
+	what := p.name + ": " + fmt.Sprintf(format, args...)
+	if w.reported[what] { // most last for days
+		return
+	}
+	w.reported[what] = true
 	recent := p.history[max(0, len(p.history)-12):]
-	w.Errorf("day %d, %s: %s\n%s", w.day, p.name, fmt.Sprintf(format, args...), strings.Join(recent, "\n"))
+	w.Errorf("day %d, %s\n%s", w.day, what, strings.Join(recent, "\n"))
 }
 
 func (w *world) check() {
-	for _, b := range w.balai {
+	for _, b := range w.running() {
 		b.yesterday, b.today = b.today, w.read(b)
 	}
 	for _, p := range w.people {
@@ -124,14 +145,27 @@ func (w *world) check() {
 			continue
 		}
 		w.checkConfidentiality(p)
-		w.checkTransfer(p)
-		switch b := p.sleepsAt; {
-		case b == nil || !p.isRecorded:
-		case w.nurseMaySee(p, b):
-			w.checkResident(p, b)
-		default:
-			w.checkHidden(p, b)
+		w.checkErased(p)
+		if p.death != nil {
+			w.checkDead(p)
+		} else {
+			w.checkTransfer(p)
+			w.checkInCare(p)
 		}
+		w.noteChecked(p)
+	}
+	for _, p := range w.gone {
+		w.checkGone(p)
+	}
+}
+
+func (w *world) checkInCare(p *person) {
+	switch b := p.sleepsAt; {
+	case !p.isInCare(), b.isOff:
+	case w.nurseMaySee(p, b):
+		w.checkResident(p, b)
+	default:
+		w.checkHidden(p, b)
 	}
 }
 
@@ -142,16 +176,20 @@ func (w *world) checkResident(p *person, b *balai) {
 		p.isLost = true
 		return
 	}
-	items := w.itemsOf(p, b, row)
+	items, awaited := w.itemsOf(p, b, row), map[item]bool{}
 	isTold := b.isToldToday(nurse, p) && b.isToldToday(lead, p)
+	roundWarns := p.transfer != nil && !w.inTouch(p.transfer) && row.Medicines.Copy.MayLackEntries()
 	for was := range p.shown {
-		stays := items[was]
-		if was.kind == "dose" {
-			isYesterdays := was.id == string(w.date().Plus(-1)) && p.shownAt == b
-			stays = !isYesterdays || b.today.given[p.cases[b]]
-		}
+		isWarned, isUncopied := p.uncopied[was]
+		neverCame := p.shownAt != b || p.awaited[was]
 		switch {
-		case stays, p.decided[was]:
+		case items[was], w.doseStays(p, b, was), p.decided[was]:
+		case isUncopied && isWarned:
+			w.record(p, b, lostCare)
+		case isUncopied:
+			w.breach(p, "a restore has lost the %s, and nurse and lead are not told", was.kind)
+		case neverCame && roundWarns:
+			awaited[was] = true
 		case p.built[was], was.kind == "dose":
 			w.breach(p, "%s has lost its own %s", b.Code, was.kind)
 		case !isTold:
@@ -161,19 +199,43 @@ func (w *world) checkResident(p *person, b *balai) {
 	if len(p.built) > 0 && !isTold {
 		w.breach(p, "the entry that %s has built on is taken back, and nurse and lead are not told", b.Code)
 	}
-	p.shown, p.shownAt = items, b
+	maps.Copy(items, awaited) // they must come when the outage ends
+	p.shown, p.shownAt, p.awaited = items, b, awaited
 	clear(p.decided)
 	clear(p.built)
+	clear(p.uncopied)
+	w.checkNowhereElse(p, b)
 	w.checkDose(p, b, row)
 }
 
-// checkDose demands that today's dose is offered where she sleeps and nowhere else, or that the nurse is told why not.
-func (w *world) checkDose(p *person, b *balai, row shift.Resident) {
-	for _, other := range w.balai {
-		if other != b && len(offeredDoses(other.today.residents[p.cases[other]])) > 0 {
+// doseStays is false for all other items. Only yesterday's doses are read again.
+func (w *world) doseStays(p *person, b *balai, was item) bool {
+	isYesterdays := was.id == string(w.date().Plus(-1)) && p.shownAt == b
+	return was.kind == "dose" && (!isYesterdays || b.today.given[p.cases[b]])
+}
+
+// checkNowhereElse demands that no other balai offers her dose, or counts her as present. One that cannot hear of
+// her arrival must be phoned.
+func (w *world) checkNowhereElse(p *person, b *balai) {
+	isUnheard := p.transfer != nil && !w.inTouch(p.transfer)
+	if isUnheard && b.today.has(lead, p, waits.NoteUnheard) {
+		w.counts[unheardArrival]++
+		return
+	}
+	for _, other := range w.running() {
+		row, isListed := other.today.residents[p.cases[other]]
+		switch {
+		case other == b, !isListed:
+		case len(offeredDoses(row)) > 0:
 			w.breach(p, "she sleeps at %s, and %s offers her dose", b.Code, other.Code)
+		case row.Person.Away == nil:
+			w.breach(p, "she sleeps at %s, and is present in the roll call of %s", b.Code, other.Code)
 		}
 	}
+}
+
+// checkDose demands that today's dose is offered where she sleeps, or that the nurse is told why not.
+func (w *world) checkDose(p *person, b *balai, row shift.Resident) {
 	status := row.Medicines.Status
 	if len(status.Lines) == 0 || len(offeredDoses(row)) > 0 {
 		return
@@ -204,6 +266,9 @@ func (w *world) checkHidden(p *person, b *balai) {
 
 func (w *world) checkConfidentiality(p *person) {
 	for b, id := range p.cases {
+		if b.isOff {
+			continue
+		}
 		_, isListed := b.today.residents[id]
 		tasks := fmt.Sprintf("%+v", b.today.tasks[nurse])
 		isNamed := isListed || strings.Contains(tasks, p.name) || strings.Contains(tasks, string(id))
@@ -213,16 +278,36 @@ func (w *world) checkConfidentiality(p *person) {
 	}
 }
 
+// want demands a task of one of these kinds that names her.
+func (w *world) want(p *person, b *balai, login string, kinds ...string) {
+	w.Helper()
+	if !b.isOff && !b.today.has(login, p, kinds...) {
+		w.breach(p, "the %s at %s lacks the task %q", login, b.Code, kinds)
+	}
+}
+
+// checkTransferInOutage demands of each balai only what it can know by itself.
+func (w *world) checkTransferInOutage(p *person) {
+	switch x := p.transfer; p.place() {
+	case lapsedThere:
+		w.want(p, x.to, head, waits.LapsedHere)
+	case lapsedOnRoad:
+		w.want(p, x.from, lead, waits.ToLocate)
+	case onTheRoad:
+		if w.day > x.departed+2 {
+			w.want(p, x.from, lead, waits.ArrivalLate, waits.ToLocate)
+		}
+	}
+}
+
 // checkTransfer demands the tasks for somebody who is between two balai.
 func (w *world) checkTransfer(p *person) {
 	x := p.transfer
-	want := func(b *balai, login, kind string) {
-		if !b.today.has(login, p, kind) {
-			w.breach(p, "the %s at %s lacks the task %q", login, b.Code, kind)
-		}
-	}
+	want := func(b *balai, login, kind string) { w.want(p, b, login, kind) }
 	switch {
 	case x == nil || x.isOffered:
+	case !w.inTouch(x):
+		w.checkTransferInOutage(p)
 	case x.lapsed != 0 && x.arrived != 0:
 		want(x.from, head, "offer again")
 		want(x.to, head, "lapsed here")

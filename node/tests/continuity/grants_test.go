@@ -16,11 +16,13 @@ func (w *world) grant(b *balai, to casework.UserID, ends int) {
 	b.Must(head, http.MethodPost, "/grants", object{"user": to, "group": group, "until": midnight, "why": "merawat penghuni wisma"}, nil)
 }
 
-func (w *world) grantToHead(b *balai) {
+func (b *balai) idOf(login string) casework.UserID {
 	var me struct{ User casework.UserID }
-	b.Must(head, http.MethodGet, "/me", nil, &me)
-	w.grant(b, me.User, w.day+120)
+	b.Must(login, http.MethodGet, "/me", nil, &me)
+	return me.User
 }
+
+func (w *world) grantToHead(b *balai) { w.grant(b, b.idOf(head), w.day+120) }
 
 func (w *world) grantToNurse(b *balai) {
 	b.grantEnds = w.inDays(31, 45, 70, 120)
@@ -29,6 +31,9 @@ func (w *world) grantToNurse(b *balai) {
 
 // seeToGrants plays a head who sometimes renews a grant in time, and often days after its end.
 func (w *world) seeToGrants(b *balai) {
+	if !w.reaches(b) {
+		return
+	}
 	isInTime := w.day == b.grantEnds-5 && w.chance(30)
 	isLate := w.day > b.grantEnds && w.chance(25)
 	if isInTime || isLate {

@@ -18,16 +18,21 @@ const orderTakenBack = "takes back an order on which the destination has built"
 // makeSlip lets staff write, most often while two balai have the case.
 func (w *world) makeSlip(p *person) {
 	isSettled := p.sleepsAt != nil && p.shownAt == p.sleepsAt && w.nurseMaySee(p, p.sleepsAt)
-	if p.isLost || !isSettled {
+	if p.isLost || !isSettled || p.death != nil || p.sleepsAt.isOff {
 		return
 	}
 	if x := p.transfer; x != nil && x.lapsed == w.day { // the check of that day is about the deadline alone
 		return
 	}
 	slips, percent := []func(*person){w.replaceOrder, w.barVisitor, w.reportDanger}, 3
-	if p.sleepsAt != p.responsible {
+	switch isAway := p.sleepsAt != p.responsible; {
+	case isAway && w.inTouch(p.transfer):
 		slips = append(slips, w.takeBackOrder, w.takeBackOrder, w.stopFromAfar, w.takeBackContact, w.takeBackContact)
 		percent = 25
+	case isAway && !p.responsible.isOff:
+		slips, percent = append(slips, w.stopFromAfar), 50
+	case !w.reaches(p.sleepsAt):
+		percent = 50
 	}
 	if w.chance(percent) {
 		slips[w.random.IntN(len(slips))](p)
@@ -144,7 +149,7 @@ func (w *world) reportDanger(p *person) {
 // giveDoses is the round. On some days nobody does it.
 func (w *world) giveDoses(p *person) {
 	b := p.sleepsAt
-	isListed := b != nil && p.isRecorded && !p.isLost
+	isListed := p.isInCare() && !p.isLost && !b.isOff
 	if !isListed || w.chance(15) {
 		return
 	}
@@ -162,7 +167,7 @@ func (w *world) giveDoses(p *person) {
 	case len(status.Lines[0].Holds) > 0:
 		b.step(p, status.Lines[0], "/continue", nil)
 	}
-	if p.transfer == nil && w.day%7 != 0 { // between transfers, more doses only make the run slower
+	if p.transfer == nil && w.reaches(b) && w.day%7 != 0 { // at quiet times, more doses only make the run slower
 		return
 	}
 	for _, dose := range offeredDoses(row) {

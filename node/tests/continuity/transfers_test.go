@@ -2,7 +2,6 @@ package continuity
 
 import (
 	"net/http"
-	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
@@ -40,7 +39,8 @@ func (x *transfer) waitStage(stage string) {
 func (w *world) moveOn(p *person) {
 	x, events := p.transfer, len(p.history)
 	w.takeStep(p)
-	if x != nil && len(p.history) > events {
+	hasTwoPages := x != nil && w.inTouch(x) && !p.isErasedAt[x.from]
+	if hasTwoPages && len(p.history) > events {
 		w.checkAgreement(p, x)
 	}
 }
@@ -48,17 +48,34 @@ func (w *world) moveOn(p *person) {
 func (w *world) takeStep(p *person) {
 	switch x := p.transfer; {
 	case p.isLost:
+	case p.death != nil:
+		w.followDeath(p)
+	case x == nil && p.wantsErasure && w.outage == nil:
+		w.leaveToBeErased(p)
 	case x == nil:
-		if w.chance(5) {
-			others := slices.DeleteFunc(slices.Clone(w.balai), func(b *balai) bool { return b == p.responsible })
-			p.transfer = &transfer{from: p.responsible, to: others[w.random.IntN(len(others))]}
-			w.offer(p)
-		}
+		w.drawTransfer(p)
+	case !w.inTouch(x):
+		w.travelInOutage(p)
 	case x.isAccepted && w.isPastDeadline(x):
 		w.lapse(p)
 	case w.day >= x.due:
 		x.next(p)
 		w.settle()
+	}
+}
+
+func (w *world) drawTransfer(p *person) {
+	percent := 5
+	if w.hasFaults { // which end many transfers early
+		percent = 15
+	}
+	if !w.chance(percent) {
+		return
+	}
+	x := &transfer{from: p.responsible, to: w.otherThan(p.responsible)}
+	if w.inTouch(x) {
+		p.transfer = x
+		w.offer(p)
 	}
 }
 
@@ -78,16 +95,21 @@ func (w *world) offer(p *person) {
 
 func (w *world) answer(p *person) {
 	x := p.transfer
-	x.isOffered = false
+	if w.isPastDeadline(x) { // during an outage
+		w.endOffer(p, "expired")
+		return
+	}
 	if w.chance(15) {
-		w.decline(p)
+		x.to.Act(x.id, "decline", object{"reason": "penuh"})
+		w.endOffer(p, "declined")
 		return
 	}
 	x.to.Act(x.id, "accept", object{"worker": x.to.Worker()})
 	x.waitStage("accepted")
 	x.to.WaitPacket(x.id)
 	p.cases[x.to] = x.to.Handoff(x.id).Case
-	x.isAccepted, x.lapsed = true, 0
+	p.isErasedAt[x.to] = false
+	x.isOffered, x.isAccepted, x.lapsed = false, true, 0
 	if p.sleepsAt == x.to {
 		w.record(p, x.to, "is accepted again")
 		x.then(w.handOver, w.inDays(1, 2, never))
@@ -97,11 +119,11 @@ func (w *world) answer(p *person) {
 	x.then(w.depart, w.inDays(1, 1, 1, 2, 2, 5, 12, never))
 }
 
-func (w *world) decline(p *person) {
+func (w *world) endOffer(p *person, stage string) {
 	x := p.transfer
-	x.to.Act(x.id, "decline", object{"reason": "penuh"})
-	x.waitStage("declined")
-	w.record(p, x.to, "is declined")
+	x.waitStage(stage)
+	x.isOffered = false
+	w.record(p, x.to, "the offer is "+stage)
 	if p.sleepsAt == x.to {
 		x.then(w.goBack, w.inDays(1, 5))
 	} else {
@@ -111,13 +133,16 @@ func (w *world) decline(p *person) {
 
 func (w *world) depart(p *person) {
 	x := p.transfer
-	if w.chance(15) {
+	if w.chance(15) && w.canNote(x.to, x) {
 		w.record(p, x.from, "leaves without a recorded departure")
 		w.recordArrival(p)
 		return
 	}
 	x.from.Act(x.id, "depart", nil)
-	x.waitStage("departed")
+	w.mayLose(x.from, func() { w.departAgain(p) })
+	if w.inTouch(x) {
+		x.waitStage("departed")
+	}
 	x.departed, p.sleepsAt = w.day, nil
 	w.record(p, x.from, "departs")
 	x.then(w.arrive, w.inDays(1, 1, 1, 1, 2, 4, 13, never))
@@ -136,11 +161,20 @@ func (w *world) arrive(p *person) {
 
 func (w *world) recordArrival(p *person) {
 	x := p.transfer
+	w.noteArrival(p)
+	if !w.inTouch(x) {
+		w.undoStaleDeath(p)
+	}
+	w.giveBed(p)
+	w.mayLose(x.to, func() { w.arriveAgain(p) })
+	x.then(w.handOver, w.inDays(1, 5, 9, never, never))
+}
+
+func (w *world) noteArrival(p *person) {
+	x := p.transfer
 	x.to.Must(lead, http.MethodPost, "/handoffs/"+string(x.id)+"/notes", object{"kind": "arrived", "text": "lelah"}, nil)
 	x.arrived, p.sleepsAt, p.isRecorded = w.day, x.to, true
-	w.giveBed(p)
 	w.record(p, x.to, "arrives")
-	x.then(w.handOver, w.inDays(1, 5, 9, never, never))
 }
 
 func (w *world) giveBed(p *person) {

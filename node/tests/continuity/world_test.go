@@ -3,8 +3,10 @@ package continuity
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"testing"
@@ -21,19 +23,19 @@ import (
 )
 
 var (
-	years     = flag.Int("years", 0, "how many times to play thirteen months, each with its own seed; 0: three months")
+	years     = flag.Uint("years", 0, "how many times to play thirteen months, each with its own seed; 0: two short samples")
 	firstSeed = flag.Uint64("first-seed", 1, "the seed of the first year")
+	days      = flag.Int("days", 396, "the length of such a year")
 )
 
 const (
-	shortDays      = 90
-	thirteenMonths = 396
-	peopleCount    = 6
-	doseTime       = "08:00"
+	peopleCount = 6
+	doseTime    = "08:00"
 
 	nurse = "nurse"
 	lead  = "worker"
 	head  = "head"
+	dpo   = "dpo"
 )
 
 // firstMorning is fixed, so that a seed means the same on any day. The dose is then due in both time zones.
@@ -43,64 +45,123 @@ type object = map[string]any
 
 func TestMain(m *testing.M) { wait.Main(m) }
 
+// A run is one federation, from its founding to the last day.
+type run struct {
+	seed      uint64
+	days      int
+	hasFaults bool
+	meets     []string // events without which it shows little
+	endsEarly bool     // once it has met them all
+}
+
+var (
+	everyday = []string{lapsedInCare, orderTakenBack, hiddenByGrant, pagesCompared}
+
+	ofFaults = []string{
+		checked(dies, afterArrival), checked(mistakenDead, onTheRoad), checked(mistakenDead, lapsedThere), deathUndone,
+		checked(asksErasure, onTheRoad), erasedEverywhere,
+		checked(powerCut, onTheRoad), checked(networkCut, afterArrival), checked(noMajority, afterArrival),
+		checked(lostDisk, onTheRoad), checked(lostDisk, lapsedThere), lostCare,
+	}
+
+	samples = map[string]run{
+		"slips":  {seed: 1, days: 90, meets: everyday},
+		"faults": {seed: 1, days: 120, hasFaults: true, meets: ofFaults, endsEarly: true},
+	}
+)
+
 func TestNobodyDropsOutOfCare(t *testing.T) {
 	long.Test(t)
 	long.SkipWithRace(t)
-	days := thirteenMonths
-	if *years == 0 {
-		days = shortDays
+	runs := samples
+	if *years > 0 {
+		runs = map[string]run{}
 	}
-	for n := range max(*years, 1) {
-		seed := *firstSeed + uint64(n)
-		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
-			virtual.TestAt(t, firstMorning, func(t *testing.T) { play(t, seed, days) })
+	for n := range uint64(*years) {
+		meets := slices.Concat(everyday, ofFaults)
+		runs[strconv.FormatUint(*firstSeed+n, 10)] = run{seed: *firstSeed + n, days: *days, hasFaults: true, meets: meets}
+	}
+	for _, name := range slices.Sorted(maps.Keys(runs)) {
+		t.Run(name, func(t *testing.T) {
+			virtual.TestAt(t, firstMorning, func(t *testing.T) { play(t, runs[name]) })
 		})
 	}
 }
 
-func play(t *testing.T, seed uint64, days int) {
-	w := newWorld(t, seed)
-	for w.day = 1; w.day <= days; w.day++ {
-		w.beginDay()
-		for _, b := range w.balai {
-			w.seeToGrants(b)
-		}
-		for _, p := range w.people {
-			w.moveOn(p)
-			w.makeSlip(p)
-		}
-		w.check()
-		for _, p := range w.people {
-			w.giveDoses(p)
-		}
+func play(t *testing.T, r run) {
+	w := newWorld(t, r)
+	defer func() { t.Log(w.day-1, "days:", w.counts) }()
+	for w.day = 1; !w.isOver() || w.outage != nil; w.day++ {
+		w.playDay()
+		if len(w.unmet()) == 0 && w.counts["ALLMET"] == 0 {
+			w.counts["ALLMET"] = w.day
+			t.Log("ALLMET", w.day)
+		} //TEMP
 	}
 	w.cluster.Check()
-	t.Log(w.counts)
-	for _, event := range []string{lapsedInCare, orderTakenBack, hiddenByGrant, pagesCompared} {
-		if w.counts[event] == 0 {
-			t.Errorf("the run shows little, because this never happened: %s", event)
-		}
+	for _, event := range w.unmet() {
+		t.Errorf("the run shows little, because this never happened: %s", event)
+	}
+}
+
+func (w *world) unmet() []string {
+	return slices.DeleteFunc(slices.Clone(w.meets), func(event string) bool { return w.counts[event] > 0 })
+}
+
+func (w *world) isOver() bool { return w.day > w.days || w.endsEarly && len(w.unmet()) == 0 }
+
+func (w *world) playDay() {
+	w.beginDay()
+	for _, b := range w.balai {
+		w.seeToGrants(b)
+	}
+	for _, p := range w.gone {
+		w.followErasure(p)
+	}
+	if w.hasFaults && !w.isOver() {
+		w.drawFault()
+	}
+	for _, p := range w.people {
+		w.moveOn(p)
+		w.makeSlip(p)
+	}
+	w.check()
+	for _, p := range w.people {
+		w.giveDoses(p)
+	}
+	if w.outage != nil && w.outage.ends == w.day {
+		w.offset.Add(int64(6 * time.Hour))
+		w.endOutageIfDue()
 	}
 }
 
 // A world is three balai with their residents, and the test's own record of them.
 type world struct {
 	*testing.T
-	cluster *nodetest.Cluster
-	random  *rand.Rand
-	offset  atomic.Int64 // of all clocks
-	day     int
-	balai   []*balai
-	people  []*person
-	counts  map[string]int // of events
+	run
+	cluster  *nodetest.Cluster
+	random   *rand.Rand
+	offset   atomic.Int64 // of all clocks
+	day      int
+	balai    []*balai
+	people   []*person
+	gone     []*person       // whose cases have ended
+	counts   map[string]int  // of events
+	reported map[string]bool // breaches
+	renewed  int             // the last day of renew
+
+	outage     *outage
+	lastOutage int // the day on which it ended
 }
 
 type balai struct {
 	*nodetest.Balai
 	house     care.House
 	nurse     casework.UserID
-	grantEnds int // the first day on which the nurse has no grant
-	lastDose  int // the day on which she last recorded one
+	grantEnds int            // the first day on which the nurse has no grant
+	lastDose  int            // the day on which she last recorded one
+	sheet     nodetest.Saved // has the recovery key
+	isOff     bool
 
 	today, yesterday pages
 }
@@ -122,14 +183,29 @@ type person struct {
 	built   map[item]bool // what that balai wrote on an entry that the other has taken back since
 	history []string
 	isLost  bool // a breach was reported, after which staff could not go on with her
+
+	death        *death
+	wantsErasure bool
+	isErasedAt   map[*balai]bool
+	awaited      map[item]bool // what an outage keeps from the destination
+	copied       map[item]bool // what was shown when the backup peers last had everything
+	uncopied     map[item]bool // what a restore may have lost since, and whether staff were warned
+	unchecked    []string      // events to count once her pages have been checked
 }
+
+// isInCare reports whether she sleeps at a balai that has recorded that.
+func (p *person) isInCare() bool { return p.sleepsAt != nil && p.isRecorded }
 
 func (p *person) path(b *balai, rest string) string { return "/cases/" + string(p.cases[b]) + rest }
 
-func newWorld(t *testing.T, seed uint64) *world {
-	w := &world{T: t, random: rand.New(rand.NewPCG(seed, 0)), counts: map[string]int{}}
+func newWorld(t *testing.T, r run) *world {
+	w := &world{T: t, random: rand.New(rand.NewPCG(r.seed, 0)), counts: map[string]int{}, run: r}
+	w.reported = map[string]bool{}
 	w.cluster = nodetest.Start(t, func(cfg *node.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
+		if r.hasFaults {
+			nodetest.WithBackupPeers(cfg)
+		}
 	}, "TMG", "GWA", "MGL")
 	for _, running := range w.cluster.Balai {
 		w.balai = append(w.balai, w.setUp(running))
@@ -151,48 +227,88 @@ func (w *world) setUp(running *nodetest.Balai) *balai {
 	b.Must(head, http.MethodPost, "/workplaces/"+string(b.house.ID)+"/staff", staff, nil)
 	w.grantToHead(b)
 	w.grantToNurse(b)
+	if w.hasFaults {
+		b.sheet = b.Backup()
+	}
 	return b
 }
 
 func (w *world) register(number int, b *balai) *person {
-	names := [peopleCount]string{"Sumiati Lestari", "Nurhaliza Daeng", "Wartini Prawiro", "Ketut Ayu", "Yohana Wenda", "Rosmala Harahap"}
-	p := &person{number: number, name: names[number], confidential: number%2 == 1, responsible: b, sleepsAt: b, isRecorded: true}
+	name := nameOf(len(w.people) + len(w.gone))
+	p := &person{number: number, name: name, confidential: number%2 == 1, responsible: b, sleepsAt: b, isRecorded: true}
 	intake := object{}
 	if p.confidential {
 		intake["secrecy"] = []string{group}
 	}
 	p.cases = map[*balai]casework.CaseID{b: b.Open(p.name, intake).ID}
-	p.decided, p.built = map[item]bool{}, map[item]bool{}
+	p.decided, p.built, p.awaited, p.uncopied = map[item]bool{}, map[item]bool{}, map[item]bool{}, map[item]bool{}
+	p.isErasedAt = map[*balai]bool{}
 	w.giveBed(p)
 	b.Must(lead, http.MethodPut, p.path(b, "/allergies"), nodetest.At{Body: object{"to": "udang"}}, nil)
 	w.prescribe(p, b)
 	return p
 }
 
+// nameOf gives the first 132 people different names.
+func nameOf(n int) string {
+	first := []string{"Sumiati", "Nurhaliza", "Wartini", "Ketut", "Yohana", "Rosmala", "Fatimah", "Endang", "Maria", "Halimah", "Dewi"}
+	last := []string{"Lestari", "Daeng", "Prawiro", "Ayu", "Wenda", "Harahap", "Siregar", "Kusuma", "Tanjung", "Mandagi", "Bulan", "Nasution"}
+	return first[n%len(first)] + " " + last[n%len(last)]
+}
+
+// replace gives the bed of somebody whose case has ended to a newcomer.
+func (w *world) replace(p *person) {
+	p.transfer, p.sleepsAt = nil, nil
+	w.people[p.number] = w.register(p.number, p.responsible)
+	w.gone = append(w.gone, p)
+}
+
 func morningOf(day int) time.Time   { return firstMorning.AddDate(0, 0, day) }
 func (w *world) date() casework.Day { return casework.DayOf(morningOf(w.day)) }
 
-// beginDay skips the night, and renews what the test itself needs.
+// beginDay skips the night.
 func (w *world) beginDay() {
 	w.offset.Store(int64(time.Until(morningOf(w.day))))
 	w.settle()
+	w.endOutageIfDue()
+	if w.outage == nil {
+		w.renew()
+	}
+}
+
+// renew sees to what the test itself needs, also if that fell due during an outage.
+func (w *world) renew() {
+	hasBegun := func(period int) bool { return w.day/period > w.renewed/period }
 	for _, b := range w.balai {
-		if w.day%7 == 0 { // or the nodes would take the skipped nights for an outage
+		if hasBegun(7) { // or the nodes would take the skipped nights for an outage
 			w.cluster.WaitFor("the ledger's time", func() bool { return b.LedgerTime().Ledger.After(morningOf(w.day - 7)) })
 		}
-		if w.day%60 == 0 {
+		if hasBegun(60) {
 			b.RenewTokens()
 			b.SignInAgain(nurse, "read", "write")
 			w.grantToHead(b)
 		}
-		if w.day == 200 { // before the node does it by itself, and stops in the middle of a step
+		if hasBegun(200) { // before the node does it by itself, and stops in the middle of a step
 			b.Must("admin", http.MethodPost, "/membership/keys", object{"use": "tls"}, nil)
 			w.cluster.WaitFor(b.Code+" to stop for its new key", b.Gone)
 			b.Start()
 			b.WaitLevel()
 		}
 	}
+	w.renewed = w.day
 }
+
+// running are the balai whose staff can open their pages.
+func (w *world) running() []*balai {
+	return slices.DeleteFunc(slices.Clone(w.balai), func(b *balai) bool { return b.isOff })
+}
+
+func (w *world) otherThan(b *balai) *balai {
+	others := slices.DeleteFunc(slices.Clone(w.balai), func(other *balai) bool { return other == b })
+	return others[w.random.IntN(len(others))]
+}
+
+func at(version uint64, body any) nodetest.At { return nodetest.At{Version: version, Body: body} }
 
 // settle gives the nodes the few seconds of virtual time in which an entry reaches the other balai.
 func (w *world) settle() { virtual.Sleep(4 * time.Second) }
@@ -204,5 +320,9 @@ func (w *world) inDays(delays ...int) int { return w.day + delays[w.random.IntN(
 
 func (w *world) record(p *person, b *balai, event string) {
 	w.counts[event]++
-	p.history = append(p.history, fmt.Sprintf("day %d, %s: %s", w.day, b.Code, event))
+	p.note(w.day, b, event)
+}
+
+func (p *person) note(day int, b *balai, event string) {
+	p.history = append(p.history, fmt.Sprintf("day %d, %s: %s", day, b.Code, event))
 }
