@@ -93,10 +93,6 @@ func play(t *testing.T, r run) {
 	defer func() { t.Log(w.day-1, "days:", w.counts) }()
 	for w.day = 1; !w.isOver() || w.outage != nil; w.day++ {
 		w.playDay()
-		if len(w.unmet()) == 0 && w.counts["ALLMET"] == 0 {
-			w.counts["ALLMET"] = w.day
-			t.Log("ALLMET", w.day)
-		} //TEMP
 	}
 	w.cluster.Check()
 	for _, event := range w.unmet() {
