@@ -93,7 +93,9 @@ func TestTheQuestionsShowWhomTheyMean(t *testing.T) {
 	o.Rewrite(hidden, func(c *casework.Case) { c.Secrecy = []casework.Secrecy{casework.SecretHIV} })
 
 	shown := func() webtest.Answer { return o.Get(pathOf(u) + "/kolom") }
-	refused := func() webtest.Answer { return o.Post(pathOf(u)+"/kolom", "_versi", fmt.Sprint(u.Version), "targets.0", "x") }
+	refused := func() webtest.Answer {
+		return o.Post(pathOf(u)+"/kolom", "_versi", fmt.Sprint(u.Version), "targets.0", "x")
+	}
 	for status, request := range map[int]func() webtest.Answer{http.StatusOK: shown, http.StatusUnprocessableEntity: refused} {
 		page, covered := o.audited(request)
 		o.See(page, "impor bulan terbaru saja",
