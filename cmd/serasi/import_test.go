@@ -44,6 +44,7 @@ func TestImportFromTheCommandLine(t *testing.T) {
 	do("try c.csv", "2 ready, 0 marked", 0)
 	do("try c.csv", "Answered from the file: --answer served=no", 0)
 	do("run c.csv --answer served=yes --lead "+string(b.Worker()), "Being served: 2; left: 0; applicants: 0; without a social worker: 0", 2)
+	do("try c.csv", "already registered: 2; unclear: 0", 2)
 	if err := os.WriteFile("d.csv", []byte("Nama;Umur;Alamat\nBambang;40;Jl. Tiga\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -169,4 +169,8 @@ func (a Commands) tellImportSummary(u client.Upload) {
 	a.Tell(a.T("%d siap, %d perlu dilihat, %d mungkin ganda, %d perlu diperbaiki, %d disisihkan; %d diimpor.",
 		"%d ready, %d marked, %d possible duplicates, %d bad, %d set aside; %d imported."),
 		u.Good-u.Marked, u.Marked, u.Doubles, u.Bad, u.Aside, u.Opened)
+	if u.Known > 0 { // the line above keeps its figures, which are those of REST
+		a.Tell(a.T("Dari yang mungkin ganda, sudah terdaftar: %d; belum jelas: %d.",
+			"Of the possible duplicates, already registered: %d; unclear: %d."), u.Known, u.Doubles-u.Known)
+	}
 }
