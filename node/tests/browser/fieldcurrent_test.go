@@ -345,7 +345,8 @@ func TestAWrongChoiceOnAPhoneLeavesNothing(t *testing.T) {
 	p.takeAll()
 	p.tap("Paimin", "Alergi")
 	p.begin("Kunjungan")
-	p.waitFor("no danger to be chosen at the start", "document.getElementById('danger-').checked")
+	p.waitFor("the question about danger to start unanswered",
+		"!!document.getElementById('danger-') && !document.querySelector('[name=danger]:checked')")
 	p.fill("text", "Sehat, berkebun lagi")
 	p.tick("danger-violence")
 	p.see("Balai belum tahu")
