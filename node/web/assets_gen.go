@@ -42,7 +42,7 @@ var PartFiles = map[string]string{
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
-	"status.css":        "/aset/app-status.eea97eb4b8bc.css",
+	"status.css":        "/aset/app-status.ab116b625c23.css",
 	"status.js":         "/aset/app-status.72ca7698dd74.js",
 	"story.css":         "/aset/app-story.408949df9e57.css",
 	"tick.js":           "/aset/app-tick.60cae89e22b5.js",
