@@ -44,7 +44,12 @@ func (b *Balai) Now() time.Time { return time.Now().Add(time.Duration(b.clockOff
 // WaitKept waits until both keepers have all that was written so far.
 func (b *Balai) WaitKept() {
 	b.c.T.Helper()
-	now := b.Now()
+	b.WaitKeptUntil(b.Now())
+}
+
+// WaitKeptUntil is WaitKept for a test that moves the balai's clock itself.
+func (b *Balai) WaitKeptUntil(now time.Time) {
+	b.c.T.Helper()
 	b.c.WaitFor("the keepers of "+b.Code+" to have all", func() bool {
 		all := b.Keepers().Keepers
 		return len(all) == min(2, len(b.c.Balai)-1) && !slices.ContainsFunc(all, func(k health.Keeper) bool {

@@ -73,7 +73,7 @@ func (w *world) beginOutage(fault string, p *person, event string) {
 }
 
 func (w *world) waitForCopy(o *outage) {
-	o.out[0].WaitKept()
+	o.out[0].WaitKeptUntil(time.Now().Add(time.Duration(w.offset.Load())))
 	o.copied = w.cluster.Mark()
 	for _, p := range w.people {
 		p.copied = maps.Clone(p.shown)
