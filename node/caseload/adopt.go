@@ -133,13 +133,14 @@ func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
 }
 
 // caseForBundle returns the case here that b is about: the one that left, or a new
-// one.
+// one. A case that was erased here comes back only if the caller has given it a new id.
 func (cs *Cases) caseForBundle(tx casework.Tx, b Bundle, a Arrival) (*caseTx, bool, error) {
 	id, known, err := cs.Place(tx, b.Case.Handle)
 	if err != nil {
 		return nil, false, err
 	}
-	if known {
+	replacesErased := known && a.Case != id && caseErased(tx, id)
+	if known && !replacesErased {
 		f, err := cs.loadCase(tx, id, "")
 		return f, false, err
 	}

@@ -184,3 +184,22 @@ func TestAnOldCopyDoesNotRepeatADeathThatWasTakenBack(t *testing.T) {
 		}
 	})
 }
+
+func TestACaseComesBackToABalaiThatErasedItsCopy(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.must(arrives)
+		j.must(handsOver...)
+		j.must(`head: POST /cases/$case/erasure {"reason":"permintaan penerima manfaat","letter":"7/2026"} -> erasure=id`,
+			`dpo: POST /erasures/$erasure/confirm`)
+		j.must(refersBack...)
+		j.must(`head: GET /handoffs/$handoff -> back=case`,
+			`head: POST /handoffs/$handoff/receive `+signedForm,
+			`worker: GET /cases/$back -> case.state==open`,
+			`worker: GET /cases/$back/medicines -> status.lines.0.line==$insulin`)
+		if _, err := j.Of("SRK").Case(casework.CaseID(j.vars["case"])); err == nil {
+			t.Error("the erased case opens again")
+		}
+		j.Check()
+	})
+}

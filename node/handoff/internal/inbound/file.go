@@ -96,6 +96,8 @@ func (svc *Service) noteTrouble(ctx context.Context, id casework.HandoffID, why 
 
 // arrivesAs is the case here that a packet belongs to: one that comes back, or a
 // new id that stays the same however often the packet is unpacked.
+// A new transfer of somebody whose old copy was erased here gets a new id. The file of a past transfer does not,
+// because fetching it again would undo the erasure.
 func (svc *Service) arrivesAs(ctx context.Context, rec record.Record) (id casework.CaseID, err error) {
 	err = svc.cfg.Store.Update(ctx, func(tx casework.Tx) error {
 		known, found, err := svc.cfg.Cases.Place(tx, rec.Handle)
@@ -106,8 +108,9 @@ func (svc *Service) arrivesAs(ctx context.Context, rec record.Record) (id casewo
 		if err != nil {
 			return err
 		}
+		replacesErased := found && isErased(tx, known) && now.Stage != ledger.Received.String()
 		switch {
-		case found:
+		case found && !replacesErased:
 			id = known
 			return nil
 		case now.Arrives == "":
@@ -118,6 +121,11 @@ func (svc *Service) arrivesAs(ctx context.Context, rec record.Record) (id casewo
 		return err
 	})
 	return id, err
+}
+
+func isErased(tx casework.Tx, id casework.CaseID) bool {
+	_, err := casework.UnopenedCase(tx, id)
+	return errors.Is(err, casework.NotFound)
 }
 
 // unpack opens a sealed packet, stores the contents of its documents, and
