@@ -99,11 +99,32 @@ func (s *Service) beginErasure(tx casework.Tx, fresh *row, c casework.Case, loca
 		}
 		err = errors.Join(err, s.save(tx, &r))
 	}
-	if err != nil || asked || local {
+	if err != nil {
+		return err
+	}
+	isOutdated, err := s.hasTravelledSince(tx, c, earlier)
+	isCovered := (asked || local) && !isOutdated
+	if err != nil || isCovered {
 		return err
 	}
 	fresh.Outcome = Outcome{State: Agreed}
 	return s.begin(tx, fresh, occasion{c: c, erasing: true})
+}
+
+// hasTravelledSince reports whether a balai that was told of an earlier erasure has had the file again since.
+// It may have erased only its old copy, so it needs a new request.
+func (s *Service) hasTravelledSince(tx casework.Tx, c casework.Case, earlier []row) (bool, error) {
+	requests := slices.DeleteFunc(slices.Clone(earlier), func(r row) bool { return r.Kind != room.Erasure })
+	if len(requests) == 0 {
+		return false, nil
+	}
+	latest := slices.MaxFunc(requests, func(a, b row) int { return a.At.Compare(b.At) })
+	all, err := s.holders(tx, c, room.Erasure)
+	hadItAgain := func(h room.Holding) bool {
+		wasTold := isFile(h.Thing) && slices.Contains(latest.Told, h.Holder)
+		return wasTold && h.Until.After(latest.At)
+	}
+	return slices.ContainsFunc(all, hadItAgain), err
 }
 
 // staleAfterDays is the age from which a death is no news. A store of an earlier release raises all its deaths once.

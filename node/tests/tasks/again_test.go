@@ -200,6 +200,22 @@ func TestACaseComesBackToABalaiThatErasedItsCopy(t *testing.T) {
 		if _, err := j.Of("SRK").Case(casework.CaseID(j.vars["case"])); err == nil {
 			t.Error("the erased case opens again")
 		}
+
+		// MGL has left the first request undecided. It must not take SRK's new copy for erased.
+		j.must(`head: POST /cases/$back/transfers {"to":"MGL","reason":"perlu asrama","wanted":"asrama",`+
+			`"basis":"vital interest","basisWhy":"darurat"} -> handoff=id`,
+			`head@MGL: POST /handoffs/$handoff/accept {"worker":"$workerThere"}`,
+			`head@MGL: GET /handoffs/$handoff -> packet==here`)
+		j.must(handsOver...)
+		erased, err := j.Of("MGL").Case(casework.CaseID(j.vars["there"]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		j.Erased(erased.Case)
+		j.must(`worker@MGL: POST /cases/$there/close@/cases/$there {"reason":"mengundurkan diri"}`,
+			`head@MGL: POST /cases/$there/erasure {"reason":"permintaan penerima manfaat","letter":"8/2026"} -> erasure=id`,
+			`dpo@MGL: POST /erasures/$erasure/confirm`)
+		j.wantTasks("dpo", "wish decide", 1)
 		j.Check()
 	})
 }
