@@ -118,7 +118,8 @@ func (j journey) ofDelay() []Wait {
 func (j journey) ofUnheardArrival() []Wait {
 	isHere := j.Box == referral.In && j.here != nil && j.here.AwaitsHandover()
 	isUnheard := !j.Sender.Last && j.Sender.Outage.Cause != ""
-	if !isHere || !isUnheard || !j.Departed.IsZero() {
+	needsCall := isHere && isUnheard && j.Departed.IsZero()
+	if !needsCall {
 		return nil
 	}
 	return []Wait{j.task(NoteUnheard, j.leads, j.Arrived)}
