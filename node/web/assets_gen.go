@@ -43,7 +43,7 @@ var PartFiles = map[string]string{
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"status.css":        "/aset/app-status.ab116b625c23.css",
-	"status.js":         "/aset/app-status.72ca7698dd74.js",
+	"status.js":         "/aset/app-status.2d7188d6447c.js",
 	"story.css":         "/aset/app-story.408949df9e57.css",
 	"tick.js":           "/aset/app-tick.60cae89e22b5.js",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",

@@ -36,6 +36,14 @@ func TestAnOpenTransferPageFollowsTheOtherBalai(t *testing.T) {
 		p.endsAbove(844, "main .step .what")
 	}
 	awaitBox(from, "Menunggu jawaban")
+
+	// The read receipt renews the page. Its button must stay, and must also work on a page that lacks the forms.
+	to.waitFor("the button of the answer", `!!document.querySelector('.step a[href="#jawaban"]:not([data-moved])')`)
+	to.must("document.getElementById('jawaban').remove()", nil)
+	to.leave(func() { to.must(`document.querySelector('.step a[href="#jawaban"]').click()`, nil) })
+	to.waitFor("the forms of the answer", "!!document.getElementById('jawaban')")
+	to.must(seemVisible, nil)
+	to.must("scrollTo(0, 0), window.__same = true", nil)
 	to.fill("syarat", "bawa surat sehat")
 
 	mgl.Act(h.ID, "ask", map[string]any{"text": "Bisa berjalan?"})

@@ -164,8 +164,6 @@ func (v *visit) nextAct(h handoffView) ui.Act {
 		return ui.Act{}
 	case action == handoffstatus.Refer:
 		return ui.GoTo(paths.Case(h.Case, "rujuk"), v.referAgainLabel(h)).Filled()
-	case action == "accept" && v.IsRefresh(): // the open page may lack the forms
-		return ui.GoTo(h.path()+"?jawab=buka#"+answersID, v.T("status.answer.go"))
 	case action == "accept": // its form has the filled button, below the summary
 		return ui.GoTo("#"+answersID, v.T("status.answer.go"))
 	case h.mayNote(referral.NoteKind(action)):

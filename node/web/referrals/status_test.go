@@ -312,6 +312,7 @@ func TestAPageThatRenewsItselfSendsNoReadReceipt(t *testing.T) {
 	renewed := w.Do(request)
 	w.See(renewed, "Giliran Anda")
 	w.SeeNone(renewed, "<textarea")
+	w.See(renewed, `href="#jawaban"`) // as at first, or the box would be replaced under the finger
 	if d.receipts != 1 {
 		t.Errorf("opening and renewing the page sent %d receipts", d.receipts)
 	}

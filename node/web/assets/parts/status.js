@@ -17,4 +17,11 @@
     });
   });
   addEventListener('click', e => { if (e.detail && e.target.closest('[data-moved]')) e.preventDefault(); }, true);
+
+  // Forms are not renewed, so a renewed part can lead to one that the open page lacks.
+  addEventListener('click', e => {
+    const link = /** @type {HTMLAnchorElement | null} */ (e.target.closest('[data-stamp] a[href^="#"]'));
+    if (!link || e.defaultPrevented) return;
+    if (!document.getElementById(link.hash.slice(1))) setTimeout(() => location.reload());
+  });
 }
