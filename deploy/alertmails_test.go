@@ -1,6 +1,7 @@
 package deploy_test
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"net/http"
@@ -81,11 +82,12 @@ func (n scrapedNode) runsLowOnDisk() {
 	n.shows("SRK", "disk.low", "warning")
 }
 
-// An alertStory lasts storyMinutes.
+// An alertStory is what a node shows minute by minute, with the mails that must come of it.
 type alertStory struct {
 	at       func(minute int, n scrapedNode) // a node without series does not answer
 	restarts map[int][]string                // of programs, by minute
 	subjects []string                        // a pattern for each mail, in any order
+	minutes  int                             // 0: storyMinutes
 }
 
 const storyMinutes = 115
@@ -132,6 +134,20 @@ var alertStories = map[string]alertStory{
 			}
 		},
 		subjects: []string{"FIRING.*backup.old, at MGL", "FIRING.*peer.silent, at MGL", "FIRING.*wan.cut"},
+	},
+	"a second outage after a muted end": {
+		at: func(minute int, n scrapedNode) {
+			switch {
+			case minute < 25, minute >= 150:
+				n.losesMagelang()
+			case minute < 85:
+				n.losesConnection()
+			}
+		},
+		// Prometheus repeats the end of an alert for 15 minutes of real time, which no setting shortens. A restart ends that.
+		restarts: map[int][]string{60: {prometheus}},
+		minutes:  280,
+		subjects: []string{"FIRING.*peer.silent, at MGL", "FIRING.*wan.cut", "RESOLVED.*wan.cut", "FIRING.*peer.silent, at MGL"},
 	},
 	"restarts of the node": {
 		at: func(minute int, n scrapedNode) {
@@ -193,7 +209,7 @@ func (s alertStory) play(t *testing.T) (subjects []string) {
 	t.Cleanup(node.Close)
 	m := startMonitoring(t, node.Listener.Addr().String())
 	wait.For(t, "the first scrape", isScraped.Load)
-	for tick := time.Tick(storyMinute); minute.Load() < storyMinutes; {
+	for tick := time.Tick(storyMinute); int(minute.Load()) < cmp.Or(s.minutes, storyMinutes); {
 		select {
 		case subject := <-m.subjects:
 			t.Logf("minute %d: %s", minute.Load(), subject)

@@ -26,6 +26,11 @@ route:
     - matchers: ['code=~"quorum.lost|peer.silent|voter.silent"']
       group_by: [severity]
       group_wait: 5m
+      # If the end of an outage was muted, Alertmanager takes the next outage for the same one. It is mailed as a repetition.
+      repeat_interval: 4h
+    # The same holds for this node's own connection.
+    - matchers: ['code=~"network.down|wan.cut|address.lost|member.out"']
+      repeat_interval: 4h
     - matchers: ['alertname=~"SerasiReadinessOpen|SerasiBalaiUnready"']
       group_by: [severity]
     # These warnings wait for their cause, whose alert may take half an hour. If none comes, they are mailed.

@@ -38,11 +38,8 @@ func WardsOf(key string, name casework.Label, a health.Alarm) []Ward {
 	return wards
 }
 
-func (w Ward) nameWithCause(l casework.Language) string {
-	if w.Cause == "" {
-		return w.Name.In(l)
-	}
-	return w.Name.In(l) + " (" + l.Words(w.Cause) + ")"
+func (w Ward) withCause(l casework.Language) mention {
+	return mention{names: []string{w.Name.In(l)}, note: l.Words(w.Cause)}
 }
 
 // details are the paragraph of a mail about w.
@@ -95,10 +92,10 @@ func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *
 func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *record, wards []Ward) {
 	var details []string
 	var fallen []Ward
-	ifTold, ifNot, news := map[string]bool{}, map[string]bool{}, map[casework.Label][]string{}
+	ifTold, ifNot, news := map[string]bool{}, map[string]bool{}, map[casework.Label][]mention{}
 	for _, w := range wards {
 		told, wasIll := r.Ill[w.Key]
-		name := w.Name.In(p.Language)
+		name := mention{names: []string{w.Name.In(p.Language)}}
 		switch {
 		case !wasIll && !(w.Known && w.Ill):
 			continue
@@ -107,7 +104,7 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 		case w.HandedOut:
 			ifTold[w.Key], news[handedWords] = true, append(news[handedWords], name)
 		case w.Repeated:
-			ifTold[w.Key], news[repeatWords] = true, append(news[repeatWords], w.nameWithCause(p.Language))
+			ifTold[w.Key], news[repeatWords] = true, append(news[repeatWords], w.withCause(p.Language))
 		case w.DiskFills:
 			ifTold[w.Key], news[diskWords] = true, append(news[diskWords], name)
 			details = append(details, w.details(p.Language))
@@ -116,7 +113,7 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 		case told:
 			news[wellWords] = append(news[wellWords], name)
 		default:
-			news[wasIllWords] = append(news[wasIllWords], w.nameWithCause(p.Language))
+			news[wasIllWords] = append(news[wasIllWords], w.withCause(p.Language))
 		}
 		ifNot[w.Key] = told
 	}
@@ -137,15 +134,10 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 	}
 }
 
-func illnessWords(news map[casework.Label][]string, l casework.Language) string {
+func illnessWords(news map[casework.Label][]mention, l casework.Language) string {
 	var parts []string
 	for _, words := range []casework.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords, diskWords} {
-		names := slices.Sorted(slices.Values(news[words]))
-		list := strings.Join(names[:min(len(names), namesMost)], ", ")
-		if len(names) > namesMost {
-			list += fmt.Sprintf(othersWords.In(l), len(names)-namesMost)
-		}
-		if list != "" {
+		if list := listOf(news[words], l); list != "" {
 			parts = append(parts, fmt.Sprintf(words.In(l), list))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/alert"
 	"serasi/node/casework"
+	"serasi/node/health"
 )
 
 func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
@@ -55,6 +56,26 @@ func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	b.expect(urgent, "a")
 	are("wiiiiiii")
 	b.expect("B0 sudah pulih", "a")
+}
+
+func TestASharedOutageNamesItsBalaiOnAPhone(t *testing.T) {
+	for count, want := range map[int]string{
+		2: "gangguan kritis pada B0, B1 (semuanya dalam satu menit), Lain.",
+		7: "gangguan kritis pada B0, B1, B2, B3, B4 (semuanya dalam satu menit) dan 3 lainnya.",
+	} {
+		wards := []alert.Ward{{Key: "A", Name: casework.Label{ID: "Lain"}, Ill: true, Known: true}}
+		outage := health.HealthIncident{Code: "peer.silent", Shared: []string{"all within one minute"}}
+		for i := range count {
+			name := fmt.Sprint("B", i)
+			wards = append(wards, alert.Ward{Key: name, Name: casework.Label{ID: name}, Ill: true, Known: true, Incident: outage})
+		}
+		b := newBalai(t, "gateway")
+		b.person.Language = casework.Indonesian
+		b.expect("Pesan uji")
+		b.cfg.Wards = func(casework.Actor) ([]alert.Ward, error) { return wards, nil }
+		b.restart()
+		b.expect(want)
+	}
 }
 
 func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
