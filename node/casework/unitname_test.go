@@ -32,9 +32,9 @@ func TestTheUnitIsRenamedOnlyWhereItIsAWord(t *testing.T) {
 func TestAnErrorRenamesTheUnitAndKeepsItsValues(t *testing.T) {
 	sentra := casework.Indonesian.WithUnit("sentra")
 	for english, want := range map[string]string{
-		"2 balai need help now":     "2 sentra mengalami gangguan",
-		"Balai Desa needs help now": "Server Balai Desa mengalami gangguan",
-		"ditulis di balai desa":     "ditulis di balai desa",
+		"The servers of 3 balai have a critical fault":  "Server 3 sentra mengalami gangguan",
+		"The server of Balai Desa has a critical fault": "Server Balai Desa mengalami gangguan",
+		"ditulis di balai desa":                         "ditulis di balai desa",
 	} {
 		if got := sentra.Words(english); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -25,6 +24,7 @@ func (d *Directory) All(_ context.Context, by casework.Actor) ([]Candidate, erro
 	if err != nil {
 		return nil, err
 	}
+	d.markSilent(all)
 	for _, u := range unitsOf(0) {
 		all = append(all, Candidate{
 			Profile:  Profile{Name: u.Name + " (" + u.Short + ")"},
@@ -129,19 +129,25 @@ func (d *Directory) prefill(tx casework.Tx, c casework.Case, a *Advice) error {
 
 // othersAmong returns the other balai, each with whether its node answers, and the region of this one.
 func (d *Directory) othersAmong(all []Candidate) (others []Candidate, here string) {
-	var silent map[casework.BalaiCode]time.Time
-	if d.cfg.Silent != nil {
-		silent = d.cfg.Silent()
-	}
+	d.markSilent(all)
 	for _, c := range all {
 		if c.Profile.Code == d.cfg.Balai {
 			here = cmp.Or(c.Profile.Region, c.Region)
 			continue
 		}
-		c.heard, c.silent = silent[c.Profile.Code]
 		others = append(others, c)
 	}
 	return others, here
+}
+
+func (d *Directory) markSilent(all []Candidate) {
+	if d.cfg.Silent == nil {
+		return
+	}
+	silent := d.cfg.Silent()
+	for i, c := range all {
+		all[i].heard, all[i].silent = silent[c.Profile.Code]
+	}
 }
 
 // Phone is the number under which people of another balai can be reached, as that

@@ -18,6 +18,8 @@ type Nameplate struct {
 	Zone  string // WIB, WITA or WIT
 	Phone string
 
+	Region string // the code of the region in which it stands
+
 	listed  Sentra
 	earlier []OldName
 }
@@ -28,7 +30,7 @@ func (p Profile) Nameplate() Nameplate {
 	listed := sentraNumbered(p.Sentra)
 	plate := Nameplate{
 		Code: p.Code, Name: p.Name, Town: ShortTown(p.location()), Zone: cmp.Or(p.Zone, listed.Zone),
-		listed: listed, earlier: p.Earlier,
+		Region: cmp.Or(p.Region, listed.Region), listed: listed, earlier: p.Earlier,
 	}
 	if p.hasPhone() {
 		plate.Phone = p.Phone

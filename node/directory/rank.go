@@ -95,6 +95,9 @@ type Candidate struct {
 	heard  time.Time
 }
 
+// IsSilent reports whether c is a member whose server does not answer now.
+func (c Candidate) IsSilent() bool { return c.silent }
+
 // Called reports whether all words of text are in what c is or was called, its
 // code or a place it stands in.
 func (c Candidate) Called(text string) bool {

@@ -150,7 +150,7 @@ func (l *EventLog) prune(now time.Time) {
 // Select returns the events that q asks for, in no order. The time before the records begin is an unknown event.
 func (l *EventLog) Select(q EventQuery) (found []HealthEvent) {
 	take := func(e HealthEvent) {
-		if (q.Balai == "" || e.Balai == "" || e.Balai == q.Balai) && e.overlaps(q.From, q.Until) {
+		if q.matches(e) {
 			found = append(found, e)
 		}
 	}

@@ -238,4 +238,11 @@ type EventQuery struct {
 	Limit  int // 0: all
 
 	Grouped bool // one entry for the events that several balai had together
+	// WithUnrecorded adds the faults of this moment that have not yet lasted long enough to be recorded.
+	WithUnrecorded bool
+}
+
+func (q EventQuery) matches(e HealthEvent) bool {
+	concerns := q.Balai == "" || e.Balai == "" || e.Balai == q.Balai
+	return concerns && e.overlaps(q.From, q.Until)
 }

@@ -50,13 +50,21 @@ const (
 	regionalWithin = time.Hour
 )
 
-const codeSilent = "peer.silent"
+// endsWithin is how far apart the events of one entry of the history may end. The history shows whole minutes.
+const endsWithin = time.Minute
+
+const (
+	codeSilent    = "peer.silent"
+	codeOldBackup = "backup.old"
+)
 
 // An onset is when a fault began at a balai.
 type onset struct {
 	balai Watched
 	at    time.Time
 	until time.Time // zero while it lasts
+
+	isEndUnknown bool // it lasted at least until then
 }
 
 func (o onset) follows(earlier onset) bool {
@@ -69,10 +77,18 @@ func (o onset) follows(earlier onset) bool {
 // rulesOut reports whether a later onset cannot belong to the same entry as o.
 func (o onset) rulesOut(later onset) bool {
 	hadEnded := !o.until.IsZero() && o.until.Before(later.at)
-	return hadEnded || o.balai.Balai == later.balai.Balai
+	return hadEnded || o.balai.Balai == later.balai.Balai || !o.endsWith(later)
 }
 
-// groupByOnset sorts items into those that began together and overlap, the earliest first. No group has a balai twice.
+// endsWith reports whether two faults both last, or are known to have ended at the same time.
+func (o onset) endsWith(other onset) bool {
+	if o.until.IsZero() || other.until.IsZero() {
+		return o.until.IsZero() && other.until.IsZero()
+	}
+	return o.isEndUnknown == other.isEndUnknown && casework.Left(o.until, other.until).Abs() <= endsWithin
+}
+
+// groupByOnset sorts items into those that began and ended together, the earliest first. No group has a balai twice.
 func groupByOnset[T any](items []T, onsetOf func(T) onset) (groups [][]T) {
 	slices.SortStableFunc(items, func(a, b T) int { return onsetOf(a).at.Compare(onsetOf(b).at) })
 	open := 0 // earlier groups ended too long ago
@@ -233,7 +249,7 @@ func wordsIn(l casework.Language, english []string) (said []string) {
 	return said
 }
 
-// GroupEvents makes one entry of the events that overlap at several balai, began together, and have one kind of cause.
+// GroupEvents makes one entry of the events at several balai that began and ended together, and have one kind of cause.
 func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	members := map[casework.BalaiCode]Watched{}
 	for _, b := range w.Balais {
@@ -242,7 +258,7 @@ func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
 	onsetOf := func(e *HealthEvent) onset {
 		b := members[e.Balai]
 		b.Balai = e.Balai // it may have left
-		return onset{balai: b, at: e.Start, until: e.End}
+		return onset{balai: b, at: e.Start, until: e.End, isEndUnknown: e.EndUnknown}
 	}
 	type likeness struct {
 		kind  EventKind

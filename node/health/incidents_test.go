@@ -113,17 +113,35 @@ func TestTheHistoryKeepsSeparateOutagesApart(t *testing.T) {
 		event("SRK", health.EventPartition, health.CauseNetwork, 10, 19),
 		event("BKS", health.EventOutage, health.CausePower, 18, 22),
 		event("TMG", health.EventOutage, health.CausePower, 18, 23),
-		event("BTR", health.EventOutage, health.CauseNoAnswer, 18, 40),
+		event("BTR", health.EventOutage, health.CauseNoAnswer, 18, 31),
 		event("MGL", health.EventOutage, health.CauseNotRunning, 19, 30),
 	}) {
 		got = append(got, fmt.Sprint(cmp.Or(e.Balais, string(e.Balai)), ": ", e.In(casework.English).Title, ", ", e.Duration(noon)))
 	}
 	slices.Sort(got)
 	want := []string{
-		"BKS, TMG: The server was down, 5m0s", "BTR, MGL: The server did not answer, 22m0s",
+		"BKS, TMG: The server was down, 5m0s", "BTR, MGL: The server did not answer, 13m0s",
 		"MGL: The server was down, 11m0s", "SRK: Cut off from other balai, 9m0s",
 	}
 	if !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+}
+
+func TestTheHistoryEndsEachFaultWhenItEnded(t *testing.T) {
+	outage := func(code casework.BalaiCode, end time.Time) health.HealthEvent {
+		return health.HealthEvent{Balai: code, Kind: health.EventOutage, Cause: health.CauseNoAnswer, Start: noon, End: end}
+	}
+	lostFromSight := outage("KDR", noon.Add(10*time.Minute))
+	lostFromSight.EndUnknown = true
+	var got []string
+	for _, e := range (health.Watch{}).GroupEvents([]health.HealthEvent{
+		outage("BKS", time.Time{}), outage("BTR", noon.Add(10*time.Minute)), outage("GWA", time.Time{}), lostFromSight,
+		outage("MGL", noon.Add(10*time.Minute+20*time.Second)), outage("SRK", noon.Add(40*time.Minute)),
+	}) {
+		got = append(got, fmt.Sprint(cmp.Or(e.Balais, string(e.Balai)), ": ", e.Duration(noon.Add(time.Hour))))
+	}
+	if want := []string{"BKS, GWA: 1h0m0s", "BTR, MGL: 10m20s", "KDR: 10m0s", "SRK: 40m0s"}; !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
 }

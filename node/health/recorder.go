@@ -18,6 +18,7 @@ type recording struct {
 	resumed bool
 	open    map[eventKey]*HealthEvent // nil after looks that were not recorded
 	pending map[eventKey]time.Time    // when each event that has not lasted yet was first seen
+	young   []HealthEvent             // those events
 	merged  map[casework.BalaiCode]time.Time
 	leader  casework.BalaiCode
 	voters  uint64 // the ledger event of the last change of voters that is recorded
@@ -40,6 +41,7 @@ func (w *Watcher) record(f Facts, skew time.Duration, trusted bool) {
 	}
 	w.endEvents(current, now)
 	pending := map[eventKey]time.Time{}
+	w.rec.young = nil
 	for key, e := range current {
 		first := cmp.Or(w.rec.pending[key], now)
 		switch {
@@ -49,6 +51,7 @@ func (w *Watcher) record(f Facts, skew time.Duration, trusted bool) {
 			w.beginEvent(e, first, now)
 		default:
 			pending[key] = first
+			w.rec.young = append(w.rec.young, e)
 		}
 	}
 	w.rec.pending = pending
@@ -59,6 +62,20 @@ func (w *Watcher) record(f Facts, skew time.Duration, trusted bool) {
 	for _, p := range f.Peers {
 		w.recordPeer(p, now)
 	}
+}
+
+// Select returns the events for a query, in no order.
+func (w *Watcher) Select(q EventQuery) []HealthEvent {
+	events := w.Events.Select(q)
+	if !q.WithUnrecorded {
+		return events
+	}
+	for _, e := range w.rec.young {
+		if q.matches(e) {
+			events = append(events, e)
+		}
+	}
+	return events
 }
 
 // bridgeGap accounts for the time since the last look, after a start or a long gap.

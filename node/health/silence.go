@@ -75,6 +75,12 @@ func (p Peer) Silent(f Facts) bool {
 	return p.off(f) || !isHeard(p) && !slices.ContainsFunc(f.Peers, isHeard)
 }
 
+// isUnseen reports whether nothing has come from p since this node started. It is not Silent yet in the first seconds.
+func (p Peer) isUnseen() bool {
+	age, _ := p.heard()
+	return age < 0 && !p.Alive
+}
+
 func (f Facts) leads() bool { return f.Group != nil && f.Group.Leader == f.Balai && f.Balai != "" }
 
 // Astray reports whether p does not follow the ledger, however well it is heard. Only the

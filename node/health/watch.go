@@ -78,6 +78,13 @@ type Watched struct {
 	isRelay     bool
 }
 
+// Answers reports whether the server of b is heard now. Every page that says so or counts servers asks here.
+func (b Watched) Answers() bool { return !b.Silent }
+
+// IsMissing reports whether the server does not answer, and is not off as planned.
+// Unlike IsDown, it is also true while the fault may lie with this node.
+func (b Watched) IsMissing() bool { return !b.Answers() && b.Condition != Off }
+
 // IsReady reports whether the whole readiness list of b is known to hold.
 func (b Watched) IsReady() bool { return isTrue(b.Ready) }
 
@@ -89,6 +96,8 @@ type Nameplate struct {
 	Name  string `json:"name" doc:"Short; its code if it has no other"`
 	Town  string `json:"town,omitempty"`
 	Phone string `json:"phone,omitempty" doc:"Of its officer on duty, by the directory"`
+
+	Region string `json:"-"` // the code of the region in which it stands; empty if that is not known
 }
 
 // LateHandoffs are those between two balai that are late for one reason. Nothing tells which they are.
@@ -170,7 +179,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 		b.ails(f, "peer.silent", Grave, "Its node does not answer", b.Heard, p.evidence())
 		b.Condition = Ill
 		return b
-	case deaf(f), p.mayBeGone(f) && !p.Astray(f):
+	case deaf(f), (p.Silent(f) || p.isUnseen()) && !p.Astray(f):
 		b.Silent, b.Condition = true, Unheard
 		return b
 	}
@@ -190,11 +199,6 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 		}
 	}
 	return b.concluded(f)
-}
-
-// mayBeGone is also true in the seconds in which gossip has given p up, and its silence is still short.
-func (p Peer) mayBeGone(f Facts) bool {
-	return p.Silent(f) || !p.Alive && p.quiet(f) > min(f.SilenceLimit(), f.Up)/2
 }
 
 // seenOfOthers are the checks of this node that say something of another balai which that one cannot state itself.
@@ -235,10 +239,12 @@ func (b *Watched) ails(f Facts, code string, severity Severity, title string, si
 	b.Ailments = append(b.Ailments, a)
 }
 
+const noBackup = "There is no backup"
+
 // concluded returns b with its condition. The doctor gives a new node a day for its first backup; a watcher is told at once.
 func (b Watched) concluded(f Facts) Watched {
-	if v := b.Vitals; v != nil && v.Backup != nil && v.Backup.Made.IsZero() && b.Finds("backup.old") == "" {
-		b.ails(f, "backup.old", Mild, "There is no backup", time.Time{}, "none was ever made on this node")
+	if v := b.Vitals; v != nil && v.Backup != nil && v.Backup.Made.IsZero() && b.Finds(codeOldBackup) == "" {
+		b.ails(f, codeOldBackup, Mild, noBackup, time.Time{}, "none was ever made on this node")
 	}
 	b.Ailments = append([]Ailment{}, b.Ailments...)
 	slices.SortStableFunc(b.Ailments, func(x, y Ailment) int { return cmp.Compare(x.Severity, y.Severity) })
@@ -302,7 +308,7 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 		}
 	}
 	slices.SortFunc(w.Balais, func(a, b Watched) int {
-		return cmp.Or(a.rank()-b.rank(), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
+		return cmp.Or(w.rank(a)-w.rank(b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Balai, b.Balai))
 	})
 	w.Incidents = incidentsOf(w.Balais)
 	w.Title = w.sentence()
@@ -314,8 +320,12 @@ func (w Watch) Completed(names map[casework.BalaiCode]Nameplate, late []LateHand
 // IsDown reports whether the server does not answer, and no plan explains that.
 func (b Watched) IsDown() bool { return b.Silent && b.Condition == Ill }
 
-func (b Watched) rank() int {
-	if b.IsDown() {
+// rank puts the servers that do not answer first. A node that hears nobody puts its own fault first instead.
+func (w Watch) rank(b Watched) int {
+	switch {
+	case b.IsDown():
+		return -2
+	case b.IsMissing() && !w.CutOff:
 		return -1
 	}
 	return slices.Index(conditions, b.Condition)
@@ -338,20 +348,23 @@ func (w Watch) sentence() string {
 
 func (w Watch) worstFault() string {
 	ill, ailing := w.Those(Ill), w.Those(Ailing)
+	missing := slices.DeleteFunc(slices.Clone(w.Balais), func(b Watched) bool { return !b.IsMissing() })
 	unready := slices.DeleteFunc(w.Those(Well), func(b Watched) bool { return !b.IsUnready() })
 	switch {
 	case w.CutOff:
 		return "This node hears no other balai"
 	case len(w.Federation) > 0 && w.Federation[0].Severity == Grave:
 		return w.Federation[0].Title
+	case len(missing) > 0 && !slices.ContainsFunc(ill, Watched.Answers):
+		return missingTitle(missing)
 	case len(ill) == 1:
-		return fmt.Sprintf("%s needs help now", ill[0].Name)
+		return fmt.Sprintf("The server of %s has a critical fault", ill[0].Name)
 	case len(ill) == 2:
-		return fmt.Sprintf("%s and %s need help now", ill[0].Name, ill[1].Name)
+		return fmt.Sprintf("The servers of %s and %s have a critical fault", ill[0].Name, ill[1].Name)
 	case len(ill) > 2:
-		return fmt.Sprintf("%d balai need help now", len(ill))
+		return fmt.Sprintf("The servers of %d balai have a critical fault", len(ill))
 	case len(ailing) == 1:
-		return fmt.Sprintf("%s has something to fix", ailing[0].Name)
+		return fmt.Sprintf("The server of %s has something to fix", ailing[0].Name)
 	case len(ailing) > 1:
 		return fmt.Sprintf("%d balai have something to fix", len(ailing))
 	case len(w.Federation) > 0:
@@ -368,6 +381,16 @@ func (w Watch) worstFault() string {
 		return "This balai is well"
 	}
 	return fmt.Sprintf("All %d balai are well", len(w.Balais))
+}
+
+func missingTitle(missing []Watched) string {
+	switch len(missing) {
+	case 1:
+		return fmt.Sprintf("The server of %s does not answer", missing[0].Name)
+	case 2:
+		return fmt.Sprintf("The servers of %s and %s do not answer", missing[0].Name, missing[1].Name)
+	}
+	return outageTitle(missing)
 }
 
 // In returns w with its texts in l.

@@ -66,22 +66,22 @@ func TestTheConditionOfABalai(t *testing.T) {
 		title string
 	}{
 		"well":           {nil, health.Well, "All 6 balai are well"},
-		"says it is ill": {diskOfLMP, health.Ill, "LMP needs help now"},
-		"silent":         {func(f *health.Facts) { hush(f, "LMP") }, health.Ill, "LMP needs help now"},
-		"two are silent": {func(f *health.Facts) { hush(f, "LMP", "BKS") }, health.Ill, "BKS and LMP need help now"},
+		"says it is ill": {diskOfLMP, health.Ill, "The server of LMP has a critical fault"},
+		"silent":         {func(f *health.Facts) { hush(f, "LMP") }, health.Ill, "The server of LMP does not answer"},
+		"two are silent": {func(f *health.Facts) { hush(f, "LMP", "BKS") }, health.Ill, "The servers of BKS and LMP do not answer"},
 		"just gone": {func(f *health.Facts) {
 			f.Peers[4].Alive, f.Peers[4].Ledger, f.Peers[4].Gossip = false, -1, time.Minute
-		}, health.Ill, "LMP needs help now"},
+		}, health.Ill, "The server of LMP does not answer"},
 		"an older one":    {func(f *health.Facts) { f.Peers[4].Said = nil }, health.Unstated, "No fault is known, but not every balai says how it is"},
-		"never backed up": {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }, health.Ailing, "LMP has something to fix"},
+		"never backed up": {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }, health.Ailing, "The server of LMP has something to fix"},
 		"keeps no cases":  {func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup = nil }, health.Well, "All 6 balai are well"},
 		"astray": {func(f *health.Facts) {
 			f.Peers[0].Said.Term, f.Peers[0].Said.Astray = f.Group.Term, []casework.BalaiCode{"LMP"}
-		}, health.Ill, "LMP needs help now"},
+		}, health.Ill, "The server of LMP has a critical fault"},
 		"blamed by another": {func(f *health.Facts) { f.Peers[1].Said.Grave = says("peer.odd", "LMP", "a").Grave }, health.Well, "All 6 balai are well"},
 		"a check of a later program": {func(f *health.Facts) {
 			f.Peers[4].Said.Mild = []health.StatedFinding{{Code: "moon.full", Title: "a"}}
-		}, health.Ailing, "LMP has something to fix"},
+		}, health.Ailing, "The server of LMP has something to fix"},
 		"all find the majority lost": {func(f *health.Facts) {
 			faulty["quorum.lost"](f)
 			f.Peers[4].Said.Grave = says("quorum.lost", "", "a").Grave
@@ -252,4 +252,24 @@ func TestAFaultIsStatedInNinetySeconds(t *testing.T) {
 			t.Errorf("%s is not known: %+v", code, b)
 		}
 	}
+}
+
+func TestAMissingBackupKeepsItsBeginning(t *testing.T) {
+	l := newLookout()
+	l.pass(time.Hour, nil)
+	began := l.now
+	lacksBackup := func(f *health.Facts) { f.Peers[4].Said.Vitals.Backup.Made = time.Time{} }
+	expect := func(when string, w health.Watch) {
+		t.Helper()
+		if len(w.Incidents) != 1 || !w.Incidents[0].Since.Equal(began) {
+			t.Errorf("%s, it should have begun at %v: %+v", when, began, w.Incidents)
+		}
+	}
+	expect("after an hour", l.pass(time.Hour, lacksBackup))
+	l.pass(time.Hour, func(f *health.Facts) { hush(f, "LMP") })
+	expect("after an outage", l.pass(time.Minute, lacksBackup))
+	expect("once the balai states it", l.pass(time.Minute, func(f *health.Facts) {
+		lacksBackup(f)
+		f.Peers[4].Said.Mild = []health.StatedFinding{{Code: "backup.old", Title: "There is no backup", Since: f.Now.Add(-time.Second)}}
+	}))
 }

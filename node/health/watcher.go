@@ -88,7 +88,9 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 		w.listened, w.wasDeaf = 0, true
 	}
 	// After this node's own cut, gossip finds the others again one by one. Meanwhile only the leader's word counts.
-	w.last = judge(f, c, !w.wasDeaf || w.listened > limitsToFindAll*f.SilenceLimit())
+	now := judge(f, c, !w.wasDeaf || w.listened > limitsToFindAll*f.SilenceLimit())
+	w.keepOnsets(now)
+	w.last = now
 	var skew time.Duration
 	if k := f.Clock; k != nil && k.Known && k.Ahead.Abs() > clockTolerance {
 		skew, trusted = k.Ahead, false
@@ -107,7 +109,7 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 	if w.today >= w.Days.latest && !replaysThePast {                     // or the clock has gone back
 		w.record(f, skew, trusted)
 	} else {
-		w.rec.open, w.rec.pending = nil, nil
+		w.rec.open, w.rec.pending, w.rec.young = nil, nil, nil
 	}
 	if w.last.CutOff {
 		w.pass(OwnLine, CauseNetwork, step)
@@ -124,6 +126,31 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 		_, member := w.last.Of(code)
 		return !member && code != OwnLine && code != Federation
 	})
+}
+
+// keepOnsets dates the faults of a new look that do not say when they began. They began when this node first saw them.
+func (w *Watcher) keepOnsets(now Watch) {
+	for _, b := range now.Balais {
+		for i, a := range b.Ailments {
+			if a.Since.Equal(now.At) || a.Code == codeOldBackup { // a balai states a missing backup only after a day
+				b.Ailments[i].Since = earliest(w.firstSeen(b.Balai, a), a.Since)
+			}
+		}
+	}
+}
+
+// firstSeen is when a fault began by earlier looks. It is zero for a new fault.
+func (w *Watcher) firstSeen(balai casework.BalaiCode, a Ailment) time.Time {
+	before, _ := w.last.Of(balai)
+	if seen, lasts := casework.First(before.Ailments, func(x Ailment) bool { return x.Code == a.Code }); lasts {
+		return seen.Since
+	}
+	// One of the two servers was off meanwhile. Other faults may have ended and come again, but a backup that was never made has not.
+	recorded := w.Events.last(eventOf(balai, a).key())
+	if a.Title == noBackup && recorded != nil && (recorded.End.IsZero() || recorded.EndUnknown) {
+		return recorded.Start
+	}
+	return time.Time{}
 }
 
 // pass counts one look towards an alarm. Without a cause there is no critical fault.

@@ -71,7 +71,7 @@ func (m *Monitor) HealthEvents(ctx context.Context, by casework.Actor, q health.
 		return none, casework.Faulty(casework.Fault{Field: "from", Words: "must be after the year 1999, and before the end"})
 	}
 	m.mu.Lock()
-	events, members := m.watcher.Events.Select(q), m.watcher.Watch()
+	events, members := m.watcher.Select(q), m.watcher.Watch()
 	m.mu.Unlock()
 	if q.Grouped {
 		events = members.GroupEvents(events)

@@ -114,11 +114,13 @@ func (m *Monitor) Checkup(context.Context) health.Checkup {
 
 // Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
 func (m *Monitor) Silent() map[casework.BalaiCode]time.Time {
-	_, checkup := m.examine()
+	m.examine()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	silent := map[casework.BalaiCode]time.Time{}
-	for _, c := range checkup.Balais {
-		if c.Lamp == health.CutOff {
-			silent[c.Balai] = c.Heard
+	for _, b := range m.watcher.Watch().Balais {
+		if !b.Answers() {
+			silent[b.Balai] = b.Heard
 		}
 	}
 	return silent

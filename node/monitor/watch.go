@@ -77,7 +77,7 @@ func (m *Monitor) watch() health.Watch {
 	names := map[casework.BalaiCode]health.Nameplate{}
 	for _, code := range m.members() {
 		plate := m.Folder.Names.Of(code)
-		names[code] = health.Nameplate{Name: plate.Short(), Town: plate.Town, Phone: plate.Phone}
+		names[code] = health.Nameplate{Name: plate.Short(), Town: plate.Town, Phone: plate.Phone, Region: plate.Region}
 	}
 	late := m.countLedger(facts.Now).late
 	m.mu.Lock()

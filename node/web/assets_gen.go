@@ -38,6 +38,7 @@ var PartFiles = map[string]string{
 	"roster.js":         "/aset/app-roster.26ce65bc8b3d.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
 	"selection.css":     "/aset/app-selection.b4e98003334b.css",
+	"servermap.css":     "/aset/app-servermap.7f6e0921479d.css",
 	"settings.css":      "/aset/app-settings.595f8e765827.css",
 	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",

@@ -27,7 +27,7 @@ var referralPages = []pageRow{
 	{name: "collective sent", as: "head", path: "/rujukan/kelompok/{group}", says: "Rujukan kolektif untuk"},
 	{name: "outbox", as: "head", path: "/antrean", says: "Belum terkirim"},
 	{name: "outbox, nothing", as: "head", path: "/antrean?keadaan=rejected", says: "Semua sudah terkirim"},
-	{name: "directory", as: "worker", path: "/direktori", says: "balai tersambung"},
+	{name: "directory", as: "worker", path: "/direktori", says: "balai memakai SERASI"},
 	{name: "directory, one balai", as: "worker", path: "/direktori?balai=MGL", says: "Magelang"},
 	{name: "journey plan", as: "head", path: "/rujukan/{accepted}/jadwalkan", says: "Tanggal berangkat"},
 	{name: "driver", as: "head", path: "/rujukan/pengantar/{accepted}", says: "Yang diantar"},

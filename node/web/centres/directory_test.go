@@ -94,7 +94,7 @@ func TestTheDirectoryCountsWhatItsChipsShow(t *testing.T) {
 	w.SignIn()
 	w.See(w.Get("/direktori"), "2 tempat kosong di 1 balai", "Semua <b>34</b>", "Ada tempat <b>1</b>", ">Magelang 2<")
 	w.See(w.Get("/direktori?kosong=1"), "1 dari 1 balai")
-	w.See(w.Get("/direktori?balai=Bahagia"), "<h1>Sentra Bahagia</h1>", "Belum tersambung")
+	w.See(w.Get("/direktori?balai=Bahagia"), "<h1>Sentra Bahagia</h1>", "Belum memakai SERASI")
 	w.See(w.Get("/direktori?cari=zzz"), "Tidak ada balai yang cocok")
 	if a := w.Get("/direktori?layanan=napza"); !a.Has("Insyaf") || a.Has("Antasena") {
 		t.Errorf("balai for NAPZA:\n%s", a.HTML)

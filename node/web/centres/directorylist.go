@@ -193,9 +193,14 @@ func (v *visit) servedWords(c directory.Candidate) string {
 func (v *visit) islandLine(c directory.Candidate) ui.NewsProps {
 	line := ui.NewsProps{Href: balaiPath(c), Note: format.ShortTown(c.Location), End: v.servedWords(c)}
 	if c.Connected {
-		line.End = words.Dotted(string(c.Profile.Mode), cmp.Or(v.placesWords(c), v.T("directory.connected")))
+		line.End = words.Dotted(v.silenceWords(c), string(c.Profile.Mode), cmp.Or(v.placesWords(c), v.T("directory.connected")))
 	}
 	return line
+}
+
+// silenceWords is empty unless the server of a member does not answer.
+func (v *visit) silenceWords(c directory.Candidate) string {
+	return v.WordsIf(c.IsSilent(), "directory.silent")
 }
 
 // placesWords is empty for a balai that announces no places.

@@ -130,7 +130,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, c := range d.top {
-							note := words.Dotted(format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), referralparts.StaleWords(v.Visit, c.Profile))
+							note := words.Dotted(v.silenceWords(c), format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), referralparts.StaleWords(v.Visit, c.Profile))
 							templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 								templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 								templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -362,6 +362,10 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 			ctx = templ.InitializeContext(ctx)
 			if c.Connected {
 				templ_7745c5c3_Err = ui.Tag(ui.Good, v.T("directory.connected")).Render(ctx, templ_7745c5c3_Buffer)
+				if templ_7745c5c3_Err != nil {
+					return templ_7745c5c3_Err
+				}
+				templ_7745c5c3_Err = ui.Tag(ui.Bad, v.silenceWords(c)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -43,8 +43,37 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 	if err != nil {
 		return err
 	}
+	slices.SortStableFunc(list, func(a, b membership.Member) int { return memberRank(w, a) - memberRank(w, b) })
 	p := ui.PageProps{Title: v.T("console.fellows"), Lead: v.majorityWords(w.Group), Form: f}
 	return v.Show(p, membersBody(v, f, list, w, invitation))
+}
+
+// memberRank puts the members first whose servers do not answer.
+func memberRank(w health.Watch, x membership.Member) int {
+	if b, _ := w.Of(x.Code); b.IsMissing() {
+		return 0
+	}
+	return 1
+}
+
+// memberTag is empty for an ordinary member whose server answers.
+func (v *visit) memberTag(x membership.Member, b health.Watched) (kind, text string) {
+	switch x.Standing {
+	case "active":
+		return v.absenceTag(b)
+	case "requested":
+		return ui.Wait, v.Code("fellow", x.Standing)
+	case "suspended":
+		return ui.Bad, v.Code("fellow", x.Standing)
+	}
+	return ui.Plain, v.Code("fellow", x.Standing)
+}
+
+func (v *visit) lastSigned(x membership.Member) string {
+	if x.Heard.IsZero() {
+		return ""
+	}
+	return v.T("console.signed", "time", words.Time(v.Ctx, x.Heard))
 }
 
 // invite shows the invitation on the page itself: it is shown once and kept

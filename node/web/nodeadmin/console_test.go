@@ -50,7 +50,7 @@ func TestConsolePages(t *testing.T) {
 	w := webtest.New(t, forAdmin(c))
 	w.SignIn()
 	for path, want := range map[string][]string{
-		"/anggota": {"aktif", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},
+		"/anggota": {"Server inti", "meminta bergabung", "1 dari 2", "ab12", "Undang balai"},
 		"/jejak":   {"Verifikasi rantai"},
 	} {
 		a := w.Get(path)

@@ -29,7 +29,7 @@ var historyDays = []int{1, 7, 30, 397}
 
 // lastDays asks for the events of so many days.
 func lastDays(w health.Watch, days int) health.EventQuery {
-	return health.EventQuery{TimeSpan: health.TimeSpan{From: w.At.AddDate(0, 0, -days), Until: w.At}}
+	return health.EventQuery{TimeSpan: health.TimeSpan{From: w.At.AddDate(0, 0, -days), Until: w.At}, WithUnrecorded: true}
 }
 
 func historyURL(balai casework.BalaiCode, days int) string {
@@ -80,7 +80,11 @@ func (v *visit) timeline(w health.Watch, only casework.BalaiCode, days int) (tem
 	federation := health.Watched{Nameplate: health.Nameplate{Name: v.T("uptime.federation")}}
 	for _, b := range append([]health.Watched{federation}, w.Balais...) {
 		if only == "" || b.Balai == "" || b.Balai == only {
-			row := v.timelineRow(eventsOfRow(events.Items, b.Balai, w.Balai), q.TimeSpan)
+			own := eventsOfRow(events.Items, b.Balai, w.Balai)
+			if b.IsMissing() && !b.IsDown() { // no fault is recorded, because it may lie with this node
+				own = append(own, health.HealthEvent{Kind: health.EventUnknown, Start: w.At})
+			}
+			row := v.timelineRow(own, q.TimeSpan)
 			row.Name, row.Href = b.Name, historyURL(b.Balai, days)
 			rows = append(rows, row)
 		}

@@ -28,7 +28,7 @@ func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 	w := o.Watch
 	needsLook := func(b health.Watched) bool {
 		silentPeers, _ := missingPeers(w, b)
-		isAffected := o.waiting[b.Balai].held > 0 || b.IsUnready() && !b.Silent && len(silentPeers) > 0
+		isAffected := o.waiting[b.Balai].held > 0 || b.IsUnready() && b.Answers() && len(silentPeers) > 0
 		return b.Condition == health.Ill || isAffected || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
 			_, isShared := w.SharedIncident(b.Balai, a.Code)
 			return !isShared
@@ -58,6 +58,7 @@ func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 // sumRow has the worst figures of many balai.
 func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
 	row := ui.WatchRow{Name: v.N("watch.count."+string(all[0].Condition), len(all)), Cells: make([]ui.WatchCell, len(cellColumns))}
+	row.IsMissing = all[0].IsMissing()
 	if all[0].Condition != health.Well {
 		return row
 	}
@@ -97,13 +98,14 @@ func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
 	version := ui.WatchCell{Text: cmp.Or(b.Version, "–"), Kind: watchKinds[b.Finds("version.", "release.", "peer.older")]}
 	row.Cells = slices.Concat([]ui.WatchCell{line, role, ledger}, v.vitalCells(w, b))
 	row.Cells = append(row.Cells, version, v.waitingCell(o.waiting[b.Balai]), lateCell(b.Late))
+	row.IsMissing = b.IsMissing()
 	needsCall := false
 	switch {
 	case len(b.Ailments) > 0:
 		row.Kind, row.Says, needsCall = watchKinds[b.Ailments[0].Severity], v.faultWords(o, b), true
 	case b.Planned != nil:
 		row.Says = v.T("uptime.back", "when", words.Time(v.Ctx, b.Planned.Until))
-	case b.Silent && !w.CutOff:
+	case b.IsMissing() && !w.CutOff:
 		row.Says, needsCall = v.T("watch.unheard"), true
 	case b.Condition == health.Unstated:
 		row.Says = v.T("watch.unstated.more")
@@ -161,11 +163,10 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.Wa
 		ledger.Text = v.T("watch.behind")
 	}
 	switch {
-	case b.Planned != nil:
-		ledger.Text, line.Text = "–", v.T("uptime.off")
-	case b.Silent:
-		ledger.Text, line.Text = "–", v.T("watch.silent")
-		if !b.Heard.IsZero() {
+	case !b.Answers():
+		ledger.Text = "–"
+		line.Kind, line.Text = v.absenceTag(b)
+		if b.IsMissing() && !b.Heard.IsZero() {
 			line.Note = v.T("watch.for", "span", v.howLong(casework.Since(w.At, b.Heard)))
 		}
 	case line.Kind != "":
@@ -177,6 +178,19 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.Wa
 		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers...))
 	}
 	return line, ledger
+}
+
+// absenceTag marks a server that does not answer. It is empty for one that does.
+func (v *visit) absenceTag(b health.Watched) (kind, text string) {
+	switch {
+	case b.IsDown():
+		return ui.Urgent, v.T("watch.silent")
+	case b.IsMissing():
+		return ui.Bad, v.T("watch.silent")
+	case !b.Answers():
+		return ui.Plain, v.T("uptime.off")
+	}
+	return "", ""
 }
 
 // vitalCells are backup, disk and clock. Of a silent balai only the backup is still true.
@@ -195,10 +209,10 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 			backup.Note = v.T("watch.kept", "balai", namesIn(w, keepers...))
 		}
 	}
-	if !b.Silent {
+	if b.Answers() {
 		disk = ui.WatchCell{Text: fmt.Sprint(x.Disk, " %"), Kind: watchKinds[b.Finds("disk.", "store.")]}
 	}
-	if kind := watchKinds[b.Finds("disk.slow")]; kind != "" && !b.Silent { // a marked percentage would read as a full disk
+	if kind := watchKinds[b.Finds("disk.slow")]; kind != "" && b.Answers() { // a marked percentage would read as a full disk
 		disk = ui.WatchCell{Text: v.T("watch.disk.slow"), Note: disk.Text, Kind: kind}
 	}
 	return []ui.WatchCell{backup, disk, v.clockCell(b)}
@@ -209,7 +223,7 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 func (v *visit) clockCell(b health.Watched) ui.WatchCell {
 	cell := ui.WatchCell{Text: "–", Kind: watchKinds[b.Finds("clock.")]}
 	var ahead time.Duration
-	isMeasured := b.Vitals.Clock != nil && !b.Silent
+	isMeasured := b.Vitals.Clock != nil && b.Answers()
 	if isMeasured {
 		ahead = time.Duration(*b.Vitals.Clock) * time.Second
 	}
@@ -228,8 +242,10 @@ func (v *visit) clockCell(b health.Watched) ui.WatchCell {
 
 func (v *visit) howLong(d time.Duration) string {
 	switch {
+	case d < time.Minute:
+		return v.T("watch.seconds")
 	case d < 2*time.Hour:
-		return v.N("watch.minutes", max(1, int(d.Round(time.Minute).Minutes())))
+		return v.N("watch.minutes", int(d.Round(time.Minute).Minutes()))
 	case d < 48*time.Hour:
 		return v.N("watch.hours", int(d.Hours()))
 	}

@@ -76,6 +76,7 @@ const (
 	codeNoMajority = "quorum.lost"
 	codeFewVoters  = "quorum.thin"
 	codeSilent     = "peer.silent"
+	codeOldBackup  = "backup.old"
 )
 
 func (o overview) lacksMajority() bool {
@@ -87,7 +88,23 @@ func (o overview) votersNeeded() int { return o.Group.Voters/2 + 1 }
 // isStopped reports whether no step of a referral can be decided, as far as this node knows.
 func (o overview) isStopped() bool {
 	stopsAll := func(a health.Ailment) bool { return a.Severity == health.Grave && a.Code != codeFewVoters }
-	return o.CutOff || o.Group.Leader == "" || slices.ContainsFunc(o.Federation, stopsAll)
+	return o.CutOff || o.leader() == "" || slices.ContainsFunc(o.Federation, stopsAll)
+}
+
+// leader is empty while there is none, and while too few voters answer for the last one to go on.
+func (o overview) leader() casework.BalaiCode {
+	if o.Group == nil || o.answeringVoters() < o.votersNeeded() {
+		return ""
+	}
+	if b, _ := o.Of(o.Group.Leader); !b.Answers() {
+		return ""
+	}
+	return o.Group.Leader
+}
+
+// answeringVoters counts by the rows of the table, so that the two never differ.
+func (o overview) answeringVoters() int {
+	return sliceutil.Count(o.Balais, func(b health.Watched) bool { return b.Voter && b.Answers() })
 }
 
 func (o overview) isPausedAsPlanned() bool {
@@ -98,7 +115,7 @@ func (o overview) isPausedAsPlanned() bool {
 // heading says whether referrals go on. A critical fault of this server comes first, because it may stop casework too.
 func (v *visit) heading(o overview) (heading, lead string) {
 	asOf := v.T("watch.asof", "when", words.Time(v.Ctx, o.At))
-	isUnfit := func(b health.Watched) bool { return b.Silent || b.Condition == health.Ill }
+	isUnfit := func(b health.Watched) bool { return !b.Answers() || b.Condition == health.Ill }
 	switch unfit := sliceutil.Count(o.Balais, isUnfit); {
 	case o.Group == nil, o.own.Condition == health.Ill && !o.CutOff:
 		return v.conditionHeading(o.own), asOf
@@ -117,10 +134,14 @@ func (v *visit) heading(o overview) (heading, lead string) {
 // keyFacts are the voters, the leader, and the referrals that an outage holds up.
 func (v *visit) keyFacts(o overview) (facts []ui.Fact) {
 	if g := o.Group; g != nil {
-		voters := v.T("watch.voters", "have", g.Reachable, "all", g.Voters, "need", o.votersNeeded())
+		answering := o.answeringVoters()
+		voters := v.T("watch.voters", "have", answering, "all", g.Voters, "need", o.votersNeeded())
+		if unable := answering - g.Reachable; unable > 0 {
+			voters = v.T("watch.voters.unable", "have", answering, "all", g.Voters, "unable", unable, "need", o.votersNeeded())
+		}
 		leader := v.T("watch.leader.none")
-		if g.Leader != "" {
-			leader = namesIn(o.Watch, g.Leader)
+		if o.leader() != "" {
+			leader = namesIn(o.Watch, o.leader())
 		}
 		facts = append(facts, ui.Fact{Label: v.T("watch.voters.who"), Value: voters}, ui.Fact{Label: v.T("console.leader"), Value: leader})
 	}
@@ -168,6 +189,37 @@ func (o overview) hasStepAbove(balai casework.BalaiCode, code string) bool {
 	})
 }
 
+// firstStepWords say whose server the first step is about, and who must take it. Only step is set large.
+func (v *visit) firstStepWords(o overview) (title, step, more string) {
+	x := o.first
+	step, more = firstSentence(v.stepFor(o, x))
+	switch {
+	case len(x.Balais) > 1:
+		title = v.N("watch.todo.servers", len(x.Balais))
+	case x.Balais[0] == o.Balai:
+		title = v.T("watch.todo.own")
+	default:
+		title = v.T("watch.todo.server", "balai", namesIn(o.Watch, x.Balais...))
+	}
+	return title, step, more
+}
+
+// stepFor keeps the reader from taking a step here that another balai's server needs.
+func (v *visit) stepFor(o overview, x health.HealthIncident) string {
+	if o.isForOtherAdmins(x) {
+		return v.T("watch.todo.there", "step", x.Step)
+	}
+	return x.Step
+}
+
+// isForOtherAdmins reports whether the step for an incident must be taken on servers of other balai.
+func (o overview) isForOtherAdmins(x health.HealthIncident) bool {
+	b, _ := o.Of(x.Balais[0])
+	a, _ := casework.First(b.Ailments, func(a health.Ailment) bool { return a.Code == x.Code })
+	isItsOwnFault := a.By == b.Balai || a.Code == codeOldBackup // this node sees a missing backup before that balai reports it
+	return isItsOwnFault && !slices.Contains(x.Balais, o.Balai)
+}
+
 // firstSentence divides a step, because only its beginning is set large.
 func firstSentence(step string) (first, rest string) {
 	first, rest, isLonger := strings.Cut(step, ". ")
@@ -186,7 +238,7 @@ func (o overview) outagePattern() []string {
 // missingPeers are the backup peers of a balai that do not answer, and those that have no whole copy.
 func missingPeers(w health.Watch, b health.Watched) (silent, empty []casework.BalaiCode) {
 	for _, k := range backupOf(b).Keepers {
-		if peer, _ := w.Of(k.Balai); peer.Silent && peer.Planned == nil {
+		if peer, _ := w.Of(k.Balai); peer.IsMissing() {
 			silent = append(silent, k.Balai)
 		} else if !k.Whole {
 			empty = append(empty, k.Balai)
@@ -227,7 +279,7 @@ func (v *visit) backupPeerFacts(w health.Watch, b health.Watched) []ui.Fact {
 			state = v.T("watch.keeper.none")
 		case !k.Lacks.IsZero():
 			state = v.T("watch.keeper.behind", "when", words.Time(v.Ctx, k.Lacks))
-		case peer.Silent:
+		case !peer.Answers():
 			state = v.T("watch.silent")
 		}
 		return ui.Fact{Label: v.T("watch.keeper", "balai", namesIn(w, k.Balai)), Value: state}

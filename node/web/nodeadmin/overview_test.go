@@ -2,6 +2,7 @@ package nodeadmin_test
 
 import (
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -87,4 +88,54 @@ func TestDiskAndClockShowWhenTheyNeedAttention(t *testing.T) {
 		f.Peers[2].Said.Grave = []health.StatedFinding{{Code: "version.old", Title: "This program is too old"}}
 	})
 	saysInOrder(t, get("/pantau"), "What to do", ">Disk<", ">Clock<", ">Version<", "</table>", "All figures")
+}
+
+func TestAdviceSaysWhoseServerItIsAbout(t *testing.T) {
+	_, get := adminAt(t, func(f *health.Facts) {
+		fiveVoters(f)
+		f.Peers[0].Said.Vitals.Backup = &health.StatedBackup{}
+	})
+	saysInOrder(t, get("/pantau"), "What to do about the server of Pangudi Luhur", "Tell the IT admin there: Make a backup now.")
+
+	_, get = adminAt(t, func(f *health.Facts) {
+		fiveVoters(f)
+		f.Backup.Age = -1
+	})
+	saysInOrder(t, get("/pantau"), "What to do on this server", ">Make a backup now.")
+}
+
+// A node that has just started has not heard all members yet, and does not call that a fault.
+func TestAServerThatWasNeverHeardIsNotCounted(t *testing.T) {
+	_, get := adminAt(t, func(f *health.Facts) {
+		fiveVoters(f)
+		f.Up = 5 * time.Second
+		f.Peers[0].Said.Vitals.Backup = &health.StatedBackup{}
+		f.Peers[1].Alive, f.Peers[1].Ledger, f.Peers[1].Gossip = false, -1, -1
+	})
+	saysInOrder(t, get("/pantau"), "may wait for 1 balai", "The server of Antasena does not answer", "4 of 5 answer",
+		"<table", `<svg class="i"`, "/pantau/MGL", ">Not connected</strong>", "/pantau/BKS", "The last 24 hours", "Antasena", "partly unknown")
+}
+
+func TestTheMapShowsEachMemberOrNamesIt(t *testing.T) {
+	c := webtest.NewConsole()
+	unplaced := &c.Cluster.Balais[40]
+	unplaced.Region = ""
+	w := webtest.New(t, forAdmin(c))
+	w.SignIn()
+	w.English()
+	_, figure, _ := strings.Cut(w.Get("/pantau").HTML, `<figure class="servers">`)
+	drawing, below, _ := strings.Cut(figure, `<g class="legend">`)
+	for shape, want := range map[string]int{"<rect": 1, `<path class="gone"`: 1, "<circle": 38, "<text": 2} {
+		if got := strings.Count(drawing, shape); got != want {
+			t.Errorf("the map has %s %d times, want %d", shape, got, want)
+		}
+	}
+	seen := map[string]bool{}
+	for _, place := range regexp.MustCompile(`cx="\d+" cy="\d+"`).FindAllString(drawing, -1) {
+		seen[place] = true
+	}
+	if len(seen) != 38 {
+		t.Errorf("38 dots stand at %d places", len(seen))
+	}
+	saysInOrder(t, below, ">leader<", ">not connected<", "Place not known: "+unplaced.Name, "</figure>")
 }

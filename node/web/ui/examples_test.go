@@ -266,6 +266,13 @@ func pictureExamples() []example {
 				{At: image.Pt(300, 100), Label: "Gowa"},
 			}),
 		),
+		show("Servers",
+			with(ui.BesideMap(ui.FactList([]ui.Fact{{Label: "Pemimpin", Value: "Bekasi"}}), ui.ServerMap("Tiga server", "", island, []ui.Server{
+				{At: image.Pt(120, 85), Label: "Bekasi", State: ui.ServerLeading},
+				{At: image.Pt(200, 110), Label: "Magelang", State: ui.ServerResting},
+				{At: image.Pt(300, 100), Label: "Gowa", State: ui.ServerMissing},
+			})), ui.Hint("Gowa tidak menjawab.")),
+		),
 		show("The whole country",
 			ui.CountryMap("Sumatra 802", "Pulau rekaan", island, []ui.Blob{{At: image.Pt(120, 85), NameAt: image.Pt(220, 90), Name: "Sumatra", Value: 802}},
 				[]ui.Mark{{At: image.Pt(300, 100), Label: "Efata"}}),

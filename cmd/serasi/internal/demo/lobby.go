@@ -21,6 +21,7 @@ import (
 	"serasi/cmd/serasi/internal/format"
 	"serasi/node/casework"
 	"serasi/node/web"
+	"serasi/node/web/ui"
 	"serasi/node/web/words"
 )
 
@@ -145,11 +146,15 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	}
 	p := l.progress.Load()
 	now := l.observer.look(ctx)
-	var body bytes.Buffer
+	serverMap := ui.ServerMap(words.T(ctx, "watch.map"), "", web.MapOutline, now.mapped(p.Reached == checked))
+	var body, drawing bytes.Buffer
 	page, err := l.page.Clone()
 	if err == nil {
+		err = serverMap.Render(ctx, &drawing)
+	}
+	if err == nil {
 		err = page.Funcs(l.helpers(ctx)).Execute(&body, map[string]any{
-			"Now": now, "Land": web.MapOutline, "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
+			"Now": now, "Map": template.HTML(drawing.String()), "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
 			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
 			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now, l.marks.Load()),
 			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin, "Folder": l.typed,

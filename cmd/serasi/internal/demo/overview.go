@@ -2,23 +2,20 @@ package demo
 
 import (
 	"cmp"
-	"image"
 	"strings"
 
 	"serasi/node/client"
 	"serasi/node/web"
+	"serasi/node/web/ui"
 )
 
-// towns has the place of each balai, and where its label stands from there.
-var towns = map[string]struct {
-	name, region string
-	label        image.Point
-}{
-	"BKS": {"Bekasi", "32.75", image.Pt(6, -8)},
-	"BTR": {"Baturraden", "33.02", image.Pt(-18, 15)},
-	"MGL": {"Magelang", "33.08", image.Pt(0, -11)},
-	"SRK": {"Surakarta", "33.72", image.Pt(22, 14)},
-	"GWA": {"Gowa", "73.06", image.Pt(-8, -8)},
+// towns has the place of each balai.
+var towns = map[string]struct{ name, region string }{
+	"BKS": {"Bekasi", "32.75"},
+	"BTR": {"Baturraden", "33.02"},
+	"MGL": {"Magelang", "33.08"},
+	"SRK": {"Surakarta", "33.72"},
+	"GWA": {"Gowa", "73.06"},
 }
 
 func townOf(code string) string { return cmp.Or(towns[code].name, code) }
@@ -41,14 +38,6 @@ type server struct {
 
 // IsOff is false of a node that somebody has started by hand.
 func (s *server) IsOff() bool { return !s.Runs && !s.Answers }
-
-// At is its place on web.MapOutline.
-func (s *server) At() image.Point {
-	at, _ := web.MapPoint(towns[s.Code].region) // all five are known
-	return at
-}
-
-func (s *server) LabelAt() image.Point { return s.At().Add(towns[s.Code].label) }
 
 // An overview is the federation at one moment.
 type overview struct {
@@ -92,6 +81,25 @@ func (v overview) Leader() (leader *server) {
 		}
 	}
 	return leader
+}
+
+// mapped returns the servers for the map. While the demo is being set up, a server that has not started is no fault.
+func (v overview) mapped(isReady bool) (servers []ui.Server) {
+	leader := v.Leader()
+	for _, s := range v.Servers {
+		at, _ := web.MapPoint(towns[s.Code].region) // all five are known
+		state := ui.ServerAnswering
+		switch {
+		case s == leader:
+			state = ui.ServerLeading
+		case s.IsOff() && isReady:
+			state = ui.ServerMissing
+		case !s.Answers:
+			state = ui.ServerStarting
+		}
+		servers = append(servers, ui.Server{At: at, Label: s.Town(), State: state})
+	}
+	return servers
 }
 
 // ServerOf returns nil for a code that is not of the demo.

@@ -154,7 +154,10 @@ func WatchOf(change func(*health.Facts)) health.Watch {
 			codes = append(codes, code)
 		}
 		town, _, _ := strings.Cut(s.Location, ",")
-		names[code] = health.Nameplate{Name: strings.NewReplacer("Sentra ", "", "Terpadu ", "").Replace(s.Name), Town: town, Phone: fmt.Sprint("0800 00", 10+i)}
+		names[code] = health.Nameplate{
+			Name: strings.NewReplacer("Sentra ", "", "Terpadu ", "").Replace(s.Name), Town: town, Region: s.Region,
+			Phone: fmt.Sprint("0800 00", 10+i),
+		}
 	}
 	for i, code := range codes {
 		days := []byte(strings.Repeat(".", 40))
