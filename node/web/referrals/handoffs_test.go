@@ -33,7 +33,7 @@ func TestHandoffPages(t *testing.T) {
 		"decline":   {"/rujukan/" + webtest.HandoffID + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
 		"print":     {"/rujukan/cetak?h=" + webtest.HandoffID, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
 		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
-		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum memakai SERASI"}, []string{"2 of 5 places free", "Does not use SERASI yet"}, ""},
+		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum memakai SERASI"}, []string{"2 of 5 places free", "do not use SERASI yet"}, ""},
 		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
 		"prepared": {"/rujukan/disiapkan/" + webtest.HandoffID, []string{"Menunggu keputusan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"},
 			[]string{"Waiting for the head"}, "<b>surat"},
