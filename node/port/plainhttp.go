@@ -18,7 +18,7 @@ const maxPlainRequest = 32 << 10
 var errRedirected = errors.New("a request without TLS was led to HTTPS")
 
 // A redirectingListener stands below TLS. Browsers assume http:// when somebody types an address with a port,
-// so it leads a plain GET or HEAD to HTTPS. No handler sees such a request.
+// so it leads a plain GET or HEAD without credentials to HTTPS. No handler sees such a request.
 type redirectingListener struct {
 	net.Listener
 	certificate func() *tls.Certificate
@@ -77,7 +77,9 @@ func (c *sniffedConn) redirect(from io.Reader) error {
 	}
 	answer := http.Response{StatusCode: http.StatusBadRequest, ProtoMajor: 1, ProtoMinor: 1, Close: true, Header: http.Header{}}
 	isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
-	if target := c.listener.target(r); isRead && target != "" {
+	// A program would follow a redirect and succeed, so nobody would notice that each call first sends its token unencrypted.
+	_, hasToken := r.Header["Authorization"]
+	if target := c.listener.target(r); isRead && !hasToken && target != "" {
 		answer.StatusCode = http.StatusTemporaryRedirect
 		answer.Header.Set("Location", target)
 	}

@@ -29,16 +29,17 @@ func TestPlainHTTPIsOnlyLedToHTTPS(t *testing.T) {
 	}, issuer.TLS))
 
 	for request, want := range map[string]string{
-		"GET /kasus?dari=2 HTTP/1.1\r\nHost: 127.0.0.1:8400":  "307 https://127.0.0.1:8400/kasus?dari=2",
-		"HEAD / HTTP/1.1\r\nHost: [::1]:8400":                 "307 https://[::1]:8400/",
-		"GET / HTTP/1.0":                                      "307 https://balai.test:8400/",
-		"GET /a HTTP/1.1\r\nHost: other.test":                 "307 https://balai.test:8400/a",
-		"GET /a HTTP/1.1\r\nHost: 127.0.0.1:1@other.test":     "307 https://balai.test:8400/a",
-		"GET http://other.test/a HTTP/1.1\r\nHost: 127.0.0.1": "307 https://balai.test:8400/a",
-		"GET //other.test/ HTTP/1.1\r\nHost: 127.0.0.1:8400":  "307 https://127.0.0.1:8400//other.test/",
-		"GET /%0d%0aA:b HTTP/1.1\r\nHost: 127.0.0.1:8400":     "307 https://127.0.0.1:8400/%0D%0AA:b",
-		"POST /masuk HTTP/1.1\r\nHost: 127.0.0.1:8400":        "400 ",
-		"GREET /masuk HTTP/1.1\r\nHost: 127.0.0.1:8400":       "400 ",
+		"GET /kasus?dari=2 HTTP/1.1\r\nHost: 127.0.0.1:8400":    "307 https://127.0.0.1:8400/kasus?dari=2",
+		"HEAD / HTTP/1.1\r\nHost: [::1]:8400":                   "307 https://[::1]:8400/",
+		"GET / HTTP/1.0":                                        "307 https://balai.test:8400/",
+		"GET /a HTTP/1.1\r\nHost: other.test":                   "307 https://balai.test:8400/a",
+		"GET /a HTTP/1.1\r\nHost: 127.0.0.1:1@other.test":       "307 https://balai.test:8400/a",
+		"GET http://other.test/a HTTP/1.1\r\nHost: 127.0.0.1":   "307 https://balai.test:8400/a",
+		"GET //other.test/ HTTP/1.1\r\nHost: 127.0.0.1:8400":    "307 https://127.0.0.1:8400//other.test/",
+		"GET /%0d%0aA:b HTTP/1.1\r\nHost: 127.0.0.1:8400":       "307 https://127.0.0.1:8400/%0D%0AA:b",
+		"GET /api/v1/cases HTTP/1.1\r\nauthorization: Bearer x": "400 ",
+		"POST /masuk HTTP/1.1\r\nHost: 127.0.0.1:8400":          "400 ",
+		"GREET /masuk HTTP/1.1\r\nHost: 127.0.0.1:8400":         "400 ",
 	} {
 		conn, err := net.Dial("tcp", ln.Addr().String())
 		if err != nil {
