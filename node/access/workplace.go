@@ -81,7 +81,9 @@ func (g Gate) Workplaces(tx casework.Tx, by casework.Actor) ([]Workplace, error)
 			places = append(places, place)
 		}
 	}
-	slices.SortFunc(places, func(a, b Workplace) int { return cmp.Or(cmp.Compare(b.Kind, a.Kind), cmp.Compare(a.Name, b.Name)) })
+	slices.SortFunc(places, func(a, b Workplace) int {
+		return cmp.Or(cmp.Compare(b.Kind, a.Kind), casework.CompareLabels(a.Name, b.Name))
+	})
 	return places, err
 }
 

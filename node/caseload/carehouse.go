@@ -21,7 +21,7 @@ import (
 func readHouses(tx casework.Tx) ([]care.House, error) {
 	list, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	slices.SortFunc(list, func(a, b care.House) int {
-		return cmp.Or(cmp.Compare(a.Site, b.Site), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(casework.CompareLabels(a.Site, b.Site), casework.CompareLabels(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	return list, err
 }

@@ -95,6 +95,9 @@ func (cs *Cases) stampClaims(claims []casework.Claim, by casework.UserID, now ti
 		if c.Kind == casework.ClaimRegion {
 			c.Value = casework.RegionCode(c.Value)
 		}
+		if c.Kind == casework.ClaimPhone {
+			c.Value = casework.TidyPhone(c.Value)
+		}
 		*c = c.WithVillageInValue()
 	}
 	return claims

@@ -28,7 +28,6 @@ var shape = map[string]*regexp.Regexp{
 	ListCluster: regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9 /_-]{0,39}$`),
 	"digest":    regexp.MustCompile(`^[0-9a-f]{64}$`),
 	"region":    regexp.MustCompile(`^[0-9]{2}(\.[0-9]{2}(\.[0-9]{2}(\.[0-9]{4})?)?)?$`),
-	"phone":     regexp.MustCompile(`^\+?[0-9][0-9 ()-]{2,30}$`),
 }
 
 // IsID reports whether s has the shape of an ID: 32 lower-case hex digits.

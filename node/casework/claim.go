@@ -52,7 +52,7 @@ func (f *Checker) claimValue(c Claim) {
 	case ClaimRegion:
 		f.Region("value", c.Value)
 	case ClaimPhone:
-		if !shape["phone"].MatchString(c.Value) {
+		if !IsPhone(c.Value) {
 			f.Addf("value", "is not a phone number")
 		}
 	}

@@ -1,7 +1,6 @@
 package directory
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -54,7 +53,7 @@ func countVacancies(tx casework.Tx, readAwaited awaitedReader) (Vacancies, error
 	if err != nil {
 		return v, fmt.Errorf("read which beds are promised: %w", err)
 	}
-	slices.SortStableFunc(houses, func(a, b care.House) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(houses, func(a, b care.House) int { return casework.CompareLabels(a.Name, b.Name) })
 	for _, h := range houses {
 		v.places = append(v.places, placesOf(h, taken))
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -34,11 +33,9 @@ type Colleague struct {
 	Phone string `json:"phone,omitempty"`
 }
 
-var phoneNumber = regexp.MustCompile(`^\+?[0-9(][0-9 ()-]{2,30}$`)
-
 func (c Colleague) check() (f casework.Checker) {
 	f.Text("name", c.Name, casework.MaxValue)
-	if !phoneNumber.MatchString(c.Phone) {
+	if !casework.IsPhone(c.Phone) {
 		f.Addf("phone", "is not a phone number")
 	}
 	return f
@@ -56,7 +53,7 @@ func (s *Service) colleague(by casework.Actor, phone string) Colleague {
 	if phone = strings.TrimSpace(phone); phone == "" {
 		phone = s.cfg.Phone(s.cfg.Balai)
 	}
-	return Colleague{casework.Visible(by.Name), phone}
+	return Colleague{casework.Visible(by.Name), casework.TidyPhone(phone)}
 }
 
 // Details are what two colleagues compare. They leave only once both have agreed.

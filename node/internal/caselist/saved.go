@@ -47,7 +47,7 @@ func (l SavedList) permission() casework.Action {
 
 func readSaved(tx casework.Tx, user casework.UserID, shared bool) ([]SavedList, error) {
 	lists, err := stored.WithPrefix[SavedList](tx, table.SavedLists, casework.NodeOwner, SavedList{Shared: shared}.rowID(user))
-	slices.SortFunc(lists, func(a, b SavedList) int { return cmp.Compare(foldText(a.Name), foldText(b.Name)) })
+	slices.SortFunc(lists, func(a, b SavedList) int { return casework.CompareLabels(foldText(a.Name), foldText(b.Name)) })
 	return lists, err
 }
 

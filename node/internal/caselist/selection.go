@@ -316,7 +316,7 @@ func (req *request) ordered(a *attribute, groups bitmaps) []group {
 			last[g.code]-last[h.code],
 			cmp.Compare(g.low, h.low),
 			a.choices.position(g.code)-a.choices.position(h.code),
-			cmp.Compare(g.shown.Label, h.shown.Label),
+			casework.CompareLabels(g.shown.Label, h.shown.Label),
 			cmp.Compare(g.code, h.code),
 		)
 	})
