@@ -62,8 +62,8 @@ type Service struct {
 
 // Save keeps what by is typing into a form, in place of what was kept before. A draft about a
 // case lies under the case, sealed with its key, and is erased with it; it is no part of the case
-// and never travels. Whoever may read the case may begin one, and keeps access to it after losing
-// that right. The error is Invalid, or that of reading the case.
+// and never travels. Whoever may read the case or assist in it may begin one, and keeps access to it
+// after losing that right. The error is Invalid, or that of reading the case.
 func (s Service) Save(ctx context.Context, by casework.Actor, form string, id casework.CaseID, fields map[string][]string) error {
 	if by.User == "" {
 		return casework.Unknown.Because("sign in first")
@@ -108,14 +108,14 @@ func (s Service) Save(ctx context.Context, by casework.Actor, form string, id ca
 }
 
 // Get returns what by was typing into a form; it is empty if nothing is kept. People keep drafts
-// about the cases they may read, and go on with what they began: it holds their own words only.
+// about the cases they may read or assist in, and go on with what they began: it holds their own words only.
 func (s Service) Get(ctx context.Context, by casework.Actor, form string, id casework.CaseID) (Draft, error) {
 	d, begun, err := s.ownDraft(by, form, id)
 	switch {
 	case err == nil && !begun && id != "":
 		return Draft{}, s.Guard.Peek(ctx, by, casework.ReadCase, "case", func(r *casework.Reader) error {
 			_, err := r.Case(casework.ReadCase, id)
-			if errors.Is(err, casework.Forbidden) && strings.HasPrefix(form, "f-") { // a section that a colleague is asked for
+			if errors.Is(err, casework.Forbidden) { // a nurse or a carer writes notes, incidents and sections without reading the case
 				_, err = r.Case(access.Assist, id)
 			}
 			return err

@@ -20,7 +20,7 @@ import (
 
 func assistRoutes(r router) {
 	r.Page("GET /dampingan", (*visit).assistedPage, "listAssisted listAssistedCSV", access.Assist)
-	r.Page("GET /dampingan/{id}", web.Unfilled((*visit).showBrief), "getBrief", access.Assist)
+	r.Page("GET /dampingan/{id}", (*visit).briefPage, "getBrief", access.Assist)
 	r.Page("POST /dampingan/{id}", (*visit).addOwnNote, "addOwnNote", access.Assist)
 	r.Page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask, "finishOwnTask", access.Assist)
 	ownPartRoutes(r)
@@ -62,6 +62,18 @@ type ownPart struct {
 	medicines *medicineDay // nil: not of a nurse
 }
 
+// ownNoteDraft names the draft of a colleague's note. Each correction has its own.
+func ownNoteDraft(corrects string) string {
+	if !casework.IsID(corrects) {
+		return "own note"
+	}
+	return "own note " + corrects
+}
+
+func (v *visit) briefPage() error {
+	return v.showBrief(v.DraftForm(ownNoteDraft(v.Query("perbaiki")), v.CaseID()))
+}
+
 func (v *visit) showBrief(f *ui.Form) error {
 	b, err := careparts.ReadBrief(v.Visit, v.cases)
 	if err != nil {
@@ -70,6 +82,7 @@ func (v *visit) showBrief(f *ui.Form) error {
 	part, sent := ownPart{session: v.sessionFormOf(f, b.Sessions)}, f
 	if part.session == f {
 		f = web.FormTo(paths.Brief(b.Case))
+		f.Draft, f.Case = ownNoteDraft(""), b.Case
 	}
 	if b.As == access.Nurse || b.GivesDoses {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
@@ -96,7 +109,7 @@ func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
 }
 
 func (v *visit) addOwnNote() error {
-	f := v.Form()
+	f := v.DraftForm(ownNoteDraft(v.Form().Value("corrects")), v.CaseID())
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
 	note.Text, note.Danger = parts.LongText(f, "text"), danger.Urgent(f.Value("urgent") != "")
 	_, err := v.cases.Assistance().AddNote(v.Ctx, v.By, v.CaseID(), note)

@@ -46,13 +46,7 @@ var incidentRegister = careparts.SheetOf("kejadian", "incidents", care.PartWelfa
 
 func (v *visit) reportsAsColleague() bool { return v.Request.URL.Path == paths.OwnIncident(v.CaseID()) }
 
-// incidentForm keeps a draft for those who may have one under the case.
-func (v *visit) incidentForm() *ui.Form {
-	if v.reportsAsColleague() {
-		return v.Form()
-	}
-	return v.DraftForm("care incidents ", v.CaseID())
-}
+func (v *visit) incidentForm() *ui.Form { return v.DraftForm("care incidents ", v.CaseID()) }
 
 func (v *visit) incidentFormPage() error { return v.showIncidentForm(v.incidentForm()) }
 
