@@ -4,8 +4,9 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile  = "/aset/app.3a5ac72bcd80.css"
-	scriptFile = "/aset/app.c6e7cc2a080c.js"
+	styleFile    = "/aset/app.aa480d23538f.css"
+	scriptFile   = "/aset/app.1ef917a4bffc.js"
+	onDemandFile = "/aset/app-more.64c13ad2344a.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -16,17 +17,22 @@ var PartFiles = map[string]string{
 	"charts.css":        "/aset/app-charts.bd98785087ca.css",
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
+	"copy.js":           "/aset/app-copy.e35098876d99.js",
 	"country.css":       "/aset/app-country.2298fc7e1eaf.css",
+	"counts.css":        "/aset/app-counts.c8f08be50d53.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
-	"field.js":          "/aset/app-field.a87903ed2eff.js",
+	"field.js":          "/aset/app-field.6f30c984f469.js",
 	"grid.css":          "/aset/app-grid.c54ddbba26d9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
+	"instructions.css":  "/aset/app-instructions.35ccdd6cd930.css",
 	"keys.js":           "/aset/app-keys.79405f3b1c58.js",
 	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",
-	"live.css":          "/aset/app-live.48a28240c08c.css",
+	"link.js":           "/aset/app-link.eca4c6e753aa.js",
+	"live.css":          "/aset/app-live.761a32fd7c81.css",
 	"map.css":           "/aset/app-map.b1fd2a48a0ec.css",
-	"offline.js":        "/aset/app-offline.c6fd94c02430.js",
+	"ministages.css":    "/aset/app-ministages.c87825be8a19.css",
+	"offline.js":        "/aset/app-offline.0d3641589e05.js",
 	"onlyif.css":        "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":       "/aset/app-options.dc2e8651a744.css",
 	"papers.css":        "/aset/app-papers.817a823154b6.css",
@@ -35,7 +41,7 @@ var PartFiles = map[string]string{
 	"practice.css":      "/aset/app-practice.6d7e2a89087b.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
 	"roster.css":        "/aset/app-roster.09310506eb3c.css",
-	"roster.js":         "/aset/app-roster.26ce65bc8b3d.js",
+	"roster.js":         "/aset/app-roster.fa6b31b534ce.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
 	"selection.css":     "/aset/app-selection.b4e98003334b.css",
 	"servermap.css":     "/aset/app-servermap.7f6e0921479d.css",
@@ -48,6 +54,7 @@ var PartFiles = map[string]string{
 	"story.css":         "/aset/app-story.408949df9e57.css",
 	"tick.js":           "/aset/app-tick.60cae89e22b5.js",
 	"timeline.css":      "/aset/app-timeline.83f546ad3f31.css",
+	"versus.css":        "/aset/app-versus.a61dea4f03e7.css",
 	"wall.css":          "/aset/app-wall.9d8592045eb4.css",
 	"wall.js":           "/aset/app-wall.80f5e9816222.js",
 	"watch.css":         "/aset/app-watch.17cc88d1ee99.css",

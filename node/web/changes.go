@@ -3,8 +3,6 @@ package web
 import (
 	"crypto/rand"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -15,22 +13,17 @@ import (
 )
 
 const (
-	changesPath = "/perubahan"
 	// refreshHeader marks a request with which a page renews a part of itself.
 	refreshHeader = "Serasi-Refresh"
 
-	// changesWait is short, so that a page soon notices a lost connection.
-	changesWait = 10 * time.Second
 	// stampLife ends what somebody can learn who has lost access: that one more change was made.
 	stampLife    = 30 * time.Minute
 	stampLetters = 10
 	maxStamps    = 20_000
-	// maxAsked is the size of the largest house.
-	maxAsked = 500
 )
 
 // Changes tells open pages which of their parts are out of date. Each part has an unguessable stamp. Asking about
-// it needs no session and reads nothing, so a waiting page neither stays signed in nor fills the audit trail.
+// it reads no case, so a waiting page does not fill the audit trail.
 type Changes struct {
 	mu      sync.Mutex // guards those below
 	writes  uint64
@@ -117,12 +110,17 @@ func (s Stamper) StampHandoff(h referral.Handoff, cases []casework.CaseID, until
 	return s.stamp(about, until, isTrue)
 }
 
+// StampWhile returns the stamp of a part that shows no stored case. The part is out of date once isTrue says no.
+// Other requests call that function every second, so it must be quick and read nothing that is audited.
+func (s Stamper) StampWhile(isTrue func() bool) string { return s.stamp(nil, time.Time{}, isTrue) }
+
 // IsRefresh reports whether a page asks by itself, to renew a part. Nobody may be looking at it.
 func (v *Visit) IsRefresh() bool { return v.Request.Header.Get(refreshHeader) != "" }
 
 func (s Stamper) stamp(about []string, until time.Time, isTrue func() bool) string {
 	c := s.changes
-	if c == nil || len(about) == 0 {
+	canEnd := len(about) > 0 || isTrue != nil
+	if c == nil || !canEnd {
 		return ""
 	}
 	if last := s.now.Add(stampLife); until.IsZero() || until.After(last) {
@@ -144,12 +142,15 @@ func (c *Changes) holds(s stamped, now time.Time) bool {
 }
 
 // outdated returns the places of such stamps in a list, and a channel that is closed at the next write.
-func (c *Changes) outdated(stamps []string, now time.Time) (places []string, wake <-chan struct{}) {
+func (c *Changes) outdated(stamps []string, now time.Time) (places []int, wake <-chan struct{}) {
+	if c == nil || len(stamps) == 0 {
+		return nil, nil
+	}
 	unwritten, wake := c.unwritten(stamps, now)
 	for i, stamp := range stamps {
 		s, holds := unwritten[stamp]
 		if !holds || s.isTrue != nil && !s.isTrue() { // outside the lock, for which each write of the store waits
-			places = append(places, strconv.Itoa(i))
+			places = append(places, i)
 		}
 	}
 	return places, wake
@@ -169,28 +170,4 @@ func (c *Changes) unwritten(stamps []string, now time.Time) (map[string]stamped,
 		c.wake = make(chan struct{})
 	}
 	return left, c.wake
-}
-
-// awaitChanges answers as soon as a stamp is out of date. The metrics do not take an event stream for a slow page.
-func awaitChanges(v *Visit) error {
-	c, stamps := v.site.cfg.Changes, strings.SplitN(v.Query("cap"), ".", maxAsked)
-	if c == nil {
-		return ErrNoPage
-	}
-	giveUp, tick := time.After(changesWait), time.Tick(time.Second)
-	for {
-		places, wake := c.outdated(stamps, v.Now())
-		if len(places) == 0 {
-			select {
-			case <-wake:
-				continue
-			case <-tick:
-				continue
-			case <-giveUp:
-			case <-v.Stopping():
-			case <-v.Ctx.Done():
-			}
-		}
-		return v.SendBytes("text/event-stream", []byte("data: "+strings.Join(places, " ")+"\n\n"))
-	}
 }

@@ -131,7 +131,7 @@ type News interface {
 
 // An Update is what an open page is told.
 type Update struct {
-	Mark  uint64 // grows with every change
+	Mark  uint64 // Inbox plus one, so that an empty inbox differs from no mark
 	Inbox int    // what came in and waits
 }
 

@@ -92,7 +92,8 @@ func (s *Site) setSecurityHeaders(h http.Header) {
 // route finds the page of a request.
 func (s *Site) route(w http.ResponseWriter, r *http.Request) {
 	v := visitOf(r)
-	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || len(r.URL.RawQuery) > maxQuery {
+	isTooLong := len(r.URL.RawQuery) > maxQuery && r.URL.Path != changesPath // a large house has many stamps
+	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || isTooLong {
 		v.serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
 		return
 	}

@@ -13,7 +13,7 @@ const streamPath = "/aliran"
 
 func newsRoutes(r router) {
 	r.add("GET "+streamPath, (*Visit).stream, onlyNews, routeKind{span: streamTime}, NoRight)
-	r.WithoutSession("GET "+changesPath, awaitChanges, onlyNews)
+	r.add("GET "+changesPath, (*Visit).sendUpdate, onlyNews, routeKind{open: true, unattended: true}, NoRight)
 }
 
 // A stream sends heartbeats to detect dead connections, and ends after a while so that
@@ -25,7 +25,7 @@ const (
 )
 
 // stream tells an open page how many handoffs wait, and tells a console page the state of
-// the network.
+// the network. Only pages that release 0.9 drew ask for it; today's ask sendUpdate.
 func (v *Visit) stream() error {
 	after, err := strconv.ParseUint(v.Request.Header.Get("Last-Event-ID"), 10, 64)
 	if err != nil {

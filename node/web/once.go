@@ -54,9 +54,9 @@ var repeatable = map[string]bool{
 var postForm = []byte(`<form method="post"`)
 
 // numberForms gives each form of a page that writes its number, and the task that led to it.
-func (s *Site) numberForms(page []byte, task taskRef) []byte {
+func (v *Visit) numberForms(page []byte) []byte {
 	var out bytes.Buffer
-	number := s.formMark() + rand.Text()
+	number, owner := v.site.formMark()+rand.Text(), v.ownerSuffix()
 	for n := 0; ; n++ {
 		at := bytes.Index(page, postForm)
 		if at < 0 {
@@ -64,8 +64,8 @@ func (s *Site) numberForms(page []byte, task taskRef) []byte {
 		}
 		at += bytes.IndexByte(page[at:], '>') + 1 // in a value it is written as &gt;
 		out.Write(page[:at])
-		out.WriteString(`<input type="hidden" name="` + FieldNumber + `" value="` + number + strconv.Itoa(n) + `">`)
-		out.WriteString(task.hiddenField())
+		out.WriteString(`<input type="hidden" name="` + FieldNumber + `" value="` + number + strconv.Itoa(n) + owner + `">`)
+		out.WriteString(v.task.hiddenField())
 		page = page[at:]
 	}
 	out.Write(page)
@@ -102,6 +102,12 @@ func (v *Visit) once(p func(*Visit) error) error {
 
 // OnceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
 func (v *Visit) OnceFor(user casework.UserID, p func(*Visit) error) error {
+	if isPartner := user != "" && !v.SignedIn(); isPartner {
+		v.partner = user
+		if err := CheckFormIsOf(user, v.Request.PostForm); err != nil {
+			return err
+		}
+	}
 	number := v.Request.PostForm.Get(FieldNumber)
 	if v.Request.Method != http.MethodPost || number == "" || len(number) > maxFormNumber || repeatable[v.route] {
 		return p(v)

@@ -51,6 +51,7 @@ func (s *Site) Routes() (all []Route) {
 // routeKind is what sets a route apart.
 type routeKind struct {
 	open, noCookies bool
+	unattended      bool          // a request does not keep the session alive
 	body            int64         // bytes it takes; zero: maxForm
 	span            time.Duration // time it has; zero: pageTime
 }

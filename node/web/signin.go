@@ -81,9 +81,10 @@ func (v *Visit) BrowserSecret() string {
 }
 
 // findSession reads who the visitor is. If the session is over, the actor is zero.
-func (v *Visit) findSession() (by casework.Actor, s access.Session, err error) {
+// An unattended request does not keep the session alive.
+func (v *Visit) findSession(isUnattended bool) (by casework.Actor, s access.Session, err error) {
 	ctx := v.Ctx
-	if v.IsRefresh() {
+	if isUnattended {
 		ctx = access.Unattended(ctx)
 	}
 	for _, name := range []string{v.site.cookieName(), v.site.sharedCookie()} {
@@ -108,6 +109,9 @@ const (
 	FieldKept = "_isi"
 )
 
+// querySession is set by the script, when it asks for a page because the session of an open tab has changed.
+const querySession = "sesi"
+
 func (v *Visit) signInPage() error {
 	if v.SignedIn() {
 		return v.Redirect(paths.Local(v.Query("kembali")))
@@ -126,7 +130,11 @@ func (v *Visit) showSignIn(f *ui.Form, status int) error {
 	if f.Bad() {
 		status = http.StatusUnprocessableEntity
 	}
-	return v.ShowStatus(status, ui.PageProps{Title: title, Lead: v.SiteName, Form: f}, signInBody(f, v.session.Locked, f.Value(FieldKept) != ""))
+	p := ui.PageProps{Title: title, Lead: v.SiteName, Form: f, NoSession: !v.SignedIn()}
+	if v.Query(querySession) != "" { // the script shows this page in place of one whose session has ended
+		p.Lead = v.T("door.ended")
+	}
+	return v.ShowStatus(status, p, signInBody(f, v.session.Locked, f.Value(FieldKept) != ""))
 }
 
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
@@ -138,16 +146,25 @@ func (v *Visit) askSignIn() error {
 	}
 	f := ui.NewForm(nil)
 	if v.Request.Method != http.MethodPost {
-		if v.Request.Method == http.MethodGet && v.Request.URL.Path != "/" {
-			return v.Redirect("/masuk?kembali=" + url.QueryEscape(v.Request.URL.Path))
-		}
-		return v.Redirect("/masuk")
+		return v.Redirect(signInAddress(v.Request))
 	}
 	f.Set(FieldBack, v.back())
 	if sent := v.Request.PostForm; !repeatable[v.route] && (sent.Get("_draf") != "" || len(v.writtenIn("", sent)) > 0) {
 		f.Set(FieldKept, v.Request.PostForm.Encode())
 	}
 	return v.showSignIn(f, http.StatusUnauthorized)
+}
+
+// signInAddress is that of the sign-in page which leads on to the page that r asked for.
+func signInAddress(r *http.Request) string {
+	if r.Method != http.MethodGet || r.URL.RequestURI() == "/" {
+		return "/masuk"
+	}
+	query := "kembali=" + url.QueryEscape(r.URL.RequestURI())
+	if len(query) > maxQuery {
+		query = "kembali=" + url.QueryEscape(r.URL.Path)
+	}
+	return "/masuk?" + query
 }
 
 func (v *Visit) signIn() error {
@@ -179,6 +196,9 @@ func (v *Visit) signIn() error {
 		return v.Redirect(back)
 	}
 	if v.By, _, err = v.site.cfg.Sessions.Session(v.Ctx, v.cookie); err != nil {
+		return err
+	}
+	if err := CheckFormIsOf(v.sessionUser(), kept); err != nil {
 		return err
 	}
 	if led := v.EarlierRedirect(v.By.User, kept); led != "" { // it was sent, and only the answer was lost
@@ -214,8 +234,12 @@ func (v *Visit) leave() error {
 
 // closedPage says nothing about what was on the screen.
 func (v *Visit) closedPage() error {
+	noSession := !v.SignedIn() && !v.PublicPort
 	v.By = casework.Actor{}
-	return v.Show(ui.PageProps{Title: v.T("door.neutral")}, neutralBody(v.Now()))
+	if v.Query(querySession) != "" { // the script has left a page whose user is gone
+		return v.Show(ui.PageProps{Title: v.T("door.gone"), Lead: v.T("door.gone.why")}, ui.Buttons(ui.GoTo("/", v.T("door.gone.on")).Filled()))
+	}
+	return v.Show(ui.PageProps{Title: v.T("door.neutral"), NoSession: noSession}, neutralBody(v.Now()))
 }
 
 func (v *Visit) showFirst(f *ui.Form) error {

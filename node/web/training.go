@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"errors"
 	"mime"
 	"net/http"
@@ -53,7 +54,9 @@ func isRealPage(path string) bool {
 func (s *Site) WithTraining(pages http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		role := s.traineeRole(r)
-		if role == "" || isRealPage(r.URL.Path) && r.URL.Path != "/akun" {
+		isUpdate := r.URL.Path == changesPath
+		isOfRealTab := isUpdate && !r.URL.Query().Has(queryPractice)
+		if role == "" || isOfRealTab || isRealPage(r.URL.Path) && r.URL.Path != "/akun" {
 			pages.ServeHTTP(w, r)
 			return
 		}
@@ -61,16 +64,36 @@ func (s *Site) WithTraining(pages http.Handler) http.Handler {
 		if err != nil && !errors.Is(err, casework.Conflict) {
 			s.cfg.Log.Error("the practice ground could not be built", "err", err)
 		}
+		if err != nil && isUpdate { // the training is switched off, and its open tabs must still learn of a sign-out
+			pages.ServeHTTP(w, r)
+			return
+		}
 		if err != nil || r.URL.Path == "/akun" {
 			http.Redirect(w, r, trainingPath, http.StatusSeeOther)
 			return
 		}
-		r = r.Clone(r.Context())
+		r = r.Clone(s.withTrainee(r))
 		if session, err := r.Cookie(s.cookieName()); err == nil {
 			r.AddCookie(&http.Cookie{Name: s.sharedCookie() + "-" + string(training.Balai), Value: session.Value})
 		}
 		ground.Serve(&practiceResponse{ResponseWriter: w}, r, role)
 	})
+}
+
+type traineeKey struct{}
+
+// withTrainee notes whose session a request has. The practice ground knows only the invented colleague whom they play.
+func (s *Site) withTrainee(r *http.Request) context.Context {
+	ctx := r.Context()
+	cookie, err := r.Cookie(s.cookieName())
+	if err != nil {
+		return ctx
+	}
+	_, session, err := s.cfg.Sessions.Session(access.Unattended(ctx), cookie.Value)
+	if err != nil { // the ground reads the session again, and answers as it should
+		return ctx
+	}
+	return context.WithValue(ctx, traineeKey{}, session.User)
 }
 
 // practiceResponse marks the name of any file that is downloaded.

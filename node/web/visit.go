@@ -51,8 +51,9 @@ type Visit struct {
 	balaiNamer
 	site     *Site
 	session  access.Session
-	cookie   string // of a valid session
-	shared   bool   // it came under the name that all balai had once
+	partner  casework.UserID // the account of a partner who is signed in at the public port
+	cookie   string          // of a valid session
+	shared   bool            // it came under the name that all balai had once
 	display  casework.Display
 	route    string
 	task     taskRef   // that the visitor is working on
@@ -121,6 +122,9 @@ func (v *Visit) enter(k routeKind) error {
 			return err
 		}
 	}
+	if err := v.checkFormOwner(k); err != nil {
+		return err
+	}
 	return cmp.Or(v.checkFormOrigin(), refused)
 }
 
@@ -132,7 +136,7 @@ func (v *Visit) identify(k routeKind) error {
 		}
 		return nil
 	}
-	by, s, err := v.findSession()
+	by, s, err := v.findSession(k.unattended || v.IsRefresh())
 	switch {
 	case err != nil:
 		return err
@@ -245,6 +249,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	if v.Request.Method == http.MethodGet {
 		p.Here = v.Request.URL.Path
 	}
+	p.OnDemand, p.IsAnswer = onDemandFile, v.Request.Method == http.MethodPost
 	var inner, page bytes.Buffer // the fields tell their labels to the summary above them
 	frame := v.frame(p)
 	ctx := ui.WithSubject(v.Ctx, strings.TrimPrefix(v.Subject, p.Head+" · "), v.alert) // the head of a case is the name
@@ -255,7 +260,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}
 	if v.SignedIn() {
-		p.User, p.Live = v.By.Name, true
+		p.User, p.Live, p.Updates = v.By.Name, true, v.updatesAddress()
 		v.drawMenu(&p)
 		if !v.Practice { // the script would touch what this browser keeps for the real balai
 			p.Account = string(v.By.User)
@@ -275,7 +280,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	}
 	v.drainUpload()
 	v.rememberTextLabels(p.Form)
-	whole := v.site.numberForms(withParts(page.Bytes()), v.task)
+	whole := v.numberForms(withParts(page.Bytes()))
 	if v.ShownOnce {
 		v.made = whole
 	}

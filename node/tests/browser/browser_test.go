@@ -158,6 +158,14 @@ func openIn(t testing.TB, running context.Context, origin string) *tab {
 	if os.Getenv("SCREENSHOTS") == "" { // only a window can be pictured
 		place = chromedp.WithTargetID(p.blank(running))
 	}
+	p.attach(running, place)
+	return p
+}
+
+// attach connects the tab to its page in the browser.
+func (p *tab) attach(running context.Context, place chromedp.ContextOption) {
+	t := p.t
+	t.Helper()
 	ctx, cancel := chromedp.NewContext(running, place, chromedp.WithListener(p.listen))
 	t.Cleanup(cancel)
 	p.ctx, p.close = context.WithCancel(ctx)
@@ -171,7 +179,6 @@ func openIn(t testing.TB, running context.Context, origin string) *tab {
 	ask(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 	p.shiftClock()
 	p.width(1280)
-	return p
 }
 
 // blank makes an empty page with cookies of its own. It has no window: the buttons

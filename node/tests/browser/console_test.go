@@ -9,7 +9,7 @@ import (
 	"serasi/testdata/long"
 )
 
-// The page of all balai says when it is outdated, and is not painted anew under its reader.
+// The page of all balai follows the federation without being loaded again.
 func TestTheConsoleIsLive(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
@@ -20,15 +20,9 @@ func TestTheConsoleIsLive(t *testing.T) {
 	p.signIn("admin")
 	p.visit("/pantau")
 	p.must("(window.stays = 1)", nil)
+	p.must(seemVisible, nil)
 	mgl.Stop()
-	p.waitFor("the cause to be told", "document.getElementById('kabar').textContent.includes('Status jaringan berubah')")
-	var stays bool
-	if p.must("window.stays === 1 && ![...document.querySelectorAll('h1')].some(n => n.innerText.includes('tertunda'))", &stays); !stays {
-		t.Error("the page was loaded or painted again")
-	}
-	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
-	p.click("Muat ulang halaman")
-	p.see("Tidak tersambung")
+	p.waitFor("the outage to be shown", "window.stays === 1 && document.body.innerText.includes('Tidak tersambung')")
 	mgl.Start()
 	p.quiet()
 }

@@ -52,7 +52,8 @@ func TestDoorByKeyboard(t *testing.T) {
 	p.do(chromedp.KeyEvent("worker" + kb.Tab + nodetest.Password))
 	p.leave(func() { p.do(chromedp.KeyEvent(kb.Enter)) })
 	p.see("Hari ini", "Uji worker")
-	p.leave(func() { p.do(chromedp.KeyEvent(kb.Escape), chromedp.KeyEvent(kb.Escape)) })
+	p.do(chromedp.KeyEvent(kb.Escape), chromedp.KeyEvent(kb.Escape))
+	p.awaitWords("Kalender")
 	if p.address() != "/tutup" || p.says("Uji worker") {
 		t.Errorf("a quick exit shows %s:\n%s", p.address(), p.text())
 	}

@@ -130,7 +130,7 @@ const (
 	// loseUpdates follows loseConnection, and lets only forms through.
 	loseUpdates = "!(window.fetch = (to, how) => how.method ? window.online(to, how) : Promise.reject())"
 	// Only the tab in front is visible, and a hidden page does not follow the chart.
-	seemVisible = "!Object.defineProperty(document, 'hidden', {value: false})"
+	seemVisible = "Object.defineProperty(document, 'hidden', {value: false, configurable: true}).dispatchEvent(new Event('visibilitychange'))"
 )
 
 func (p *tab) awaitWords(words string) {

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/internal/caselist"
 	"serasi/node/web/internal/paths"
+	"serasi/node/web/ui"
 )
 
 // The pages of the case list.
@@ -43,6 +44,7 @@ func parseListAddress(values url.Values) (a listAddress, err error) {
 	if values.Get("milik") != "" {
 		values.Set("petugas", caselist.Me)
 	}
+	joinDateBoxes(values)
 	query := url.Values{"by": {values.Get(axisFields[0]), values.Get(axisFields[1])}}
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		if name, earlier := earlierParameters[key]; earlier {
@@ -58,6 +60,21 @@ func parseListAddress(values url.Values) (a listAddress, err error) {
 	}
 	a.Query, err = caselist.Parse(query.Encode())
 	return a, err
+}
+
+// joinDateBoxes replaces the three boxes of each end of a range of dates by one value.
+func joinDateBoxes(values url.Values) {
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		end, isYear := strings.CutSuffix(key, ".y")
+		isOfRange := strings.HasPrefix(key, fromPrefix) || strings.HasPrefix(key, toPrefix)
+		if !isYear || !isOfRange || !values.Has(end+".d") {
+			continue
+		}
+		values.Set(end, ui.NewForm(values).Date(end))
+		for _, box := range []string{".d", ".m", ".y"} {
+			values.Del(end + box)
+		}
+	}
 }
 
 func (a listAddress) assumesOpen() bool { return !a.alsoEnded && !a.ChoosesTime() }

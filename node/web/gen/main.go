@@ -74,6 +74,11 @@ func run(from, to, list string) error {
 		}
 		fmt.Fprintf(&code, "\t%-10s = %q\n", a.name+"File", "/aset/"+name)
 	}
+	name, err := publishOnDemand(from, to)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(&code, "onDemandFile = %q\n", "/aset/"+name)
 	code.WriteString(")\n\n// PartFiles are the addresses of what only some pages load.\nvar PartFiles = map[string]string{\n")
 	from = filepath.Join(from, "parts")
 	parts, err := os.ReadDir(from)
@@ -104,6 +109,16 @@ func publish(from, pattern, to, stem string) (string, error) {
 	return write(to, stem, filepath.Ext(pattern), content)
 }
 
+// publishOnDemand makes the module that the script imports when it needs it, and returns its name.
+func publishOnDemand(from, to string) (string, error) {
+	entry := api.StdinOptions{ResolveDir: from, Contents: `export * from "./page/ondemand/index.js";`}
+	content, err := build(entry, api.FormatESModule)
+	if err != nil {
+		return "", err
+	}
+	return write(to, "app-more", ".js", content)
+}
+
 // bundle joins all files of a folder that match a pattern, in the order of their names.
 func bundle(folder, pattern string) ([]byte, error) {
 	files, err := filepath.Glob(filepath.Join(folder, pattern))
@@ -117,16 +132,20 @@ func bundle(folder, pattern string) ([]byte, error) {
 	for _, file := range files {
 		entry.Contents += fmt.Sprintf("%s %q;\n", statement, "./"+filepath.Base(file))
 	}
+	return build(entry, api.FormatIIFE)
+}
+
+func build(entry api.StdinOptions, kind api.Format) ([]byte, error) {
 	r := api.Build(api.BuildOptions{
 		Stdin: &entry, Bundle: true, Charset: api.CharsetUTF8, LegalComments: api.LegalCommentsNone,
-		MinifySyntax: true, MinifyWhitespace: true, MinifyIdentifiers: true, Format: api.FormatIIFE,
+		MinifySyntax: true, MinifyWhitespace: true, MinifyIdentifiers: true, Format: kind,
 		Engines:  []api.Engine{{Name: api.EngineChrome, Version: "109"}, {Name: api.EngineFirefox, Version: "115"}},
 		External: []string{"/aset/*"},
 	})
 	if len(r.Errors) > 0 {
 		var errs []error
 		for _, m := range r.Errors {
-			errs = append(errs, fmt.Errorf("%s: %s", pattern, m.Text))
+			errs = append(errs, fmt.Errorf("%s: %s", entry.Contents, m.Text))
 		}
 		return nil, errors.Join(errs...)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/health"
+	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -103,8 +104,10 @@ func (v *visit) showMaintenance(f *ui.Form) error {
 		span = health.TimeSpan{From: v.Now(), Until: v.Now().Add(2 * time.Hour)}
 	}
 	if !f.Bad() {
-		f.Set("from", span.From.In(v.Zone).Format(localTimeInput))
-		f.Set("until", span.Until.In(v.Zone).Format(localTimeInput))
+		for name, moment := range map[string]time.Time{"from": span.From.In(v.Zone), "until": span.Until.In(v.Zone)} {
+			f.SetDate(name, moment.Format(time.DateOnly))
+			f.Set(name+".t", moment.Format("15.04"))
+		}
 	}
 	p := ui.PageProps{Title: v.T("uptime.maintenance"), Lead: v.T("uptime.maintenance.lead"), Form: f}
 	return v.Show(p, maintenanceBody(v, f, announced))
@@ -115,7 +118,8 @@ func (v *visit) saveMaintenance() error {
 	var span health.TimeSpan
 	var faults casework.Checker
 	read := func(name string) time.Time {
-		t, err := time.ParseInLocation(localTimeInput, f.Trim(name), v.Zone)
+		typed := cmp.Or(f.Trim(name), f.Date(name)+"T"+parts.TypedTimeOfDay(f.Trim(name+".t"))) // a form of release 0.9 has one field
+		t, err := time.ParseInLocation(localTimeInput, typed, v.Zone)
 		if err != nil {
 			faults.Addf(name, "must be a date with a time of day")
 		}

@@ -99,7 +99,7 @@ func (v *visit) watchPage() error {
 	}
 	p := v.watchProps(w)
 	p.OwnHead = true
-	return v.Show(p, watchBody(v, v.overviewOf(w), timeline))
+	return v.Show(p, v.whileUnchanged(w, watchBody(v, v.overviewOf(w), timeline)))
 }
 
 // watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
@@ -122,7 +122,7 @@ func (v *visit) watchedPage() error {
 	p := v.watchProps(w)
 	p.Title, p.Head = p.Title+": "+b.Name, v.conditionHeading(b)
 	p.Lead = words.Dotted(b.Town, string(b.Balai))
-	return v.Show(p, watchedBody(v, v.overviewOf(w), b, own))
+	return v.Show(p, v.whileUnchanged(w, watchedBody(v, v.overviewOf(w), b, own)))
 }
 
 type ownNode struct {

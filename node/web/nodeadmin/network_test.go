@@ -1,7 +1,6 @@
 package nodeadmin_test
 
 import (
-	"bufio"
 	"net/http"
 	"strings"
 	"testing"
@@ -75,24 +74,4 @@ func TestChoosingWhomToWatch(t *testing.T) {
 		t.Errorf("%d: %+v", a.StatusCode, c.Watched)
 	}
 	saysInOrder(t, w.Get("/pantau/kabar").HTML, "Pesan belum bisa sampai", `value="false" checked`, `value="MGL" checked`)
-}
-
-// An open page is told what it is about, and so can say when that changes.
-func TestTheWatchIsStreamed(t *testing.T) {
-	w := webtest.New(t, forAdmin(webtest.NewConsole()))
-	w.SignIn()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.Server.URL+"/aliran?keadaan=1", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := w.Client.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = resp.Body.Close() }()
-	lines := bufio.NewScanner(resp.Body)
-	for lines.Scan() && lines.Text() != "event: state" {
-	}
-	lines.Scan()
-	saysInOrder(t, w.Get("/pantau").HTML, `data-state="`+strings.TrimPrefix(lines.Text(), "data: ")+`"`)
 }

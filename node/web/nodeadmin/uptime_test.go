@@ -84,7 +84,12 @@ func TestDeclaringHoursAndMaintenance(t *testing.T) {
 	saysInOrder(t, w.Get("/pantau/jam").HTML, `value="false" checked`, `value="6" checked`, "08:00", "offOnHolidays", "checked")
 	saysInOrder(t, w.Post("/pantau/pemeliharaan", "until", "besok").HTML, "tanggal dan jam")
 	w.Post("/pantau/pemeliharaan", "from", "2090-01-01T08:00", "until", "2090-01-01T10:00")
-	saysInOrder(t, w.Get("/pantau/pemeliharaan").HTML, "2090-01-01T10:00", "Akhiri pemeliharaan")
+	saysInOrder(t, w.Get("/pantau/pemeliharaan").HTML, `value="2090"`, `value="10.00"`, "Akhiri pemeliharaan")
+	w.Post("/pantau/pemeliharaan", "from.d", "05", "from.m", "02", "from.y", "2090", "from.t", "8.30",
+		"until.d", "5", "until.m", "2", "until.y", "2090", "until.t", "10")
+	if from := c.Plan.Maintenance.From; from.Month() != time.February || c.Plan.Maintenance.Until.Sub(from) != 90*time.Minute {
+		t.Errorf("5 February is read as %+v", c.Plan.Maintenance)
+	}
 	w.Post("/pantau/pemeliharaan", "langkah", "akhiri")
 	w.Post("/pantau/jam", "always", "true", "days", "6")
 	if !c.Plan.IsZero() {

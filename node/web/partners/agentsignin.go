@@ -95,6 +95,9 @@ func (v *agentVisit) beginSession() (err error) {
 	v.SendCookie(referralparts.AgentCookie(v.Visit), v.token)
 	v.KeepCookie(v.CookieName()+web.BrowserCookie, in.Browser, web.CookieYear)
 	kept, _ := url.ParseQuery(f.Value(web.FieldKept)) // what can be read of it
+	if err := web.CheckFormIsOf(v.agent.ID(), kept); err != nil {
+		return err
+	}
 	if led := v.EarlierRedirect(v.agent.ID(), kept); led != "" {
 		return v.Redirect(led)
 	}

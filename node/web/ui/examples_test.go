@@ -115,6 +115,7 @@ func pageExamples(f *ui.Form) []example {
 				ui.Danger("buang", "1", "Buang draf"), ui.Button(ui.PostTo("#", "Tandai selesai")), ui.PrintButton("Cetak")),
 			with(ui.Buttons(), ui.LinkButton("#", "Daftarkan orang"), ui.Link("#", "Batal"), with(ui.Name("#"), text("Rizal"))),
 			with(ui.ScreenOnly(), ui.Back("#", "Kembali ke kasus")),
+			ui.CopyButton("laporan", "Salin lagi", "Disalin."), ui.LinkCodeScript(),
 			ui.CopyText("laporan", "Gowa putus sejak 08.42.", "Salin", "Disalin."),
 		),
 		show("States in words",

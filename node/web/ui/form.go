@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"context"
 	"net/url"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/internal/inputlimit"
+	"serasi/node/web/words"
 )
 
 // A Form is what stands in a form: what was typed, and what is wrong with it.
@@ -194,6 +196,15 @@ type FieldProps struct {
 
 func (p FieldProps) kind() string {
 	return cmp.Or(p.Type, "text")
+}
+
+// lengthLimit lets the script say that a text is too long. With maxlength, a browser would cut pasted text silently.
+func (p FieldProps) lengthLimit(ctx context.Context) templ.Attributes {
+	if p.Max <= 0 {
+		return nil
+	}
+	limit := strconv.Itoa(p.Max)
+	return templ.Attributes{"data-max": limit, "data-long": words.T(ctx, "ui.toolong", "max", limit)}
 }
 
 // An Option is one choice of a list.

@@ -32,11 +32,16 @@ type PageProps struct {
 	Script  string // address of the script
 	Number  string // of the event, on error pages
 	Live    bool   // listens to news
-	State   string // what the page is about, if it also listens to how the network is
+	State   string // not empty on a page about the federation, which needs no notice of NoMajority
 	Here    string // path of the page, to come back to it
 	Help    string // address of what the handbook says about the page
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
+
+	OnDemand  string // address of the part of the script that is loaded when it is needed
+	Updates   string // address at which a Live page asks what has changed
+	NoSession bool   // the browser's session is locked or over, which the page tells the other tabs
+	IsAnswer  bool   // the page answers a form, so the text in its boxes is not saved
 
 	Saved []NavItem // stands in the Flash: the person whom a form was about
 	Undo  NavItem   // ends the Flash: the way back for that form

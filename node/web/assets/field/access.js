@@ -47,7 +47,7 @@ export function unlockScreen(app, chosen) {
 
 /** Asks what a worker needs the first time. */
 function firstUse() {
-  const label = el('input', {name: 'label', id: 'label', maxlength: '60', autocomplete: 'off'});
+  const label = el('input', {name: 'label', id: 'label', autocomplete: 'off'});
   const passphrase = passphraseInput('passphrase');
   const again = passphraseInput('again');
   const element = el('div', {}, labelled(t('label'), label, t('label.hint')),
@@ -55,6 +55,7 @@ function firstUse() {
   const answers = async () => {
     const text = passphrase.value;
     if (!label.value.trim()) throw new Refusal(t('label.missing'));
+    if (label.value.length > 60) throw new Refusal(t('label.long'));
     if (text.length < minPassphrase || new Set(text.match(/\p{L}/gu)).size < 6) throw new Refusal(t('passphrase.hint', minPassphrase));
     if (text !== again.value) throw new Refusal(t('passphrase.differs'));
     if (await Vault.find(text)) throw new Refusal(t('share.passphrase'));

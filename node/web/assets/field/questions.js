@@ -56,6 +56,7 @@ export class Questions {
     let box;
     if (field.kind === 'rows') box = this.rows(field, label);
     else if (['yesno', 'choice', 'score', 'multi'].includes(field.kind)) box = this.list(field, key, label);
+    else if (field.kind === 'date') box = this.date(field, key, label);
     else box = this.typed(field, key, label);
     box.addEventListener('input', () => unmark(box));
     this.boxes.set(key, box);
@@ -89,7 +90,6 @@ export class Questions {
     // Without autocomplete=off the browser would save what is typed, unencrypted, to restore the tab.
     const attributes = {name, id: name, autocomplete: 'off', spellcheck: 'false'};
     const input = field.kind === 'longtext' ? el('textarea', {...attributes, rows: '4'}) : el('input', attributes);
-    if (field.kind === 'date') input.setAttribute('type', 'date');
     if (isNumber) input.inputMode = 'decimal';
     const given = one(this.values, key);
     if (given !== notYet) input.value = isNumber ? given.replace('.', ',') : given;
@@ -99,6 +99,29 @@ export class Questions {
     box.addEventListener('input', () => {
       const text = input.value.trim();
       this.values[key] = text ? [isNumber ? plainNumber(field, text) : text] : checkedValues(box);
+    });
+    return box;
+  }
+
+  /**
+   * Three boxes, because a browser's own date box puts the month first if its language is English.
+   * @param {Field} field @param {string} key @param {string} label
+   */
+  date(field, key, label) {
+    const name = this.prefix + key, given = one(this.values, key);
+    const stored = given === notYet ? [] : given.split('-').reverse();
+    const inputs = ['d', 'm', 'y'].map((part, i) => el('input', {
+      name: `${name}.${part}`, id: `${name}.${part}`, class: `w-${part}`, inputmode: 'numeric', autocomplete: 'off', value: stored[i] ?? '',
+    }));
+    const labels = [t('date.day'), t('date.month'), t('date.year')];
+    const parts = inputs.map((input, i) => el('div', {}, el('label', {for: input.id}, labels[i]), input));
+    const hint = field.hint && el('p', {class: 'hint'}, labelText(field.hint));
+    const box = el('fieldset', {class: 'field'}, el('legend', {}, label), hint, el('div', {class: 'date'}, ...parts));
+    if (this.prefix && field.required) box.append(choice('checkbox', `${name}.unknown`, notYet, t('unknown'), given === notYet));
+    box.addEventListener('input', () => {
+      const typed = inputs.map(input => input.value.trim());
+      const date = typed.map(part => (part ? part.padStart(2, '0') : '')).reverse().join('-');
+      this.values[key] = typed.some(Boolean) ? [date] : checkedValues(box);
     });
     return box;
   }

@@ -91,9 +91,6 @@ if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e 
   sendAll();
 });
 
-// Nothing is kept before it is sealed, so a reload would lose what is typed.
-if (data.seal && form && crypto.subtle) addEventListener('beforeunload', e => form.elements.text.value.trim() && e.preventDefault());
-
 let warned = false;
 document.querySelector('.menu form')?.addEventListener('submit', e => {
   if (warned || !kept().length) return;

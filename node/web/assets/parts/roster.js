@@ -90,16 +90,9 @@ const sendNotes = async form => {
   }
 };
 
-let typed = false;
-addEventListener('input', e => { typed = typed || e.target.matches('.roster textarea'); });
-addEventListener('beforeunload', e => {
-  const form = document.querySelector('form[data-draft]');
-  if (typed && (!navigator.onLine || form.querySelector('.draft').textContent === form.dataset.lost)) e.preventDefault();
-});
-
 addEventListener('submit', e => {
   const form = e.target, row = form.closest('.roster li');
-  if (!row && (form.reached || !form.querySelector('.roster textarea'))) { typed = false; return; }
+  if (!row && (form.reached || !form.querySelector('.roster textarea'))) return;
   e.preventDefault();
   e.stopPropagation();
   if (form.closest('[aria-busy]')) return;

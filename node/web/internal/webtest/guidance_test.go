@@ -15,9 +15,9 @@ func TestAChoiceThatIsMissingIsAskedForInWords(t *testing.T) {
 	w.See(w.Post(w.At+"/tahap", "_versi", "1"), "tahap”: pilih salah satu.", "Hanya bila layanan berakhir lebih awal")
 }
 
-func TestAFormHasWordsForASessionThatEnded(t *testing.T) {
+func TestAFormHasWordsForADraftThatIsRefused(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.See(w.Ask(w.At+"/catatan"), `data-ended="Sesi`)
+	w.See(w.Ask(w.At+"/catatan"), `data-refused="Draf tidak dapat disimpan`)
 }
 
 func TestTheCounterBeginsWithASearch(t *testing.T) {

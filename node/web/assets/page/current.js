@@ -1,0 +1,171 @@
+// Keeps a page current: its session, the count of the inbox and its live parts. A visible tab waits in one request until
+// something changes. A hidden tab holds no connection, because a browser opens only six to a server over HTTP/1.1.
+import {cover, hidePage, restorePage} from './cover.js';
+import {all, data, warning} from './dom.js';
+import {inbox, setInbox} from './inbox.js';
+import {loadOnDemand, onDemand} from './load.js';
+import {isRefusal, request} from './request.js';
+import {leaveWithoutAsking} from './unsaved.js';
+
+/**
+ * The node's answer: see pageUpdate in updates.go.
+ * @typedef {{session: 'open' | 'locked' | 'ended' | 'gone', inbox: number, outdated?: number[], news: string, reload: string}} Update
+ */
+
+// Pauses between two requests, in milliseconds.
+const whileVisible = 300, whileHidden = 60000, afterFailure = 2000, untilWoken = 2 ** 31 - 1;
+const reportTypingEvery = 30000;
+
+/** The user for whom the page was drawn. */
+const user = new URLSearchParams(data.live?.split('?')[1]).get('untuk');
+
+const hasLiveParts = all('[data-from]').length > 0;
+
+/** Tabs tell each other whose session they have seen, or '' for none. The channel ends at the port, so each balai has its own. */
+const otherTabs = new BroadcastChannel('session');
+
+let round = new AbortController(); // ends the present request or pause
+let mayWait = true; // whether the node may hold the next request until something changes
+let hasFailed = false, mustLock = false, hasTyped = false, typingReported = Date.now();
+
+/** The status that has ended the renewal of the live parts. @type {number | undefined} */
+let stoppedBy;
+
+function askNow() {
+  mayWait = false;
+  round.abort();
+}
+
+/** @param {string} words */
+function warn(words) {
+  if (warning.textContent !== words) warning.textContent = words;
+  warning.hidden = !words;
+}
+
+async function lockSession() {
+  await onDemand?.saveDrafts();
+  const {status} = await request('/keluar', {method: 'POST', body: new URLSearchParams({cara: 'tutup'})});
+  if (status) throw status;
+  mustLock = false;
+  otherTabs.postMessage('');
+}
+
+/** @param {HTMLElement[]} parts @param {AbortSignal} signal @returns {Promise<Update>} */
+async function nextUpdate(parts, signal) {
+  let address = `${data.live}&cap=${parts.map(part => part.dataset.stamp).join('.')}`;
+  if (mayWait && !document.hidden) address += `&kotak=${inbox}`;
+  if (hasTyped) {
+    address += '&ketik=1';
+    hasTyped = false;
+    typingReported = Date.now();
+  }
+  const {status, text} = await request(address, {signal});
+  if (status !== 200) throw status;
+  return JSON.parse(text.slice('data:'.length));
+}
+
+/** @param {Update['session']} session */
+async function followSession(session) {
+  if (session === 'open') {
+    if (!cover) return;
+    restorePage();
+    onDemand?.saveDrafts();
+    stoppedBy ||= undefined; // The sign-in, whose status is 0, no longer stands in the way.
+    return;
+  }
+  hidePage();
+  const shown = /** @type {HTMLElement} */ (cover);
+  if (session === 'gone') {
+    leaveWithoutAsking();
+    location.replace(onDemand?.wasUsed(shown) ? '/' : '/tutup?sesi=lain');
+    return;
+  }
+  await (await loadOnDemand()).fillCover(shown, session === 'locked');
+}
+
+/** @param {HTMLElement[]} parts @param {AbortSignal} signal */
+async function renewParts(parts, signal) {
+  await (await loadOnDemand()).renew(parts, signal).catch(status => {
+    if (status !== 0 && !isRefusal(status)) throw status;
+    stoppedBy = status; // Each further request would be a refusal in the audit trail. The session is still watched.
+  });
+}
+
+/** Asks once, and returns the pause before the next time. @param {AbortSignal} signal */
+async function update(signal) {
+  if (mustLock) await lockSession();
+  const parts = document.hidden || stoppedBy !== undefined || !hasLiveParts ? [] : all('[data-stamp]');
+  const news = await nextUpdate(parts, signal);
+  if (signal.aborted) return 0; // The answer may be older than a lock.
+  await followSession(news.session);
+  if (news.session !== 'open') return untilWoken;
+  await setInbox(news);
+  if (news.outdated) await renewParts(news.outdated.map(place => parts[place]), signal);
+  warn(stoppedBy === undefined ? '' : data.stopped);
+  hasFailed = false;
+  mayWait = !signal.aborted;
+  return document.hidden ? whileHidden : whileVisible;
+}
+
+/** Says that the page is not being updated, and returns the pause before the next try. @param {any} cause A status or an error. */
+function onFailure(cause) {
+  if (round.signal.aborted) return 0;
+  mayWait = false;
+  if (isRefusal(cause)) {
+    warn(data.stopped);
+    return untilWoken;
+  }
+  // A browser also breaks a request off when a download begins or the page is left. That is no reason for a warning.
+  const isFirstBreak = !hasFailed && cause instanceof TypeError;
+  hasFailed = true;
+  if (isFirstBreak) return whileVisible;
+  warn(data.lost);
+  return document.hidden && !cover ? whileHidden : afterFailure;
+}
+
+/** @param {number} time @returns {Promise<unknown>} */
+const pause = time => new Promise(resolve => {
+  const timer = setTimeout(resolve, round.signal.aborted ? 0 : time);
+  round.signal.onabort = () => resolve(clearTimeout(timer));
+});
+
+async function follow() {
+  for (let time = document.hidden ? whileHidden : whileVisible; ; ) {
+    await pause(time);
+    round = new AbortController();
+    time = await update(round.signal).catch(onFailure);
+  }
+}
+
+/** Lock screen keeps the page in its tab, because leaving it would lose what is typed there. @param {SubmitEvent} e */
+function lockInPlace(e) {
+  if (!e.submitter?.hasAttribute('data-quick')) return;
+  e.preventDefault();
+  mustLock = true;
+  onDemand?.saveDrafts(); // A draft notes the address of its page, which changes below.
+  hidePage();
+  history.replaceState(null, '', '/tutup');
+  askNow();
+}
+
+if (user || 'closed' in data) otherTabs.postMessage(user ?? '');
+
+if (user) {
+  otherTabs.onmessage = message => {
+    if (message.data !== user) hidePage();
+    if (cover) askNow();
+  };
+  addEventListener('sessionchange', () => {
+    otherTabs.postMessage(user); // The other tabs are covered too, so they ask the node who is there now.
+    askNow();
+  });
+  addEventListener('input', () => {
+    hasTyped = !cover;
+    if (hasTyped && Date.now() - typingReported > reportTypingEvery) askNow();
+  });
+  addEventListener('submit', lockInPlace);
+  addEventListener('online', askNow);
+  addEventListener('pageshow', e => e.persisted && askNow());
+  document.addEventListener('visibilitychange', askNow);
+  follow();
+}

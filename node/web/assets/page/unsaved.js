@@ -1,0 +1,55 @@
+// Asks before a page is left with prose that the node does not have. It also starts the saving of drafts.
+import {all, closest, data} from './dom.js';
+import {loadOnDemand, onDemand} from './load.js';
+
+/** @typedef {HTMLTextAreaElement | HTMLInputElement} Box */
+
+// A page that answers a form shows text that was sent and not saved, so its boxes count as typed from the start.
+const isAnswer = 'answer' in data;
+const typedIn = new Set(/** @type {Box[]} */ (isAnswer ? all('textarea') : []));
+
+/** The form that is being sent. @type {EventTarget | null} */
+let sending = null;
+let mayAsk = true;
+
+export function leaveWithoutAsking() { mayAsk = false; }
+
+/** A line of text counts as prose from three words on. @param {Box} box */
+const holdsProse = box => box.type === 'textarea' ? /\S/.test(box.value) : box.type === 'text' && /\S\s+\S+\s+\S/.test(box.value);
+
+/** @param {Box} box */
+function isUnsaved(box) {
+  const form = box.form, isChanged = isAnswer || box.value !== box.defaultValue;
+  if (form?.getAttribute('method') !== 'post' || form === sending) return false;
+  return isChanged && holdsProse(box) && !onDemand?.keepsDraft(form);
+}
+
+/** Loads the drafts, and tells them what was typed meanwhile. Until that succeeds, every typed box asks. @param {Event} e */
+async function startDrafts(e) {
+  if (onDemand || !closest(e, '[data-draft], [data-max]')) return;
+  await loadOnDemand().catch(() => {});
+  if (onDemand && e.type === 'input' && !sending) e.target?.dispatchEvent(new Event('input', {bubbles: true}));
+}
+
+addEventListener('focusin', e => closest(e, 'textarea') && startDrafts(e));
+
+addEventListener('input', e => {
+  typedIn.add(/** @type {Box} */ (e.target));
+  sending = null;
+  startDrafts(e);
+}, true);
+
+addEventListener('submit', e => {
+  if (e.defaultPrevented) return;
+  sending = e.target;
+  if (!data.live && e.submitter?.hasAttribute('data-quick')) leaveWithoutAsking();
+});
+
+addEventListener('beforeunload', e => {
+  if (mayAsk && [...typedIn].some(isUnsaved)) {
+    e.preventDefault();
+    e.returnValue = true; // Chrome before 119 needs it.
+    dispatchEvent(new Event('mayresend'));
+  }
+  sending = null; // If the user stays, the form was not sent.
+});

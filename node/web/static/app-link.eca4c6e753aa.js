@@ -1,0 +1,1 @@
+(()=>{var e=document.querySelector("[data-link] form");if(e){let t=()=>{location.hash.length<9||(e.elements.link.value=location.hash.slice(1),history.replaceState(null,"",location.pathname),e.submit())};t(),addEventListener("hashchange",t)}})();
