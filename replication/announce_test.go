@@ -36,29 +36,6 @@ func testFollowersLearnOfACommitAtOnce(t *testing.T) {
 
 func (g *group) host(n *node) *memnet.Host { return g.mesh.network.Host(string(n.conf.Self)) }
 
-func TestAShortDropCostsNoElection(t *testing.T) { virtual.Test(t, testAShortDropCostsNoElection) }
-
-func testAShortDropCostsNoElection(t *testing.T) {
-	g := start(t, nil, "AAA", "BBB", "CCC")
-	leader := g.leader()
-	term := leader.Status().Term
-	set := func(state memnet.State) {
-		for _, n := range g.running() {
-			g.host(leader).Set(g.host(n), state)
-			g.host(n).Set(g.host(leader), state)
-		}
-	}
-	for range 10 {
-		virtual.Sleep(20 * time.Second)
-		set(memnet.Silent)
-		virtual.Sleep(7 * time.Second)
-		set(memnet.Up)
-	}
-	if now := g.leader().Status().Term; now != term {
-		t.Errorf("the term went from %d to %d", term, now)
-	}
-}
-
 func TestAStoppingLeaderTakesNoProposal(t *testing.T) {
 	virtual.Test(t, testAStoppingLeaderTakesNoProposal)
 }

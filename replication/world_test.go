@@ -326,6 +326,8 @@ type group struct {
 	mesh  *mesh
 	nodes map[ledger.NodeID]*node
 	tune  func(*replication.Config)
+
+	networks map[ledger.NodeID]replication.Network // of the nodes whose Raft does not use the mesh
 }
 
 // wanTimeout is the shipped time-out of a heartbeat, an election and a call.
@@ -340,14 +342,19 @@ func start(t testing.TB, tune func(*replication.Config), founders ...ledger.Node
 	t.Helper()
 	g := newGroup(t, founders...)
 	g.tune = tune
+	g.foundWith(founders)
+	return g
+}
+
+func (g *group) foundWith(founders []ledger.NodeID) {
+	g.t.Helper()
 	for _, code := range founders {
 		if err := replication.Found(g.config(code), g.fed.genesis); err != nil {
-			t.Fatal(err)
+			g.t.Fatal(err)
 		}
 		g.open(code)
 	}
 	g.settled(1)
-	return g
 }
 
 func (g *group) config(code ledger.NodeID) replication.Config {
@@ -386,6 +393,10 @@ func (g *group) tryOpen(code ledger.NodeID) error {
 	c := g.config(code)
 	p := g.mesh.open(g.t, string(code))
 	c.Network, c.Forward = p, p
+	if own := g.networks[code]; own != nil {
+		c.Network = own
+		g.t.Cleanup(func() { _ = p.ln.Close() })
+	}
 	l, err := replication.Open(c)
 	if err != nil {
 		return errors.Join(err, ignoreClosed(p.ln.Close()))

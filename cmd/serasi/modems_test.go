@@ -152,7 +152,7 @@ func TestModemsOfPoorQuality(t *testing.T) {
 func TestModemsThatDropOut(t *testing.T) {
 	long.ProofOnly(t)
 	w := newModemFederation(t, "")
-	for _, seconds := range []time.Duration{4, 4, 6, 6, 7, 7, 7, 8, 8, 8} {
+	for _, seconds := range []time.Duration{4, 4, 4, 5, 5, 5, 5, 6, 7, 8} {
 		before := w.status("SRK").Raft
 		modem := w.sites[before.Leader].modem
 		modem.Set(hosts.Quality{Loss: 1})

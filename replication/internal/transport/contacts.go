@@ -28,6 +28,8 @@ type Contact struct {
 	had    uint64    // Match at the last look for progress
 	commit uint64    // the commit index that it was told
 	since  time.Time // it has been reachable and caught up since then
+
+	lastAnswer time.Time // when its last answer as a follower arrived, from which Raft counts the lease
 }
 
 func (c *Contacts) update(code string, f func(*Contact)) {
@@ -67,6 +69,7 @@ func (c *Contacts) took(code string) {
 // ours in a term. Calls overtake each other.
 func (c *Contacts) follows(code string, term uint64, made time.Time) {
 	c.update(code, func(k *Contact) {
+		k.lastAnswer = time.Now()
 		if term > k.Term || made.After(k.LastFollowed) {
 			k.LastFollowed, k.Term = made, term
 		}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -29,6 +30,8 @@ type Transport struct {
 	noBatches              sync.Map // addresses of peers whose program is older
 	arriving               *partialSnapshot
 	maxHeartbeatPause      time.Duration // the longest pause of raft between two heartbeats to a peer that is away
+
+	preVotesFrom atomic.Pointer[time.Time] // see HoldPreVotes
 
 	calls chan raft.RPC
 	gate  chan struct{} // is full while a call is between its check and raft's answer

@@ -1,0 +1,145 @@
+package replication_test
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/nodetest/memnet"
+	"serasi/node/nodetest/virtual"
+	"serasi/node/nodetest/wait"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// setConnections changes all connections to and from a node.
+func (g *group) setConnections(of *node, state memnet.State) {
+	for _, n := range g.running() {
+		g.host(of).Set(g.host(n), state)
+		g.host(n).Set(g.host(of), state)
+	}
+}
+
+// awaitLeaderAfter returns how long it takes until a node leads in a later term.
+func (g *group) awaitLeaderAfter(term uint64) time.Duration {
+	g.t.Helper()
+	leads := func(n *node) bool {
+		status := n.Status()
+		return status.Role == replication.Leader && status.Term > term
+	}
+	began := time.Now()
+	for !slices.ContainsFunc(g.running(), leads) { // wait.For pauses too long for a measurement
+		if time.Since(began) > wait.Minute() {
+			g.t.Fatalf("nobody leads after term %d", term)
+		}
+		<-time.After(50 * time.Millisecond)
+	}
+	return time.Since(began).Round(10 * time.Millisecond)
+}
+
+// silenceLeaders silences one leader after the other, and returns the times until the next led, in ascending order.
+// If isWriting, the silence begins while an entry is on its way, so that some voters may lack it.
+func (g *group) silenceLeaders(times int, isWriting bool) (took []time.Duration) {
+	for range times {
+		virtual.Sleep(15*time.Second + rand.N(2*time.Second))
+		leader := g.leader()
+		term := leader.Status().Term
+		ctx, stopWriting := context.WithCancel(g.t.Context())
+		if isWriting {
+			entry := g.anchor(leader, leader.Status().Event+1)
+			go func() { _, _ = leader.Propose(ctx, entry) }()
+			virtual.Sleep(rand.N(2 * memnet.Delay))
+		}
+		g.setConnections(leader, memnet.Silent)
+		took = append(took, g.awaitLeaderAfter(term))
+		g.setConnections(leader, memnet.Up)
+		stopWriting()
+	}
+	g.agree()
+	slices.Sort(took)
+	g.t.Log("until another led:", took)
+	return took
+}
+
+// The times are virtual, so they depend on the protocol's timers alone.
+func TestASilentLeaderIsReplacedSoon(t *testing.T) {
+	t.Parallel()
+	threeRelayed := func(c *replication.Config) {
+		c.Closed = func(code ledger.NodeID) bool { return slices.Contains(five[:3], code) }
+	}
+	for name, c := range map[string]struct {
+		voters    int
+		isWriting bool
+		tune      func(*replication.Config)
+	}{
+		"three voters":         {voters: 3},
+		"five voters":          {voters: 5},
+		"during a write":       {voters: 5, isWriting: true},
+		"three relayed voters": {voters: 5, tune: threeRelayed},
+	} {
+		virtual.Run(t, name, func(t *testing.T) {
+			took := start(t, c.tune, five[:c.voters]...).silenceLeaders(15, c.isWriting)
+			if median := took[len(took)/2]; median > 8*time.Second {
+				t.Errorf("the ledger had no leader for %v", median)
+			}
+		})
+	}
+}
+
+// Releases up to 0.9 have a lease as long as the heartbeat time-out, and so wait for Raft's own timers.
+func TestVotersWithTheLongerLeaseElectToo(t *testing.T) {
+	t.Parallel()
+	for name, earlier := range map[string][]ledger.NodeID{"one": five[:1], "most": five[:3], "all but one": five[1:]} {
+		virtual.Run(t, name, func(t *testing.T) {
+			g := start(t, func(c *replication.Config) {
+				if slices.Contains(earlier, c.Self) {
+					c.Timing.Lease = wanTimeout
+				}
+			}, five...)
+			took := g.silenceLeaders(9, true)
+			if median := took[len(took)/2]; median > 3*wanTimeout {
+				t.Errorf("the ledger had no leader for %v", median)
+			}
+		})
+	}
+}
+
+func TestAShortDropCostsNoElection(t *testing.T) { virtual.Test(t, testAShortDropCostsNoElection) }
+
+func testAShortDropCostsNoElection(t *testing.T) {
+	g := start(t, nil, five...)
+	leader := g.leader()
+	term := leader.Status().Term
+	for range 10 {
+		virtual.Sleep(20 * time.Second)
+		g.setConnections(leader, memnet.Silent)
+		virtual.Sleep(5 * time.Second)
+		g.setConnections(leader, memnet.Up)
+	}
+	virtual.Sleep(wanTimeout)
+	if now := g.leader().Status().Term; now != term {
+		t.Errorf("the term went from %d to %d", term, now)
+	}
+}
+
+func TestAVoterThatGivesUpAloneUnseatsNobody(t *testing.T) {
+	virtual.Test(t, testAVoterThatGivesUpAloneUnseatsNobody)
+}
+
+func testAVoterThatGivesUpAloneUnseatsNobody(t *testing.T) {
+	g := start(t, nil, five[:3]...)
+	leader, voter := g.leader(), g.follower()
+	term := leader.Status().Term
+	for _, outage := range []time.Duration{7 * time.Second, 9 * time.Second, time.Minute} {
+		g.host(leader).Set(g.host(voter), memnet.Silent)
+		virtual.Sleep(outage)
+		g.host(leader).Set(g.host(voter), memnet.Up)
+		wait.For(t, "the voter to follow", func() bool { return voter.LeaderID() == leader.conf.Self })
+		virtual.Sleep(wanTimeout)
+	}
+	if now := g.leader().Status().Term; now != term {
+		t.Errorf("the term went from %d to %d", term, now)
+	}
+}
