@@ -36,6 +36,8 @@ const maxAddedDelay = 200 * time.Millisecond
 type pacingTrial struct {
 	*tcpWorld
 	office, receiver tcpNode
+	sender           tcpNode // the office, unless that relays
+	upKbit           int     // of the office
 	received         byteCounter
 	website          hosts.Namespace
 	websiteAddress   string
@@ -54,6 +56,7 @@ type disturbance func(ctx context.Context, p *pacingTrial)
 // TestBulkDataBesideOtherDelays logs the figures of the performance page, and fails if the office has to wait.
 func TestBulkDataBesideOtherDelays(t *testing.T) {
 	long.ProofOnly(t)
+	t.Parallel()
 	for name, disturb := range map[string]disturbance{
 		"nothing":                      func(context.Context, *pacingTrial) {},
 		"download at 10 Mbit":          officeDownloads(10_000),
@@ -62,26 +65,79 @@ func TestBulkDataBesideOtherDelays(t *testing.T) {
 		"receiver uploads at 512 kbit": receiverUploads(512),
 		"mobile":                       jitter,
 		"longer route":                 longerRoute,
+		"uplink slows to 500 kbit":     uplinkSlows,
 	} {
-		t.Run(name, func(t *testing.T) {
-			during, after := newPacingTrial(t).measure(disturb)
-			if queue := max(during.medianQueue, after.medianQueue); queue > maxAddedDelay {
-				t.Errorf("the office's packets wait %v in the modem", queue)
-			}
-		})
+		t.Run(name, func(t *testing.T) { newPacingTrial(t).expectShortQueues(disturb) })
 	}
-	t.Run("office uploads", func(t *testing.T) {
+	t.Run("relay downloads at 4 Mbit", func(t *testing.T) { newRelayTrial(t).expectShortQueues(officeDownloads(4000)) })
+	t.Run("office uploads", func(t *testing.T) { // which also slows the document until gRPC's keepalives are late
 		if during, _ := newPacingTrial(t).measure(officeUploads); during.share > 0.1 {
 			t.Errorf("the document takes %.0f %% of the uplink from the office", 100*during.share)
 		}
 	})
 }
 
+// The package link tries more faults of the clock, with a simulated modem.
+func TestBulkDataBesideAFalseClock(t *testing.T) {
+	long.ProofOnly(t)
+	t.Parallel()
+	began := time.Now()
+	for name, fault := range map[string]func(context.Context, *pacingTrial) time.Time{
+		"jumps back": func(context.Context, *pacingTrial) time.Time {
+			return time.Now().Add(-time.Since(began).Truncate(7 * time.Second))
+		},
+		"runs slow": func(context.Context, *pacingTrial) time.Time { return time.Now().Add(-time.Since(began) / 10) },
+		"hides the queue": func(_ context.Context, p *pacingTrial) time.Time {
+			return time.Now().Add(-p.queue())
+		},
+		"never answers": func(ctx context.Context, _ *pacingTrial) time.Time {
+			<-ctx.Done()
+			return time.Time{}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			during, _ := newPacingTrial(t).measure(func(ctx context.Context, p *pacingTrial) {
+				p.receiver.clock.fault.Store(new(func(call context.Context) time.Time { return fault(call, p) }))
+				context.AfterFunc(ctx, func() { p.receiver.clock.fault.Store(nil) })
+			})
+			if during.p95Queue > 3*maxAddedDelay {
+				t.Errorf("the office's packets wait %v in the modem", during.p95Queue)
+			}
+		})
+	}
+}
+
 func newPacingTrial(t *testing.T) *pacingTrial {
 	w := newTCPWorld(t)
-	p := &pacingTrial{tcpWorld: w, office: w.add("MGL", uplink), receiver: w.add("GWA", fibre)}
+	p := &pacingTrial{tcpWorld: w, office: w.add("MGL", uplink), receiver: w.add("GWA", fibre), upKbit: uplink.UpKbit}
+	p.sender = p.office
 	p.website, p.websiteAddress = w.Server()
 	return p
+}
+
+// newRelayTrial is an office that relays another balai's document over its uplink.
+func newRelayTrial(t *testing.T) *pacingTrial {
+	p := newPacingTrial(t)
+	p.sender = p.addWith("BTR", fibre, link.Config{Network: link.ForMembers(nil), Shut: true})
+	p.office.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 1 << 30})
+	p.receiver.port.SetGuide(relayedBy{p.sender.id, p.office.id})
+	p.sender.port.SeekCarriers(true)
+	wait.For(t, "a relay", func() bool { return len(p.sender.port.Carriers()) > 0 })
+	return p
+}
+
+func (p *pacingTrial) expectShortQueues(disturb disturbance) {
+	during, after := p.measure(disturb)
+	if queue := max(during.medianQueue, after.medianQueue); queue > maxAddedDelay {
+		p.t.Errorf("the office's packets wait %v in the modem", queue)
+	}
+}
+
+func (p *pacingTrial) bytesPerSecond() float64 { return float64(p.upKbit * 125) }
+
+// queue is how long a packet waits in the office's modem now.
+func (p *pacingTrial) queue() time.Duration {
+	return time.Duration(float64(p.office.Queued.Load())/p.bytesPerSecond()*1000) * time.Millisecond
 }
 
 func (p *pacingTrial) measure(disturb disturbance) (during, after observation) {
@@ -102,8 +158,8 @@ func (p *pacingTrial) measure(disturb disturbance) (during, after observation) {
 
 func (p *pacingTrial) send(ctx context.Context) {
 	name := hex.EncodeToString([]byte(p.receiver.id))
-	p.office.back.put(name, p.receiver.id, make([]byte, documentSize))
-	_, err := p.receiver.client.FetchPacket(ctx, p.office.id, name, 0, &p.received, func(rpc.PacketInfo) error { return nil })
+	p.sender.back.put(name, p.receiver.id, make([]byte, documentSize))
+	_, err := p.receiver.client.FetchPacket(ctx, p.sender.id, name, 0, &p.received, func(rpc.PacketInfo) error { return nil })
 	if ctx.Err() == nil {
 		p.t.Errorf("the document ended early: %v", err)
 	}
@@ -112,24 +168,24 @@ func (p *pacingTrial) send(ctx context.Context) {
 type observation struct {
 	share       float64       // of the uplink, that the document's content used
 	medianQueue time.Duration // in the buffer of the office's modem
+	p95Queue    time.Duration
 }
 
 func (p *pacingTrial) observe(phase string, span time.Duration) observation {
-	bytesPerSecond := float64(uplink.UpKbit * 125)
 	var queues, trips []time.Duration
 	before, began := p.received.Load(), time.Now()
 	for time.Since(began) < span {
 		<-time.After(100 * time.Millisecond)
 		trips = append(trips, p.roundTrip())
-		queues = append(queues, time.Duration(float64(p.office.Queued.Load())/bytesPerSecond*1000)*time.Millisecond)
+		queues = append(queues, p.queue())
 	}
-	share := float64(p.received.Load()-before) / time.Since(began).Seconds() / bytesPerSecond
+	share := float64(p.received.Load()-before) / time.Since(began).Seconds() / p.bytesPerSecond()
 	slices.Sort(queues)
 	slices.Sort(trips)
 	median, p95 := len(trips)/2, len(trips)*95/100
 	p.t.Logf("%s: %.0f %% of the uplink; its queue: median %v, p95 %v; the office's round trip: median %v, p95 %v",
 		phase, 100*share, queues[median], queues[p95], trips[median], trips[p95])
-	return observation{share: share, medianQueue: queues[median]}
+	return observation{share: share, medianQueue: queues[median], p95Queue: queues[p95]}
 }
 
 // roundTrip is the time until the website refuses a connection. Unlike RoundTrips, it crosses the office's downlink.
@@ -199,4 +255,10 @@ func jitter(ctx context.Context, p *pacingTrial) {
 func longerRoute(ctx context.Context, p *pacingTrial) {
 	p.receiver.Set(hosts.Quality{Delay: 138 * time.Millisecond})
 	context.AfterFunc(ctx, func() { p.receiver.Set(fibre) })
+}
+
+// uplinkSlows lasts until the trial ends.
+func uplinkSlows(_ context.Context, p *pacingTrial) {
+	p.upKbit = 500
+	p.office.Set(hosts.Quality{Delay: uplink.Delay, UpKbit: p.upKbit})
 }

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc"
 
 	"serasi/federation/federationpb"
+	"serasi/federation/link"
 )
 
 const maxHandoffID = 66 // hex digits: a handoff, a part and a document
@@ -172,6 +173,9 @@ func (c *Client) fetch(
 	in, err := c.stream(ctx, node, call)
 	if err != nil {
 		return 0, err
+	}
+	if link.IsBulk(ctx) {
+		go c.keepAlive(ctx, node)
 	}
 	if err := in.SendMsg(r); err != nil && !errors.Is(err, io.EOF) { // after EOF, reading tells why
 		return 0, c.failure(node, err)
