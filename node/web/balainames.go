@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"slices"
 
 	"serasi/node/casework"
 	"serasi/node/directory"
@@ -38,7 +39,15 @@ func (v balaiNamer) WithBalaiNames(text string) string {
 }
 
 // Say translates a sentence of a use case, and names the balai in it.
-func (v *Visit) Say(english string) string { return v.WithBalaiNames(v.Lang.Words(english)) }
+func (v *Visit) Say(english string) string { return v.forReader(v.Lang.Words(english)) }
+
+// forReader fits a translated error or warning to the visitor. Only an IT admin reads of nodes and the ledger.
+func (v *Visit) forReader(said string) string {
+	if !slices.Contains(v.By.Roles, casework.AdminIT) {
+		said = words.InStaffTerms(said)
+	}
+	return v.WithBalaiNames(said)
+}
 
 // MemberOptions are the other members, as the choices of a form.
 func (v balaiNamer) MemberOptions() (options []ui.Option) {

@@ -74,7 +74,7 @@ func (v *Visit) Form() *ui.Form {
 func (v *Visit) faults(err error) []casework.Fault {
 	said := casework.SayFaults(v.Lang, err)
 	for i, f := range casework.Faults(err) {
-		said[i].Words = v.WithBalaiNames(said[i].Words)
+		said[i].Words = v.forReader(said[i].Words)
 		if f.OneOf() {
 			said[i].Words = v.T("ui.chooseone")
 		}

@@ -311,7 +311,7 @@ func (v *Visit) RemoteHost() string {
 // ErrorText is what the visitor may read of an error.
 func (v *Visit) ErrorText(err error) string {
 	_, said := casework.Say(v.Lang, err)
-	return v.WithBalaiNames(said)
+	return v.forReader(said)
 }
 
 // ShowWall writes the page of a wall display, which has no frame.

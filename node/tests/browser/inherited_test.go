@@ -118,7 +118,7 @@ func TestACaseThatCameWithEverythingIsEndedThere(t *testing.T) {
 	to.fill("reason", "meninggalkan balai tanpa izin") // an ending that asks for no visits afterwards
 	to.fill("outcome", "tercapai")
 	to.submit()
-	to.see("Kasus diakhiri")
+	to.see("Kasus ditutup.")
 
 	var there care.File
 	mgl.Must("worker", http.MethodGet, "/cases/"+string(h.Case)+"/stays", nil, &there)

@@ -59,7 +59,7 @@ var reportPages = []pageRow{
 	{name: "sign, running", as: "head", path: "/laporan/{month}/tandatangan", says: "belum dapat ditandatangani"},
 	{name: "report of a quarter", as: "head", path: "/laporan/2026-Q1", says: "Setiap orang dihitung sekali"},
 	{name: "report, nothing to correct", as: "head", path: "/laporan/2025/ralat", says: "Tidak ada selisih"},
-	{name: "reason of a closure", as: "worker", path: "/kasus/{case}/terminasi/ralat", says: "Ralat alasan terminasi"},
+	{name: "reason of a closure", as: "worker", path: "/kasus/{case}/terminasi/ralat", says: "Ralat alasan penutupan"},
 	{name: "mistaken registration", as: "head", path: "/kasus/{case}/salah-daftar", says: "tidak pernah didaftarkan"},
 	{name: "own report", as: "worker", path: "/laporan/saya", says: "Kasus didampingi"},
 	{name: "staff, none", as: "head", path: "/pegawai", says: "Belum ada pegawai"},

@@ -179,7 +179,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 	}
 
 	p.click("Asesmen dan rencana")
-	p.see("Punya NIK dan kartu keluarga", "Asesmen komprehensif", "Rencana diteruskan", "Terminasi")
+	p.see("Punya NIK dan kartu keluarga", "Asesmen komprehensif", "Rencana diteruskan", "Penutupan kasus")
 	p.shootBoth("tab")
 	p.visit(at + "/rujuk")
 	if health := p.value("health"); !strings.Contains(health, "riwayat penyakit, asesmen mencatat “Sesuai ceritanya”.") {

@@ -30,10 +30,10 @@ func TestClosingWithARiskNeedsTheSupervisorAndAContact(t *testing.T) {
 	record := []string{"_versi", form.Seen(), "reason", "reunifikasi", "outcome", "sebagian", "destination", "Selo", "after", "Kunjungan"}
 	w.See(w.Post(at+"/terminasi", record...), "Ada yang perlu diperbaiki", needed)
 	record = append(record, "contact", "Pak Darmo 0812", "contactDay.d", "1", "contactDay.m", "1", "contactDay.y", "2040")
-	w.See(w.Post(at+"/terminasi", record...), "Terminasi menunggu keputusan")
+	w.See(w.Post(at+"/terminasi", record...), "Penutupan kasus menunggu keputusan")
 
 	w.Become(unitSupervisor)
-	w.See(w.Get(at+"/terminasi"), suicidePlan, "Pak Darmo", "Setujui terminasi", "kembalikan?hal=closure")
+	w.See(w.Get(at+"/terminasi"), suicidePlan, "Pak Darmo", "Setujui penutupan kasus", "kembalikan?hal=closure")
 	w.See(w.Post(at+"/kembalikan", "subject", "closure"), "Ada yang perlu diperbaiki")
 	w.Post(at+"/kembalikan", "subject", "closure", "reason", "Hubungi puskesmas dulu")
 	w.Become(webtest.Ani)
@@ -43,7 +43,7 @@ func TestClosingWithARiskNeedsTheSupervisorAndAContact(t *testing.T) {
 	w.Become(unitSupervisor)
 	o, err := w.Cases.Get(t.Context(), unitSupervisor, c.ID)
 	w.OK(err)
-	w.See(w.Post(at+"/terminasi/setujui", "request", string(o.Review.Closure.ID)), "Kasus diakhiri", suicidePlan)
+	w.See(w.Post(at+"/terminasi/setujui", "request", string(o.Review.Closure.ID)), "Kasus ditutup.", suicidePlan)
 	const listed = "Kasus ditutup saat PM masih berisiko tinggi"
 	w.See(w.Get("/"), listed)
 	w.See(w.Get(at+"/bahaya"), `name="tindaklanjut"`)

@@ -67,6 +67,12 @@ type listView struct {
 	search         *searchResult // nil for a filter
 }
 
+// hasNoCases reports whether the visitor has no open case in any of the built-in lists.
+func (view listView) hasNoCases() bool {
+	isWhole := view.Worklists != nil && !view.Scope.Partial
+	return isWhole && !slices.ContainsFunc(view.Worklists, func(list waits.FilterCount) bool { return list.Count > 0 })
+}
+
 func (v *listVisit) listPage(a listAddress) error {
 	read := v.readList
 	if v.Query("cari") != "" {

@@ -32,7 +32,7 @@ func TestHandoffPages(t *testing.T) {
 		"group":     {"/rujukan/kelompok/" + webtest.GroupID, []string{"Rujukan kolektif untuk 1 orang", "S. R."}, []string{"Collective referral for 1 person"}, "<roda>"},
 		"decline":   {"/rujukan/" + webtest.HandoffID + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
 		"print":     {"/rujukan/cetak?h=" + webtest.HandoffID, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
-		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"there is no answer from the ledger yet"}, ""},
+		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"it is being recorded"}, ""},
 		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum memakai SERASI"}, []string{"2 of 5 places free", "do not use SERASI yet"}, ""},
 		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
 		"prepared": {"/rujukan/disiapkan/" + webtest.HandoffID, []string{"Menunggu keputusan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"},

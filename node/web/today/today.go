@@ -247,9 +247,10 @@ func (v *visit) newsLine(e waits.Errand) (title string, p ui.LineProps) {
 
 func (v *visit) newsWords(e waits.Errand) string {
 	if e.Kind == waits.NewsRegistered && e.Words == "" {
-		return v.T("news.unassigned", "name", e.Name)
+		return v.T("news.unassigned", "name", words.Stored(v.Ctx, e.Name))
 	}
-	return v.T("news."+e.Kind, "name", cmp.Or(e.Name, e.Number), "balai", v.SpokenBalai(e.Balai), "who", e.Words)
+	name := cmp.Or(words.Stored(v.Ctx, e.Name), e.Number) // the program writes the name of an unknown person
+	return v.T("news."+e.Kind, "name", name, "balai", v.SpokenBalai(e.Balai), "who", e.Words)
 }
 
 // onlyWatches reports whether the visitor has no other work here.

@@ -20,7 +20,7 @@ func Reason(ctx context.Context, code string) string {
 	if id := "handoff.reason." + strings.ReplaceAll(code, " ", "-"); Has(ctx, id) {
 		return T(ctx, id)
 	}
-	return Lang(ctx).Words(code)
+	return InStaffTerms(Lang(ctx).Words(code))
 }
 
 // Sentences joins the parts that are not empty, each as a sentence.

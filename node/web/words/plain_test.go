@@ -16,16 +16,14 @@ import (
 // forOperators are the parts of the catalogue that only those read who look after a node.
 var forOperators = []string{"console", "ledgertime", "network", "operator", "uptime", "watch"}
 
-// Caseworkers know no node and no ledger.
+// Caseworkers know no node, no ledger and no handoff.
 func TestCaseworkersReadNoJargon(t *testing.T) {
-	for lang, pattern := range map[string]string{
-		"id": `(?i)server inti\b|catatan antarbalai|konsensus`, "en": `(?i)\b(nodes?|ledger|consensus)\b`,
-	} {
-		jargon := regexp.MustCompile(pattern)
+	for lang, pattern := range jargon {
+		has := func(text string) bool { return pattern.MatchString(textIDs.ReplaceAllString(text, "")) }
 		texts, files := catalogue(t, lang)
 		for key, forms := range texts {
 			part, _, _ := strings.Cut(filepath.Base(files[key]), ".")
-			if !slices.Contains(forOperators, part) && slices.ContainsFunc(forms, jargon.MatchString) {
+			if !slices.Contains(forOperators, part) && slices.ContainsFunc(forms, has) {
 				t.Errorf("%s: %s: %s", files[key], key, forms[0])
 			}
 		}

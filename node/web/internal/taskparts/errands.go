@@ -82,6 +82,8 @@ func ErrandWhat(v *web.Visit, e waits.Errand) string {
 		return words.Stored(v.Ctx, e.Words)
 	case !e.Departed.IsZero():
 		return v.T("journey.since", "balai", v.SpokenBalai(e.Balai), "when", v.DayAndTime(e.Departed))
+	case e.Kind == waits.ToSecond && v.ConfirmsRecoveryKey(e.Since):
+		return v.T("firstday.key")
 	case e.Kind == waits.MonthToSign:
 		return v.T("month.sign", "month", reportparts.MonthName(v.Ctx, report.Month(e.Words)))
 	case e.Kind == waits.ToGiveDose:
