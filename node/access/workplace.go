@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/spelling"
 )
 
 // A WorkplaceKind says whether access follows a bed or an enrolment.
@@ -82,7 +83,7 @@ func (g Gate) Workplaces(tx casework.Tx, by casework.Actor) ([]Workplace, error)
 		}
 	}
 	slices.SortFunc(places, func(a, b Workplace) int {
-		return cmp.Or(cmp.Compare(b.Kind, a.Kind), casework.CompareLabels(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(b.Kind, a.Kind), spelling.CompareLabels(a.Name, b.Name))
 	})
 	return places, err
 }

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/table"
 	"serasi/node/internal/departure"
 	"serasi/node/internal/registerhistory"
+	"serasi/node/internal/spelling"
 )
 
 // readHouses returns the houses of this balai in order of site and name. It is for
@@ -21,7 +22,7 @@ import (
 func readHouses(tx casework.Tx) ([]care.House, error) {
 	list, err := stored.Rows[care.House](tx, table.Houses, casework.NodeOwner)
 	slices.SortFunc(list, func(a, b care.House) int {
-		return cmp.Or(casework.CompareLabels(a.Site, b.Site), casework.CompareLabels(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(spelling.CompareLabels(a.Site, b.Site), spelling.CompareLabels(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	return list, err
 }

@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/internal/restorestate"
+	"serasi/node/internal/spelling"
 	"serasi/node/internal/writehook"
 	"serasi/node/room"
 )
@@ -96,7 +97,7 @@ func (cs *Cases) stampClaims(claims []casework.Claim, by casework.UserID, now ti
 			c.Value = casework.RegionCode(c.Value)
 		}
 		if c.Kind == casework.ClaimPhone {
-			c.Value = casework.TidyPhone(c.Value)
+			c.Value = spelling.TidyPhone(c.Value)
 		}
 		*c = c.WithVillageInValue()
 	}

@@ -3,6 +3,8 @@ package casework
 import (
 	"strings"
 	"unicode"
+
+	"serasi/node/internal/spelling"
 )
 
 var claimKinds = []ClaimKind{
@@ -52,7 +54,7 @@ func (f *Checker) claimValue(c Claim) {
 	case ClaimRegion:
 		f.Region("value", c.Value)
 	case ClaimPhone:
-		if !IsPhone(c.Value) {
+		if !spelling.IsPhone(c.Value) {
 			f.Addf("value", "is not a phone number")
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/spelling"
 )
 
 // Vacancies is the count of free beds that the bed plan, the directory and the answer to an offer share.
@@ -53,7 +54,7 @@ func countVacancies(tx casework.Tx, readAwaited awaitedReader) (Vacancies, error
 	if err != nil {
 		return v, fmt.Errorf("read which beds are promised: %w", err)
 	}
-	slices.SortStableFunc(houses, func(a, b care.House) int { return casework.CompareLabels(a.Name, b.Name) })
+	slices.SortStableFunc(houses, func(a, b care.House) int { return spelling.CompareLabels(a.Name, b.Name) })
 	for _, h := range houses {
 		v.places = append(v.places, placesOf(h, taken))
 	}

@@ -13,6 +13,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/spelling"
 )
 
 // The states of a contact.
@@ -35,7 +36,7 @@ type Colleague struct {
 
 func (c Colleague) check() (f casework.Checker) {
 	f.Text("name", c.Name, casework.MaxValue)
-	if !casework.IsPhone(c.Phone) {
+	if !spelling.IsPhone(c.Phone) {
 		f.Addf("phone", "is not a phone number")
 	}
 	return f
@@ -53,7 +54,7 @@ func (s *Service) colleague(by casework.Actor, phone string) Colleague {
 	if phone = strings.TrimSpace(phone); phone == "" {
 		phone = s.cfg.Phone(s.cfg.Balai)
 	}
-	return Colleague{casework.Visible(by.Name), casework.TidyPhone(phone)}
+	return Colleague{casework.Visible(by.Name), spelling.TidyPhone(phone)}
 }
 
 // Details are what two colleagues compare. They leave only once both have agreed.

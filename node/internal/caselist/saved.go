@@ -9,6 +9,7 @@ import (
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/spelling"
 )
 
 // The limits of saved lists.
@@ -47,7 +48,7 @@ func (l SavedList) permission() casework.Action {
 
 func readSaved(tx casework.Tx, user casework.UserID, shared bool) ([]SavedList, error) {
 	lists, err := stored.WithPrefix[SavedList](tx, table.SavedLists, casework.NodeOwner, SavedList{Shared: shared}.rowID(user))
-	slices.SortFunc(lists, func(a, b SavedList) int { return casework.CompareLabels(foldText(a.Name), foldText(b.Name)) })
+	slices.SortFunc(lists, func(a, b SavedList) int { return spelling.CompareLabels(foldText(a.Name), foldText(b.Name)) })
 	return lists, err
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/RoaringBitmap/roaring/v2"
 
 	"serasi/node/casework"
+	"serasi/node/internal/spelling"
 	"serasi/node/waits"
 )
 
@@ -316,7 +317,7 @@ func (req *request) ordered(a *attribute, groups bitmaps) []group {
 			last[g.code]-last[h.code],
 			cmp.Compare(g.low, h.low),
 			a.choices.position(g.code)-a.choices.position(h.code),
-			casework.CompareLabels(g.shown.Label, h.shown.Label),
+			spelling.CompareLabels(g.shown.Label, h.shown.Label),
 			cmp.Compare(g.code, h.code),
 		)
 	})

@@ -30,6 +30,7 @@ var caseworkParts = []string{
 	"node/internal/copies",
 	"node/internal/medchart",
 	"node/internal/inputlimit",
+	"node/internal/spelling",
 	"node/internal/namematch",
 	"node/internal/noteindex",
 	"node/internal/restorestate",

@@ -28,7 +28,7 @@ var areas = []struct{ name, about, patterns string }{
 		partnerapi port webhook`},
 	{"Pages", "These are the interface for people. Each package serves one subject, and `web/internal` has what they share.", `web/...`},
 	{"Rules and storage", "Every feature builds on these.", `access casework/... derived folder internal/copies internal/durable
-		internal/inputlimit internal/noteindex internal/schedule internal/writehook loop room search store/... vault`},
+		internal/inputlimit internal/noteindex internal/schedule internal/spelling internal/writehook loop room search store/... vault`},
 	{"Federation", "These manage the members, and the messages between them.", `council courier member/... membership
 		officer peer spread`},
 	{"Operations", "These configure, monitor, back up and upgrade a node.", `alert backup health housekeeping internal/docarchive

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/internal/batch"
+	"serasi/node/internal/spelling"
 	"serasi/node/programme"
 	"serasi/node/web"
 	"serasi/node/web/internal/careparts"
@@ -137,7 +138,7 @@ func (v *visit) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
 	for worker, n := range b.Shares {
 		facts.Add(v.NameOf(worker), v.N("batch.cases", n))
 	}
-	slices.SortFunc(facts, func(a, b ui.Fact) int { return casework.CompareLabels(a.Label, b.Label) })
+	slices.SortFunc(facts, func(a, b ui.Fact) int { return spelling.CompareLabels(a.Label, b.Label) })
 	if b.Input == nil || b.State != batch.Previewed || b.Action == batch.Assign {
 		return facts, nil
 	}

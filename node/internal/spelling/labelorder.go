@@ -1,4 +1,4 @@
-package casework
+package spelling
 
 import (
 	"cmp"
@@ -22,14 +22,18 @@ func CompareLabels(a, b string) int {
 
 // cutRun cuts off the digits with which s begins, or else its first byte.
 func cutRun(s string) (run, rest string) {
-	length := max(1, len(s)-len(strings.TrimLeft(s, "0123456789")))
+	length := max(1, len(s)-len(strings.TrimLeft(s, digits)))
 	return s[:length], s[length:]
 }
 
 func compareRuns(a, b string) int {
-	if !IsDigits(a) || !IsDigits(b) {
+	if !isDigits(a) || !isDigits(b) {
 		return cmp.Compare(a, b)
 	}
 	a, b = strings.TrimLeft(a, "0"), strings.TrimLeft(b, "0")
 	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
 }
+
+const digits = "0123456789"
+
+func isDigits(s string) bool { return strings.Trim(s, digits) == "" }

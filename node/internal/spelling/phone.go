@@ -1,4 +1,4 @@
-package casework
+package spelling
 
 import (
 	"regexp"
