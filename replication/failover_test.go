@@ -12,6 +12,7 @@ import (
 	"serasi/node/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
+	"serasi/testdata/long"
 )
 
 // setConnections changes all connections to and from a node.
@@ -80,6 +81,9 @@ func TestASilentLeaderIsReplacedSoon(t *testing.T) {
 		"three relayed voters": {voters: 5, tune: threeRelayed},
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
+			if !c.isWriting { // one case shows the race detector all the code
+				long.SkipWithRace(t)
+			}
 			took := start(t, c.tune, five[:c.voters]...).silenceLeaders(15, c.isWriting)
 			if median := took[len(took)/2]; median > 8*time.Second {
 				t.Errorf("the ledger had no leader for %v", median)
@@ -90,6 +94,7 @@ func TestASilentLeaderIsReplacedSoon(t *testing.T) {
 
 // Releases up to 0.9 have a lease as long as the heartbeat time-out, and so wait for Raft's own timers.
 func TestVotersWithTheLongerLeaseElectToo(t *testing.T) {
+	long.SkipWithRace(t)
 	t.Parallel()
 	for name, earlier := range map[string][]ledger.NodeID{"one": five[:1], "most": five[:3], "all but one": five[1:]} {
 		virtual.Run(t, name, func(t *testing.T) {
