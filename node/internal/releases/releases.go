@@ -30,6 +30,7 @@ var released = []release{
 	{6, "48a2f04258c732ef68d18c7b83f304ea8e5e1de8", 5},
 	{7, "3dfa367fb01e99dc9665fec957a0dd1cba9bad4e", 5},
 	{8, "1e063b2ced93a78cb21ce9469dc8e38c582ae919", 5},
+	{9, "b30fa25fbc68477827e653ac916dea4ce22d2578", 5},
 }
 
 func (r release) number() string { return "0." + strconv.Itoa(r.minor) }

@@ -36,7 +36,7 @@ func TestOtherVersionsStay(t *testing.T) {
 func TestEachReleaseFollowsTheVersionsOfTheGuide(t *testing.T) {
 	page, err := os.ReadFile("../../../deploy/guide/reference/formats.md")
 	rows := regexp.MustCompile("(?m)^\\| (\\d+\\.\\d+) \\| `(\\w+)` \\| [^|]+ \\| 1 \\w+ (\\d+) ").FindAllStringSubmatch(string(page), -1)
-	if err != nil || len(rows) < 8 {
+	if err != nil || len(rows) < 9 {
 		t.Fatalf("the guide lists %d releases: %v", len(rows), err)
 	}
 	for _, row := range rows {
