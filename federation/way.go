@@ -32,6 +32,9 @@ const (
 	wayFollowsTakingBack
 )
 
+// The flags of the byte that follows the carriers. Releases before 1.0 neither write nor read it.
+const wayFollowsReturns byte = 1
+
 // A Way is what a member states of how it is reached, and of what it does for others.
 type Way struct {
 	Closed   bool     // nobody can dial it
@@ -44,6 +47,7 @@ type Way struct {
 	KeepsHolders bool // in a merger it takes over joined records, and the list of who got a person's data
 
 	FollowsTakingBack bool // it follows a departure or an arrival that is taken back, and takes late entries with their protection
+	FollowsReturns    bool // it follows a return during an open transfer, and goes on caring after a cancellation
 }
 
 func (w Way) encode() []byte {
@@ -68,6 +72,9 @@ func (w Way) encode() []byte {
 	for _, code := range w.Carriers {
 		b = append(append(b, byte(len(code))), code...)
 	}
+	if w.FollowsReturns {
+		b = append(b, wayFollowsReturns)
+	}
 	return b
 }
 
@@ -83,6 +90,9 @@ func ParseWay(b []byte) (Way, error) {
 	w.FollowsTakingBack = flags&wayFollowsTakingBack != 0
 	for range min(n, maxWayCarriers) {
 		w.Carriers = append(w.Carriers, r.Short())
+	}
+	if n <= maxWayCarriers && len(r.Rest) > 0 {
+		w.FollowsReturns = r.Byte()&wayFollowsReturns != 0
 	}
 	if r.Fault || version != wayVersion || slices.ContainsFunc(w.Carriers, func(code string) bool { return link.CheckID(code) != nil }) {
 		return Way{}, errors.New("the statement of a way is malformed")
@@ -125,6 +135,12 @@ func (g *Gossip) NoCases(id string) bool {
 func (g *Gossip) FollowsTakingBack(id string) (follows, known bool) {
 	w, known := g.wayOf(id)
 	return w.FollowsTakingBack, known
+}
+
+// FollowsReturns reports what a member states in Way.FollowsReturns, and whether its statement is known here.
+func (g *Gossip) FollowsReturns(id string) (follows, known bool) {
+	w, known := g.wayOf(id)
+	return w.FollowsReturns, known
 }
 
 // FollowsTakingBack calls the method of that name.

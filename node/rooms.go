@@ -207,6 +207,7 @@ func (n *Node) openCases() (err error) {
 	// Cases and handoffs call each other, and n.handoffs does not exist yet.
 	conf.Lets = func(c casework.Case) error { return n.handoffs.Editable(c) }
 	conf.CheckingCustody = func(c casework.Case) bool { return n.handoffs.MayBeOutdated(c) }
+	conf.NoteBack = func(tx casework.Tx, h casework.HandoffID) error { return n.handoffs.NoteBack(tx, h) }
 	conf.Went = func(tx casework.Tx, c casework.Case) casework.BalaiCode { return n.handoffs.Went(tx, c) }
 	if n.cases, err = caseload.New(conf); err != nil {
 		return fmt.Errorf("cases: %w", err)
@@ -272,6 +273,9 @@ func (n *Node) openHandoffs() (err error) {
 		Incarnation:       f.ID.Raft,
 		ReadsRecords:      n.member.ReadsRecords,
 		FollowsTakingBack: n.member.FollowsTakingBack,
+		FollowsReturns:    n.member.FollowsReturns,
+		EndStay:           n.cases.EndStay,
+		MedicineAccess:    n.cases.Assistance().MedicineAccess,
 		Preconnect:        n.member.Preconnect,
 		Relayed:           n.member.IsRelayed,
 	})

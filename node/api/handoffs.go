@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/waits"
@@ -59,7 +60,8 @@ func (a handoffCalls) handoffRoutes() {
 	r.post("/handoffs/{id}/onward", "sendOn", casework.Offer, accepted, handoffURL).does(
 		"Send on somebody who was received here, back or to a third balai; 202, a new handoff",
 		passIDBody(handoffs.SendOn))
-	r.post("/handoffs/{id}/notes", "addHandoffNote", casework.PrepareOffer, or(casework.Offer, casework.PrepareAnswer, casework.Answer), accepted, handoffURL).does(
+	othersWhoNote := or(casework.Offer, casework.PrepareAnswer, casework.Answer, access.Assist) // a nurse says that somebody is back
+	r.post("/handoffs/{id}/notes", "addHandoffNote", casework.PrepareOffer, othersWhoNote, accepted, handoffURL).does(
 		"Tell the other balai of the journey, or that the paper differs; 202, stage and custody stay",
 		passIDBody(handoffs.AddNote))
 	r.post("/handoffs/{id}/lay-aside", "layAside", casework.PrepareOffer, handoffURL).does(

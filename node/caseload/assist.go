@@ -16,7 +16,7 @@ import (
 	"serasi/node/casework/listing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/noteindex"
 	"serasi/node/internal/restorestate"
 	"serasi/node/internal/writehook"
@@ -203,7 +203,7 @@ func (a Assistance) outline(tx casework.Tx, by casework.Actor, c casework.Case) 
 	member, _, err2 := a.gate().MemberOf(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
-	departed, err5 := departure.Absence(tx, c, a.cs.cfg.Zone)
+	departed, err5 := journey.Absence(tx, c, a.cs.cfg.Zone)
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return b, err
 	}

@@ -12,7 +12,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/registerhistory"
 	"serasi/node/internal/spelling"
 )
@@ -206,7 +206,7 @@ func (k *Care) bed(tx *casework.Reader, by casework.Actor, b care.Bed) (care.Bed
 		v.Family, v.Sex, v.Age = true, "", ""
 		return v, nil
 	}
-	departed, err := departure.Absence(tx, c, k.cs.cfg.Zone)
+	departed, err := journey.Absence(tx, c, k.cs.cfg.Zone)
 	if a := cmp.Or(departed, r.Data.NowAway()); a != nil {
 		v.Away = a.Kind
 	}

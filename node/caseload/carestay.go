@@ -310,7 +310,7 @@ func (f *caseTx) vacate() error {
 	why := "selesai"
 	switch {
 	case now == casework.HandedOver:
-		why = "pindah balai"
+		why = leftForOtherBalai
 	case f.c.Reason == "meninggal dunia":
 		why = "meninggal"
 	case f.c.Reason == "meninggalkan balai tanpa izin":
@@ -318,6 +318,13 @@ func (f *caseTx) vacate() error {
 	case f.c.Reason == "reunifikasi":
 		why = "keluarga"
 	}
+	return f.putStayEnd(*r, why)
+}
+
+const leftForOtherBalai = "pindah balai"
+
+// putStayEnd is leave for an end that follows from another fact, and so can neither be refused nor taken back.
+func (f *caseTx) putStayEnd(r care.Record[care.Stay], why string) error {
 	s := r.Data
 	s.Until, s.Left = max(f.day(f.eventTime()), s.From), why
 	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
@@ -328,5 +335,5 @@ func (f *caseTx) vacate() error {
 	if err := f.freeBeds(s); err != nil {
 		return fmt.Errorf("free a bed: %w", err)
 	}
-	return put(f.tx, table.Stays, f.c.ID, string(r.ID), *r)
+	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
 }

@@ -84,6 +84,9 @@ type Config struct {
 	// Went returns the balai that has received what was written of a case after it was offered, or ""
 	// while that is on its way. nil: nobody knows.
 	Went func(tx casework.Tx, c casework.Case) casework.BalaiCode
+
+	// NoteBack records in a transfer that its person is back, and tells the destination. nil: there are no transfers.
+	NoteBack func(tx casework.Tx, h casework.HandoffID) error
 }
 
 // Cases holds the use cases on the cases of this balai. It starts no goroutine; all methods may be

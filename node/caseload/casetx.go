@@ -169,6 +169,9 @@ func (f *caseTx) save(touched bool) error {
 	}
 	f.c.Revision++
 	f.c.Changed = f.now
+	if err := f.settleIfEnded(); err != nil {
+		return err
+	}
 	if err := f.vacate(); err != nil {
 		return err
 	}

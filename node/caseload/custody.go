@@ -27,6 +27,7 @@ type HandoffLink struct {
 	Handoff casework.HandoffID `json:"handoff"`
 	Stage   string             `json:"stage,omitempty"`
 	At      time.Time          `json:"at"`
+	Settled time.Time          `json:"settled,omitzero"` // when the transfer stopped being Case.Unsettled
 
 	Succession *Succession `json:"succession,omitempty"` // the transfer is part of a merger
 }

@@ -16,6 +16,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/journey"
 )
 
 // Words of the audit trail for the mark of danger. They are stored: add, never rename.
@@ -142,7 +143,7 @@ func (cs *Cases) markFor(tx casework.Tx, by casework.Actor, file DangerFile) (m 
 	if !m.Stands() || hasEnded(file.Case) {
 		return m, nil
 	}
-	hasLeft, err := hasSetOut(tx, file.Case)
+	hasLeft, err := journey.HasLeft(tx, file.Case)
 	if err != nil {
 		return m, err
 	}
@@ -269,7 +270,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by casework.Actor, id casework
 		if err := cmp.Or(cs.checkInCare(c), casework.Faulty(l.Check()...)); err != nil {
 			return err
 		}
-		if hasLeft, err := hasSetOut(r, c); err != nil || hasLeft {
+		if hasLeft, err := journey.HasLeft(r, c); err != nil || hasLeft {
 			return cmp.Or(err, errLoweredThere)
 		}
 		file, err := DangersOf(r, c, cs.cfg.Balai)

@@ -131,18 +131,6 @@ func secrecyFollows(tx casework.Tx, c casework.Case, p casework.Patch) (bool, er
 	return SecrecyFollowsAt(h.Stage) || h.CareContinues(), err
 }
 
-// hasSetOut reports whether the person of a case on offer has departed, or is known to have arrived.
-func hasSetOut(tx casework.Tx, c casework.Case) (bool, error) {
-	if c.Lapsed != "" && c.State != casework.Arriving {
-		return true, nil
-	}
-	if c.State != casework.OnOffer {
-		return false, nil
-	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	return !h.Departed.IsZero() || !h.Arrived.IsZero(), err
-}
-
 // SecrecyFollowsAt reports whether a secrecy group can be added to a case whose transfer is at this stage.
 func SecrecyFollowsAt(stage string) bool {
 	return slices.Contains([]string{"accepted", "departed", "cancelling"}, stage)

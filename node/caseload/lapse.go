@@ -1,8 +1,11 @@
 package caseload
 
 import (
+	"time"
+
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 )
 
@@ -13,6 +16,65 @@ func NoteLapse(tx casework.Tx, c casework.Case, h casework.HandoffID) error {
 	}
 	c.Lapsed = h
 	return put(tx, table.Cases, c.ID, string(c.ID), c)
+}
+
+// NoteUnsettled sets Case.Unsettled. An empty h says that the sender no longer has to ask where the person is.
+func NoteUnsettled(tx casework.Tx, c casework.Case, h casework.HandoffID, now time.Time) error {
+	if c.Unsettled == h {
+		return nil
+	}
+	if err := settleLink(tx, c, now); err != nil {
+		return err
+	}
+	c.Unsettled = h
+	return put(tx, table.Cases, c.ID, string(c.ID), c)
+}
+
+// settleLink keeps the time, because the medicine chart ends the person's absence there if no move did.
+func settleLink(tx casework.Tx, c casework.Case, now time.Time) error {
+	if c.Unsettled == "" {
+		return nil
+	}
+	link, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, c.Unsettled)
+	if err != nil {
+		return err
+	}
+	link.Handoff, link.Settled = c.Unsettled, now
+	return put(tx, table.CaseHandoffs, c.ID, string(c.Unsettled), link)
+}
+
+// settleIfEnded stops asking where somebody is whose case is closed, or has gone to another balai.
+func (f *caseTx) settleIfEnded() error {
+	if !hasEnded(f.c) {
+		return nil
+	}
+	err := settleLink(f.tx, f.c, f.now)
+	f.c.Unsettled = ""
+	return err
+}
+
+// EndStay frees the bed of somebody who has left the destination of an open transfer. The caller has asked the gate.
+func (cs *Cases) EndStay(tx casework.Tx, id casework.CaseID) error {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return err
+	}
+	stay, err := f.stayNow()
+	if err != nil || stay == nil {
+		return err
+	}
+	if err := f.putStayEnd(*stay, leftForOtherBalai); err != nil {
+		return err
+	}
+	return f.save(true)
+}
+
+// NoteBack records that the person of a transfer is back at this balai. The caller has asked the gate.
+func (a Assistance) NoteBack(tx casework.Tx, h casework.HandoffID) error {
+	if a.cs.cfg.NoteBack == nil {
+		return nil
+	}
+	return a.cs.cfg.NoteBack(tx, h)
 }
 
 // KeepArriving puts an arriving case under a later transfer, whose own file has not come.
@@ -32,7 +94,7 @@ func (m *merger) isBedInUse(kind care.Kind, r care.Record[care.Checked]) bool {
 	return isOwnStay && m.was.AwaitsHandover()
 }
 
-// checkNotAtDestination refuses to close the case of a living person who is at the destination of a lapsed transfer.
+// checkNotAtDestination refuses to close the case of a living person who is at the destination of a transfer that has ended.
 // No balai would have an open case for them.
 func (f *caseTx) checkNotAtDestination(reason string) error {
 	hasDied := f.c.Died != "" || reason == care.EndedByDeath

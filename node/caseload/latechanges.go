@@ -107,7 +107,7 @@ func changeNotes(tx casework.Tx, c casework.Case, h casework.HandoffID) (notes [
 	rows, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
 	when := "sebelum balai itu tahu bahwa kasus sudah pindah"
 	if c.Lapsed != "" {
-		when = "setelah tenggat serah terima lewat"
+		when = "setelah rujukan berakhir tanpa serah terima"
 	}
 	for _, s := range rows {
 		if len(s.Changes) == 0 {

@@ -34,7 +34,7 @@ func (cs *Cases) bundle(tx casework.Tx, id casework.CaseID) (Bundle, error) {
 	if b.Case, err = casework.CaseOf(tx, id); err != nil {
 		return b, err
 	}
-	b.Case.Arrived, b.Case.Lapsed, b.Case.LostGroups = time.Time{}, "", 0 // they are true only here
+	b.Case.Arrived, b.Case.Lapsed, b.Case.Unsettled, b.Case.LostGroups = time.Time{}, "", "", 0 // they are true only here
 	if b.Person, err = casework.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}

@@ -177,7 +177,9 @@ type Case struct {
 
 	FormerNumber string `json:"formerNumber,omitempty" doc:"Its number in the register that it was imported from"`
 
-	Lapsed HandoffID `json:"lapsed,omitempty" doc:"A transfer that lapsed after the arrival, and whose destination still cares for the person"`
+	Lapsed HandoffID `json:"lapsed,omitempty" doc:"A transfer that lapsed or was cancelled after the arrival, and whose destination still cares for the person"`
+
+	Unsettled HandoffID `json:"unsettled,omitempty" doc:"At the sender: a transfer that has ended, whose person is still on the road or counts as present at both balai"`
 
 	LostGroups int `json:"lostGroups,omitempty" doc:"How many groups it had before a restore lost them"` // see GroupsBeforeRestore
 

@@ -960,7 +960,8 @@ type Case struct {
 	Revision     uint64    `json:"revision"`
 	Changed      time.Time `json:"changed"`
 	FormerNumber string    `json:"formerNumber,omitempty"` // Its number in the register that it was imported from
-	Lapsed       string    `json:"lapsed,omitempty"`       // A transfer that lapsed after the arrival, and whose destination still cares for the person
+	Lapsed       string    `json:"lapsed,omitempty"`       // A transfer that lapsed or was cancelled after the arrival, and whose destination still cares for the person
+	Unsettled    string    `json:"unsettled,omitempty"`    // At the sender: a transfer that has ended, whose person is still on the road or counts as present at both balai
 	LostGroups   int       `json:"lostGroups,omitempty"`   // How many groups it had before a restore lost them
 }
 
@@ -2427,7 +2428,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words       string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason      string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case        string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -3280,9 +3281,12 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
-	AfterLapse   string            `json:"afterLapse,omitempty"`  // If it lapsed after the arrival: in-care, replaced or returned
-	Returned     time.Time         `json:"returned,omitzero"`     // When either balai noted that the person has left the destination again
-	Replaces     string            `json:"replaces,omitempty"`    // The lapsed transfer with which the person has already arrived
+	AfterLapse   string            `json:"afterLapse,omitempty"`  // If it lapsed or was cancelled after the arrival: in-care, replaced or returned
+	Returned     time.Time         `json:"returned,omitzero"`     // The earlier of back and left
+	Replaces     string            `json:"replaces,omitempty"`    // The lapsed or cancelled transfer with which the person has already arrived
+	Back         time.Time         `json:"back,omitzero"`         // When the sender recorded that the person is back; absent after a new departure
+	Left         time.Time         `json:"left,omitzero"`         // When the destination recorded that the person has left again; absent after a new arrival
+	CancelAsked  time.Time         `json:"cancelAsked,omitzero"`  // When the sender asked to cancel. Absent before 1.0
 	Copy         Copy              `json:"copy,omitzero"`         // At the destination: how current its copy of the case is
 	Delivery     Delivery          `json:"delivery,omitzero"`     // At the sender, from the acceptance on: what has not arrived; not in lists
 	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
@@ -3299,7 +3303,7 @@ type HandoffGroup struct {
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
 type HandoffNote struct {
-	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse
+	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
 	When     time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 	Escort   string    `json:"escort,omitempty"` // planned: who travels with the person
 	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
@@ -3776,7 +3780,7 @@ type IssuedCode struct {
 
 // Item is the schema Item of the OpenAPI document.
 type Item struct {
-	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words        string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason       string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case         string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -4728,6 +4732,7 @@ type MedicineChart struct {
 	Travels           bool             `json:"travels,omitempty"`           // The case is on offer, and has a travel sheet
 	LastChange        time.Time        `json:"lastChange,omitzero"`         // While it travels: an older sheet must be printed again
 	Copy              Copy             `json:"copy,omitzero"`               // Of a case that a transfer has brought: how current it is, and whom to phone
+	Journey           *Whereabouts     `json:"journey,omitempty"`           // If a transfer has taken the person away, or both balai count them as present
 	ListedAllergies   *Allergies       `json:"listedAllergies,omitempty"`   // The list alone, for those who keep it
 	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Named by a warning or a form: add each with setAllergies, or strike it out
 }
@@ -5113,7 +5118,7 @@ type NewGrant struct {
 // NewHandoffNote is the schema NewHandoffNote of the OpenAPI document.
 type NewHandoffNote struct {
 	Escort string    `json:"escort,omitempty"` // planned: who travels with the person
-	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse
+	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
 	Text   string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
 	When   time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
 }
@@ -6877,7 +6882,7 @@ type ReportedArrival struct {
 	Balai    string    `json:"balai"`
 	At       time.Time `json:"at"`
 	Disputed time.Time `json:"disputed,omitzero"` // Since when that balai is being told that the person is still here
-	Lapsed   bool      `json:"lapsed,omitempty"`  // The transfer has lapsed, so no departure can be recorded any more
+	Lapsed   bool      `json:"lapsed,omitempty"`  // The transfer has lapsed or is cancelled, so no departure can be recorded any more
 }
 
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
@@ -6934,6 +6939,7 @@ type Resident struct {
 	Medicines       *ResidentMedicines `json:"medicines,omitempty"`       // Only for the nurses, the lead, and carers who give doses
 	Notes           []BriefNote        `json:"notes,omitempty"`           // Those written in the last 24 hours that you may read, oldest first
 	ReportedArrival *ReportedArrival   `json:"reportedArrival,omitempty"` // Ask whether the person is still here: see disputeArrival
+	Journey         *Whereabouts       `json:"journey,omitempty"`         // As in getMedicines
 }
 
 // ResidentMedicines is the schema ResidentMedicines of the OpenAPI document.
@@ -8592,6 +8598,13 @@ type WebhookTry struct {
 type When struct {
 	Field string   `json:"field"`
 	Is    []string `json:"is"`
+}
+
+// Whereabouts is the schema Whereabouts of the OpenAPI document.
+type Whereabouts struct {
+	Handoff string `json:"handoff"`         // At the sender, a note of the kind returned says that the person is back
+	Place   string `json:"place"`           // on-the-way, arrived, left-again, or disputed if both balai count the person as present
+	Balai   string `json:"balai,omitempty"` // If disputed: the other balai, which may be giving doses too
 }
 
 // WhoYouAre is the schema WhoYouAre of the OpenAPI document.

@@ -209,8 +209,12 @@ func (svc *Service) copyLedgerState(rec *record.Record, s pulledEvent) {
 		if s.Act == ledger.Depart && rec.Departed.IsZero() { // else the sender has said when
 			rec.Departed = s.Time.Time()
 		}
-		if s.Act == ledger.Accept {
+		switch s.Act {
+		case ledger.Accept:
 			rec.Ticks.Accepted = record.WallTime(s.Time)
+		case ledger.Cancel:
+			rec.CancelAsked = record.WallTime(s.Time)
+		default:
 		}
 		rec.HideVoidDeparture()
 		if s.step.Reason != 0 {
@@ -274,7 +278,7 @@ func clipSummary(s referral.Summary) referral.Summary {
 
 // applyToCase updates the local case to match the handoff.
 func (svc *Service) applyToCase(tx casework.Tx, rec *record.Record, s pulledEvent) error {
-	if rec.Stage != ledger.Lapsed.String() { // a recovered federation may have lost the lapse
+	if !rec.HasFailed() { // a recovered federation may have lost the end
 		if err := record.SettleLapse(tx, rec, ""); err != nil {
 			return err
 		}
@@ -319,6 +323,9 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record.Record, s pulledEv
 		if err != nil {
 			return err
 		}
+		if err := svc.keepNurses(tx, rec); err != nil {
+			return err
+		}
 		_, err = svc.cfg.Cases.HandOver(tx, caseload.Stub{
 			Case:    rec.Case,
 			Handoff: rec.ID,
@@ -339,7 +346,7 @@ func (svc *Service) applyAtSource(tx casework.Tx, rec *record.Record, s pulledEv
 			rec.Follow = record.FollowWanted
 			svc.fetches.Schedule(tx, rec.ID)
 		}
-		if err := record.ContinueCare(tx, rec); err != nil {
+		if err := svc.keepJourney(tx, rec); err != nil {
 			return err
 		}
 		_, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID)
@@ -438,6 +445,11 @@ func (svc *Service) endOpen(tx casework.Tx, c *casework.Case, s pulledEvent) err
 		return err
 	}
 	endByReassignment(&rec, s)
+	if c.State == casework.OnOffer && casework.BalaiCode(s.Outcome.Owner) == svc.cfg.Balai {
+		if err := svc.keepJourney(tx, &rec); err != nil {
+			return err
+		}
+	}
 	if c.State == casework.OnOffer {
 		_, err = svc.cfg.Cases.Thaw(tx, c.ID, rec.ID)
 	} else {

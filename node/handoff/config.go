@@ -124,6 +124,12 @@ type Config struct {
 	// FollowsTakingBack reports whether a member's release knows the notes that take a departure or an arrival back, and
 	// whether that is known; nil means that all do.
 	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
+	// FollowsReturns is the same for a return during an open transfer, and for the care after a cancellation.
+	FollowsReturns func(casework.BalaiCode) (follows, known bool)
+	// EndStay frees the bed of somebody who has left the destination of an open transfer; nil means that there are no beds.
+	EndStay func(casework.Tx, casework.CaseID) error
+	// MedicineAccess is caseload.Assistance.MedicineAccess; nil means that nobody gives doses.
+	MedicineAccess func(*casework.Reader, casework.Actor, casework.Case, bool) (caseload.MedicineAccess, error)
 	// Preconnect begins to dial a member, and does not wait. It may be nil.
 	Preconnect func(casework.BalaiCode)
 	// Relayed reports whether calls to a member go through a relay; nil means that none do.
@@ -200,6 +206,17 @@ func (c Config) withDefaults() Config {
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
 	if c.FollowsTakingBack == nil {
 		c.FollowsTakingBack = func(casework.BalaiCode) (bool, bool) { return true, true }
+	}
+	if c.FollowsReturns == nil {
+		c.FollowsReturns = func(casework.BalaiCode) (bool, bool) { return true, true }
+	}
+	if c.EndStay == nil {
+		c.EndStay = func(casework.Tx, casework.CaseID) error { return nil }
+	}
+	if c.MedicineAccess == nil {
+		c.MedicineAccess = func(*casework.Reader, casework.Actor, casework.Case, bool) (none caseload.MedicineAccess, _ error) {
+			return none, nil
+		}
 	}
 	if c.ReadsRecords == nil {
 		c.ReadsRecords = func(casework.BalaiCode) (bool, bool) { return false, true }

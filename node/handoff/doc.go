@@ -39,11 +39,11 @@
 //  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
 //     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
 //
-// Until the handover, a note takes a departure or an arrival back: see journey.go in package record.
+// Until the handover, notes record the person's moves, and take them back: see journey.go in package record.
 //
-// If a transfer ends in any other way, applyAtSource thaws the case. If it lapses after the arrival,
-// the destination goes on caring for the person: see lapse.go. A service referral
-// uses the same outbox and pull, but freezes no case and sends no file.
+// If a transfer ends in any other way, applyAtSource thaws the case. That moves nobody: after an arrival,
+// the destination goes on caring for the person. See lapse.go, and package journey for the rule.
+// A service referral uses the same outbox and pull, but freezes no case and sends no file.
 //
 // Each step that lets something out asks package disclosure at its own moment. Package protective
 // ends what a person has stopped, and tells the balai before of a new secret.

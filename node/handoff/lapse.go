@@ -1,6 +1,7 @@
 package handoff
 
 import (
+	"serasi/node/access"
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -9,19 +10,52 @@ import (
 	"serasi/replication/ledger"
 )
 
-// inheritJourney lets an accepted transfer take the place of a lapsed one whose person is still at the destination.
-// Both ends do that at the same event, so nobody records the departure and the arrival again.
+// inheritJourney lets an accepted transfer take the place of an ended one whose destination still has the person on its
+// round. Both ends do that at the same event, so nobody records the departure and the arrival again.
 func (svc *Service) inheritJourney(tx casework.Tx, rec *record.Record) error {
 	id, isKnown, err := svc.cfg.Cases.Place(tx, rec.Handle)
 	if err != nil || !isKnown {
 		return err
 	}
-	lapsed, err := record.ReplaceLapsed(tx, id)
-	if err != nil || lapsed.To != rec.To {
+	ended, err := record.ReplaceLapsed(tx, id)
+	if err == nil && ended.ID == "" {
+		ended, err = record.ReplaceDisputed(tx, id, *rec, svc.records.Now())
+	}
+	if err != nil || ended.To != rec.To {
 		return err
 	}
-	rec.Replaces, rec.Departed, rec.Arrived = lapsed.ID, lapsed.Departed, lapsed.Arrived
+	rec.InheritJourney(ended)
 	return nil
+}
+
+// keepJourney applies the end of a transfer to its journey, which goes on. The caller stores rec.
+func (svc *Service) keepJourney(tx casework.Tx, rec *record.Record) error {
+	if err := record.KeepJourney(tx, rec, svc.records.Now()); err != nil {
+		return err
+	}
+	// An earlier release takes a cancellation for the person's return, so only a call can tell its staff the truth.
+	follows, known := svc.cfg.FollowsReturns(rec.Other())
+	isCancelledInCare := rec.Stage == ledger.Cancelled.String() && rec.CareContinues()
+	isMisunderstood := isCancelledInCare && known && !follows
+	if isMisunderstood && rec.Box == referral.In { // the sender gets its task when it hears that the chart is closed
+		rec.Unheard = svc.records.Now()
+	}
+	return nil
+}
+
+// keepNurses notes whom to tell that a handover has overruled "is back". The caller stores rec.
+func (svc *Service) keepNurses(tx casework.Tx, rec *record.Record) error {
+	if rec.Back.IsZero() {
+		return nil
+	}
+	team, err := access.TeamOf(tx, rec.Case)
+	for _, member := range team {
+		isNurse := member.As == string(access.Nurse) && !member.Guest
+		if isNurse && member.Holds(svc.records.Now()) {
+			rec.Nurses = append(rec.Nurses, member.User)
+		}
+	}
+	return err
 }
 
 // endAtDestination applies the end of a transfer that was not handed over.
@@ -39,7 +73,7 @@ func (svc *Service) endAtDestination(tx casework.Tx, rec *record.Record) error {
 	if err := inheritCase(tx, rec); err != nil || rec.Case == "" {
 		return err
 	}
-	if err := record.ContinueCare(tx, rec); err != nil {
+	if err := svc.keepJourney(tx, rec); err != nil {
 		return err
 	}
 	if !rec.CareContinues() {
@@ -68,16 +102,18 @@ func inheritCase(tx casework.Tx, rec *record.Record) error {
 	return caseload.KeepArriving(tx, c, rec.ID)
 }
 
-// applyReturn ends the care under a lapsed transfer, because the person has left its destination. The caller stores rec.
-func (svc *Service) applyReturn(tx casework.Tx, rec *record.Record) error {
+// releaseAfterReturn ends the care at the destination of an ended transfer, whose person has left. The caller stores rec.
+func (svc *Service) releaseAfterReturn(tx casework.Tx, rec *record.Record) error {
 	if err := record.SettleLapse(tx, rec, referral.LapseReturned); err != nil {
 		return err
 	}
-	if rec.Box == referral.In {
-		if err := svc.changes.ReleaseCopy(tx, *rec); err != nil {
-			return err
-		}
+	if err := svc.changes.ReleaseCopy(tx, *rec); err != nil {
+		return err
 	}
+	return svc.followDocumentsAfterReturn(tx, rec)
+}
+
+func (svc *Service) followDocumentsAfterReturn(tx casework.Tx, rec *record.Record) error {
 	return svc.documents.FollowDocuments(tx, rec, ledger.Lapse)
 }
 
@@ -91,7 +127,7 @@ func (svc *Service) reassignInCare(tx casework.Tx, c casework.Case, s pulledEven
 	if !rec.HasEnded() {
 		endByReassignment(&rec, s)
 	}
-	if err := record.ContinueCare(tx, &rec); err != nil {
+	if err := svc.keepJourney(tx, &rec); err != nil {
 		return err
 	}
 	if casework.BalaiCode(s.Outcome.Owner) != svc.cfg.Balai {

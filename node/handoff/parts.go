@@ -70,7 +70,8 @@ func (svc *Service) connect() {
 	svc.notes = notes.New(notes.Config{
 		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions, FollowsTakingBack: cfg.FollowsTakingBack,
-		ApplyReturn: svc.applyReturn,
+		FollowsReturns: cfg.FollowsReturns, EndStay: cfg.EndStay, MedicineAccess: cfg.MedicineAccess,
+		ReleaseCopy: svc.releaseAfterReturn, FollowDocuments: svc.followDocumentsAfterReturn,
 	})
 	svc.documents = documents.New(documents.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Peers: cfg.Peers, Courier: cfg.Courier, Relayed: cfg.Relayed,
@@ -99,7 +100,7 @@ func (svc *Service) connect() {
 	})
 	svc.steps = steps.New(steps.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Letters: cfg.Letters, Records: svc.records, Replica: svc.replica, Outbox: svc.outbox,
-		Families: svc.families, SendDeparture: svc.notes.SendDeparture,
+		Families: svc.families, SendDeparture: svc.notes.SendDeparture, SendArrival: svc.notes.SendArrival,
 	})
 	svc.views = views.New(views.Config{
 		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,

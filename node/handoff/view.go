@@ -1,9 +1,9 @@
 package handoff
 
 import (
-	"cmp"
 	"context"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/standing"
@@ -42,7 +42,7 @@ func needsOwnSheet(tx casework.Tx, h referral.Handoff) bool {
 
 // AddNote writes a note on a handoff and queues it for the other balai. It needs no network.
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the note is not
-// possible now.
+// possible now. A nurse who says that the person is back gets only the id, kind and box of the handoff.
 func (svc *Service) AddNote(
 	ctx context.Context, by casework.Actor, id casework.HandoffID, in referral.NewHandoffNote,
 ) (referral.Handoff, error) {
@@ -50,17 +50,63 @@ func (svc *Service) AddNote(
 	if in.Kind == referral.NoteArrived && in.When.IsZero() {
 		note.When = note.At
 	}
-	return svc.writeAndShow(ctx, by, casework.PrepareAnswer, "handoff note", id, func(r *casework.Reader, rec record.Record) error {
-		act := rec.NoteGate(in.Kind)
-		r.Line.Act = string(act)
-		if err := svc.permissions.OpenToRead(r, by, rec); err != nil {
+	var h referral.Handoff
+	err := svc.cfg.WriteVia(ctx, by, casework.PrepareAnswer, "handoff note", func(r *casework.Reader) error {
+		rec, err := permission.NamedRecord(r, id)
+		if err != nil {
 			return err
 		}
-		if err := cmp.Or(svc.permissions.May(r, by, act, rec), svc.notes.CheckOwnNote(rec, note)); err != nil {
+		readsHandoff, err := svc.openForNote(r, by, rec, in.Kind)
+		if err != nil {
 			return err
 		}
-		return svc.notes.SendNote(r, rec, note)
+		if err := svc.writeNote(r, rec, note); err != nil {
+			return err
+		}
+		if !readsHandoff {
+			h = referral.Handoff{ID: rec.ID, Kind: rec.Kind, Box: rec.Box}
+			return nil
+		}
+		h, err = svc.views.View(r, by, id)
+		h.OwnSheet = needsOwnSheet(r, h)
+		return err
 	})
+	return stored.UnlessFailed(h, err)
+}
+
+// openForNote checks the right to write a note. A nurse may say that the person is back, without reading the handoff.
+func (svc *Service) openForNote(
+	r *casework.Reader, by casework.Actor, rec record.Record, kind referral.NoteKind,
+) (readsHandoff bool, err error) {
+	act := rec.NoteGate(kind)
+	if svc.permissions.May(r, by, act, rec) != nil && svc.notes.MaySayBack(r, by, rec, kind) {
+		r.Line.Act = string(access.Assist)
+		_, err := r.Case(access.Assist, rec.Case)
+		return false, err
+	}
+	r.Line.Act = string(act)
+	if err := svc.permissions.OpenToRead(r, by, rec); err != nil {
+		return false, err
+	}
+	return true, svc.permissions.May(r, by, act, rec)
+}
+
+func (svc *Service) writeNote(tx casework.Tx, rec record.Record, note referral.HandoffNote) error {
+	if err := svc.notes.CheckOwnNote(tx, rec, note); err != nil {
+		return err
+	}
+	return svc.notes.SendNote(tx, rec, note)
+}
+
+// NoteBack writes the note that the person is back at the sender. Its caller has opened the case, and writes the audit line.
+func (svc *Service) NoteBack(tx casework.Tx, id casework.HandoffID) error {
+	rec, err := record.Need(tx, id)
+	if err != nil {
+		return err
+	}
+	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.records.Now()}
+	note.Kind = referral.NoteReturned
+	return svc.writeNote(tx, rec, note)
 }
 
 // DisputeArrival writes the note that the person is with the sender. Its caller has opened the case, and writes the audit line.
@@ -74,10 +120,7 @@ func (svc *Service) DisputeArrival(tx casework.Tx, id casework.HandoffID) error 
 	if rec.CareContinues() {
 		note.Kind = referral.NoteReturned
 	}
-	if err := svc.notes.CheckOwnNote(rec, note); err != nil {
-		return err
-	}
-	return svc.notes.SendNote(tx, rec, note)
+	return svc.writeNote(tx, rec, note)
 }
 
 // DisputeArrival returns the method of that name.

@@ -56,22 +56,24 @@ const (
 // An Item is one thing in a box. The Kind of its errand is the next step here, if there is one.
 type Item struct {
 	waits.Errand
-	Type    string          `json:"type" doc:"request, complaint, referral, handoff, question, letter or prepared"`
-	ID      string          `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
-	Door    string          `json:"door"`
-	State   string          `json:"state" doc:"waiting, ongoing or ended"`
-	Status  string          `json:"status,omitempty" doc:"The state or stage that the calls of its type give"`
-	Party   string          `json:"party,omitempty" doc:"The partner, the place of a request, or who prepared it"`
-	Way     string          `json:"way,omitempty" doc:"By which a complaint came"`
-	Topic   string          `json:"topic,omitempty" doc:"Of a complaint"`
-	Sex     string          `json:"sex,omitempty"`
-	Group   string          `json:"group,omitempty" doc:"Of a collective handoff"`
-	Staff   casework.UserID `json:"staff,omitempty" doc:"Who sees to a handoff"`
-	Notes   []string        `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled"`
-	Askers  string          `json:"askersNumber,omitempty" doc:"The number that the asker was given, if another balai gave it"`
-	Closed  time.Time       `json:"closed,omitzero" doc:"When it was answered or ended"`
-	behind  bool            // one network sent it in bulk
-	matches bool            // its room found it by a number or a code
+	Type   string          `json:"type" doc:"request, complaint, referral, handoff, question, letter or prepared"`
+	ID     string          `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
+	Door   string          `json:"door"`
+	State  string          `json:"state" doc:"waiting, ongoing or ended"`
+	Status string          `json:"status,omitempty" doc:"The state or stage that the calls of its type give"`
+	Party  string          `json:"party,omitempty" doc:"The partner, the place of a request, or who prepared it"`
+	Way    string          `json:"way,omitempty" doc:"By which a complaint came"`
+	Topic  string          `json:"topic,omitempty" doc:"Of a complaint"`
+	Sex    string          `json:"sex,omitempty"`
+	Group  string          `json:"group,omitempty" doc:"Of a collective handoff"`
+	Staff  casework.UserID `json:"staff,omitempty" doc:"Who sees to a handoff"`
+	Notes  []string        `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled"`
+
+	Undelivered bool      `json:"-"` // an offer that the other balai does not know of yet
+	Askers      string    `json:"askersNumber,omitempty" doc:"The number that the asker was given, if another balai gave it"`
+	Closed      time.Time `json:"closed,omitzero" doc:"When it was answered or ended"`
+	behind      bool      // one network sent it in bulk
+	matches     bool      // its room found it by a number or a code
 }
 
 // A Query asks for a page of a box. A filter of one door leaves the other doors as they are.

@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/district"
+	"serasi/node/internal/journey"
 	"serasi/node/report"
 	"serasi/node/request"
 	"serasi/node/waits"
@@ -150,11 +151,12 @@ func ofHandoff(h referral.Handoff) Item {
 	it := Item{Type: "handoff", ID: string(h.ID), Door: Balai, State: Ongoing, Group: h.Group, Staff: h.Staff}
 	e, waiting := waits.OfHandoff(h)
 	e.Handoff, e.Balai, e.Since, e.Secret, e.Dangers = h.ID, h.From, h.Created, h.Secret, nil
-	it.Status, it.Closed = cmp.Or(string(h.JourneyState()), h.StageInFull()), cmp.Or(h.Ended, h.Aside)
+	it.Status, it.Closed = journey.Stage(h), cmp.Or(h.Ended, h.Aside)
+	it.Undelivered = h.Undelivered() && !journey.HasEnded(h)
 	if h.Box == referral.Out {
 		e.Balai, waiting = h.To, true
 	}
-	if h.Turn() == referral.Nobody {
+	if journey.HasEnded(h) {
 		it.State, e.Reason = Ended, h.Reason
 	} else if e.NeedsBed = h.Residential; waiting {
 		it.State = Waiting

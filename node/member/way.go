@@ -103,6 +103,7 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	c.port.SetOffer(offer)
 	way := federation.Way{Closed: c.closed(), Carries: offer.Lines, NoCases: c.cfg.NoCases, Carriers: c.port.Carriers(), ReadsRecords: true}
 	way.FollowsTakingBack = true
+	way.FollowsReturns = true
 	way.KeepsHolders = true
 	way.PartTime = c.rooms.Plan().IsPartTime()
 	if err := gossip.StateWay(way); err != nil {
@@ -127,6 +128,15 @@ func (m *Member) FollowsTakingBack(code casework.BalaiCode) (follows, known bool
 		return false, false
 	}
 	return c.gossip.Load().FollowsTakingBack(string(code))
+}
+
+// FollowsReturns reports whether a member follows a return during an open transfer, and whether it was heard to say so or not.
+func (m *Member) FollowsReturns(code casework.BalaiCode) (follows, known bool) {
+	c := m.Connection()
+	if c == nil || c.gossip.Load() == nil {
+		return false, false
+	}
+	return c.gossip.Load().FollowsReturns(string(code))
 }
 
 // FollowsTakingBack returns the method of that name.

@@ -10,6 +10,7 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // inboxRight returns the right that opens the door by which an errand came in, or "" if it began here.
@@ -21,7 +22,7 @@ func inboxRight(kind string) casework.Action {
 		return casework.WriteReport
 	case ToHear:
 		return casework.ReadReport
-	case ToAnswer, Travels, ToHandOver, Serves, ToAnswerAround:
+	case ToAnswer, ToAgreeToCancel, Travels, ToHandOver, Serves, ToAnswerAround:
 		return casework.PrepareAnswer
 	case InboundToReview:
 		return ""
@@ -37,19 +38,29 @@ func (w *Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
 // OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
 // the turn of the other balai, the errand has only a deadline and an urgency.
 func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
-	list := ofHandoff(h, nil, nil)
-	notedHandoff{Handoff: h, Departed: h.SetOut}.withDeparture(list)
-	for _, w := range list {
-		if w.Kind == nextErrandKind(h) {
+	j := journey.Of(h)
+	if journey.HasEnded(h) {
+		return e, false
+	}
+	kind := ordinaryKind(h, j)
+	for _, w := range ofHandoff(h, nil, nil) {
+		if w.Kind == kind {
 			return w.Errand, w.cameIn()
 		}
 	}
-	if s := h.Summary; h.Turn() != referral.Nobody {
-		if e.Due = h.Deadline; s != nil {
-			e.Urgency = urgent(s.Urgency)
-		}
+	if j.Turn() == journey.Ours {
+		e.Kind = kindsOfOtherSteps[j.Next().State]
+	}
+	if e.Due = h.Deadline; h.Summary != nil {
+		e.Urgency = urgent(h.Summary.Urgency)
 	}
 	return e, false
+}
+
+// kindsOfOtherSteps name the steps of an open handoff that are not on the ordinary way, for the lists of the inbox.
+var kindsOfOtherSteps = map[journey.State]string{
+	journey.Locate: ToLocate, journey.ConfirmReturn: ToConfirmReturn, journey.AskStillHere: NoDeparture,
+	journey.Died: ToTellOfDeath, journey.Stopped: ToStop, journey.Trouble: Troubled, journey.Reconcile: ToReconcile,
 }
 
 // Now is the moment from which deadlines count, in the zone of the balai.

@@ -194,7 +194,7 @@ func sectionOfKind(kind string) string {
 		LetterWaits + string(letter.Signing), MergerToApprove:
 		return SectionSign
 	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone,
-		ToArrange, BedAhead:
+		ToArrange, BedAhead, ToAgreeToCancel:
 		return SectionHandoffs
 	}
 	if strings.HasPrefix(kind, Ended) {

@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/journey"
 )
 
 // key identifies a task while it waits. It hashes only what the reader is shown.
@@ -173,7 +174,7 @@ func addCommittedSteps(tx casework.Tx, list []candidate, taken map[casework.Hand
 		if _, err := tx.Get(table.Handoffs, casework.NodeOwner, string(f.Handoff), &current); err != nil {
 			return err
 		}
-		next := nextErrandKind(current.Handoff)
+		next := ordinaryKind(current.Shown(), journey.Of(current.Shown()))
 		if awaitsArrival := next == BedAhead && f.Kind == Travels; next != f.Kind && !awaitsArrival {
 			taken[f.Handoff] = true
 		}
@@ -181,7 +182,7 @@ func addCommittedSteps(tx casework.Tx, list []candidate, taken map[casework.Hand
 	return nil
 }
 
-var handoffSteps = []string{ToAnswer, Answered, Travels, Serves, ToArrange, JourneyOut, JourneyIn, ToHandOver}
+var handoffSteps = []string{ToAnswer, ToAgreeToCancel, Answered, Travels, Serves, ToArrange, JourneyOut, JourneyIn, ToHandOver}
 
 func (f candidate) isHandoffStep() bool {
 	return f.Handoff != "" && slices.Contains(handoffSteps, f.Kind)

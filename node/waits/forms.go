@@ -35,6 +35,8 @@ var formsBelow = map[string]string{
 	JourneyIn:        "/serah-terima",
 	ToReconcile:      "/cocokkan",
 	ToConfirmReturn:  "/sudah-kembali",
+	ToBringBack:      "/sudah-kembali",
+	ToAgreeToCancel:  "/setuju-batal",
 	TripTeam:         "/ubah",
 	TripReport:       "/tutup",
 }

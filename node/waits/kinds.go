@@ -77,7 +77,10 @@ var kinds = map[string]Kind{
 	HandoverLate:     toAskDaily,
 	LapsedHere:       toAskDaily,
 	ChartClosedThere: toAskDaily,
-	ToLocate:         toWarn,
+	CancelledHere:    toAskDaily,
+	ToLocate:         toAskDaily,
+	ReturnOverruled:  toWarn,
+	ToBringBack:      {Harm: HarmSafety},
 	ToOfferAgain:     {Harm: HarmSafety},
 	ToConfirmReturn:  {Harm: HarmSafety},
 
@@ -122,6 +125,8 @@ var kinds = map[string]Kind{
 	dueKind(care.DuePlan):       {Harm: HarmCare},
 
 	// Handoffs.
+	ToAgreeToCancel: {Harm: HarmCare},
+
 	ToAnswer:       {Harm: HarmCare},
 	Answered:       {Harm: HarmCare},
 	Travels:        {Harm: HarmCare},

@@ -1,10 +1,13 @@
 package waits
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // The kinds of errands that notes on a handoff cause.
@@ -21,6 +24,9 @@ const (
 	BedAhead  = "bed ahead" // the receiver gets a bed ready
 )
 
+// ToAgreeToCancel is the sender's request to cancel an accepted transfer.
+const ToAgreeToCancel = "cancel request"
+
 // ToTelephone is an emergency offer that has not reached the other balai after telephoneAfter.
 const ToTelephone = "telephone"
 
@@ -29,8 +35,64 @@ const telephoneAfter = 15 * time.Minute
 // formsOfStages are the steps that have a page of their own and are the only way on.
 var formsOfStages = map[string]string{"asked": "/jawab", "in-service": "/lapor"}
 
-// ofHandoff returns what waits for this balai in a handoff. Here is the case, if there is one here.
+// kindsOfSteps are the tasks for the ordinary way of a handoff. ofJourney has those about where the person is.
+var kindsOfSteps = map[journey.State]string{
+	journey.Answer: ToAnswer, journey.Waitlisted: ToAnswer, journey.Question: Answered, journey.Reported: Answered,
+	journey.Departure: ToArrange, journey.Arrival: Travels, journey.Handover: ToHandOver, journey.Cancelling: ToAgreeToCancel,
+	journey.Start: Serves, journey.InService: Serves, journey.OnHold: Serves,
+}
+
+// ordinaryKind is the kind of task for this balai's step on the ordinary way, or "". While the destination waits
+// for a departure, it is the task to get ready.
+func ordinaryKind(h referral.Handoff, j journey.Journey) string {
+	isPlanned := !h.Planned.IsZero()
+	for _, step := range j.OurSteps() {
+		switch kind := kindsOfSteps[step.State]; {
+		case kind == ToArrange && isPlanned:
+			return JourneyOut
+		case kind != "":
+			return kind
+		}
+	}
+	awaitsDeparture := slices.ContainsFunc(j.Steps, func(s journey.Step) bool { return s.State == journey.Departure })
+	switch {
+	case awaitsDeparture && isPlanned:
+		return JourneyIn
+	case awaitsDeparture && h.Residential:
+		return BedAhead
+	}
+	return ""
+}
+
+// ofHandoff returns the paperwork that waits for this balai in a handoff. Here is the case, if there is one here.
 func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wait) {
+	e, j := errandOfHandoff(h, here), journey.Of(h)
+	who := For{Roles: workers, May: casework.PrepareAnswer}
+	if here != nil {
+		who = For{Roles: chiefs, May: casework.ReadCase}
+		if staff.Works(here.Lead) {
+			who.Users = append(who.Users, here.Lead)
+		}
+	}
+	who.Users = append(who.Users, staff.active(h.Staff)...)
+	for _, step := range j.OurSteps() {
+		if task, isForHeads := errandForHeads(h, step.State, e); isForHeads {
+			list = append(list, Wait{Errand: task, For: For{Roles: []casework.Role{casework.Head}, May: who.May}})
+		}
+	}
+	if e.Urgency == casework.Within24h && j.Next().State == journey.Undelivered {
+		call := e
+		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
+		list = append(list, Wait{Errand: call, For: who, From: call.Due})
+	}
+	if e.Kind = ordinaryKind(h, j); e.Kind != "" {
+		list = append(list, Wait{Errand: withDeadlineAndForm(e, h, j), For: who})
+	}
+	return list
+}
+
+// errandOfHandoff is what all tasks of a handoff have in common.
+func errandOfHandoff(h referral.Handoff, here *casework.Case) Errand {
 	e := Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
 	if h.Box == referral.Out {
 		e.Balai = h.To
@@ -42,124 +104,59 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 			e.Dangers = s.Dangers
 		}
 	}
-	who := For{Roles: workers, May: casework.PrepareAnswer}
-	if here != nil {
-		who = For{Roles: chiefs, May: casework.ReadCase}
-		if staff.Works(here.Lead) {
-			who.Users = append(who.Users, here.Lead)
-		}
-	}
-	who.Users = append(who.Users, staff.active(h.Staff)...)
-	heads := For{Roles: []casework.Role{casework.Head}, May: who.May}
-	if !h.Unreconciled.IsZero() {
-		differs := e
-		differs.Kind, differs.Urgency = ToReconcile, ""
-		differs.Since, differs.Due = h.Unreconciled, h.Unreconciled.Add(within)
-		list = append(list, Wait{Errand: differs, For: heads})
-	}
-	if !h.Ended.IsZero() || !h.Aside.IsZero() {
-		return list
-	}
-	if h.Trouble != "" {
-		trouble := e
-		trouble.Kind, trouble.Due = Troubled, e.Since
-		list = append(list, Wait{Errand: trouble, For: heads})
-	}
-	if h.Merger { // the nodes take its steps
-		return list
-	}
-	if !h.Died && hasDiedAtDestination(h, here) { // the sender's answer may be days away
-		e.Kind, e.Urgency = ToTellOfDeath, ""
-		return append(list, Wait{Errand: e, For: heads})
-	}
-	if !h.Stopped.IsZero() {
-		stop := e
-		stop.Kind, stop.Since, stop.Due = ToStop, h.Stopped, h.Stopped.Add(within)
-		if h.Died { // and no other step is asked for
-			stop.Kind, stop.Urgency = ToTellOfDeath, ""
-			return append(list, Wait{Errand: stop, For: heads})
-		}
-		list = append(list, Wait{Errand: stop, For: heads})
-	}
-	if e.Urgency == casework.Within24h && undelivered(h) {
-		call := e
-		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
-		list = append(list, Wait{Errand: call, For: who, From: call.Due})
-	}
-	if e.Kind = nextErrandKind(h); e.Kind != "" {
-		switch e.Kind {
-		case JourneyOut, JourneyIn:
-			e.Due = h.Planned
-		case ToHandOver:
-			if due := h.Arrived.Add(within); e.Due.IsZero() || due.Before(e.Due) {
-				e.Due = due
-			}
-		}
-		if step := formsOfStages[h.Stage]; step != "" {
-			e.Form = "/rujukan/" + string(h.ID) + step
-		}
-		if e.Kind == Travels || e.Kind == ToHandOver {
-			e.Path = handoverPath(h.ID)
-		}
-		list = append(list, Wait{Errand: e, For: who})
-	}
-	return list
+	return e
 }
 
-func hasDiedAtDestination(h referral.Handoff, here *casework.Case) bool {
-	return h.Box == referral.In && here != nil && here.Died != ""
+// errandForHeads returns the task for a step that only a head can take, and reports whether state is such a step.
+func errandForHeads(h referral.Handoff, state journey.State, e Errand) (_ Errand, isForHeads bool) {
+	switch state {
+	case journey.Reconcile:
+		e.Kind, e.Urgency, e.Since, e.Due = ToReconcile, "", h.Unreconciled, h.Unreconciled.Add(within)
+	case journey.Trouble:
+		e.Kind, e.Due = Troubled, e.Since
+	case journey.Stopped:
+		e.Kind, e.Since, e.Due = ToStop, h.Stopped, h.Stopped.Add(within)
+	case journey.Died:
+		e.Kind, e.Urgency = ToTellOfDeath, ""
+		if !h.Stopped.IsZero() { // it is zero at a destination whose sender has not heard of the death
+			e.Since, e.Due = h.Stopped, h.Stopped.Add(within)
+		}
+		return e, !h.CareContinues() // ofDeathInCare has that task
+	default:
+		return e, false
+	}
+	return e, true
+}
+
+// withDeadlineAndForm completes the task for a step on the ordinary way. People's deadlines come before the ledger's.
+func withDeadlineAndForm(e Errand, h referral.Handoff, j journey.Journey) Errand {
+	dueBy := func(due time.Time) {
+		if e.Due.IsZero() || due.Before(e.Due) {
+			e.Due = due
+		}
+	}
+	switch {
+	case e.Kind == JourneyOut, e.Kind == JourneyIn:
+		e.Due = h.Planned
+	case e.Kind == ToHandOver:
+		dueBy(j.Since.Add(within))
+	case e.Kind == ToAgreeToCancel:
+		e.Since, e.NeedsBed = cmp.Or(h.CancelAsked, h.Created), false
+		dueBy(journey.DueOf(h, journey.Cancelling))
+	case e.Kind == Travels && j.Place == journey.OnTheWay && !j.Since.IsZero():
+		e.Departed = j.Since
+		dueBy(j.Since.Add(journeyTakes))
+	}
+	if step := formsOfStages[h.Stage]; step != "" {
+		e.Form = "/rujukan/" + string(h.ID) + step
+	}
+	if e.Kind == Travels || e.Kind == ToHandOver {
+		e.Path = handoverPath(h.ID)
+	}
+	return e
 }
 
 func handoverPath(id casework.HandoffID) string { return "/rujukan/" + string(id) + "/serah-terima" }
-
-// undelivered reports whether an offer is still in the outbox here, or in the ledger without a
-// sign that the other balai has it.
-func undelivered(h referral.Handoff) bool {
-	t := h.Ticks
-	return h.Box == referral.Out && (h.Stage == "queued" || h.Stage == "offered") && t.Delivered.IsZero() && t.Read.IsZero() && t.Answered.IsZero()
-}
-
-// nextErrandKind is what this balai has to do next in h, or "" while it is the turn of the
-// other one.
-func nextErrandKind(h referral.Handoff) string {
-	switch state, out := h.JourneyState(), h.Box == referral.Out; {
-	case state == referral.NotePlanned && out:
-		return JourneyOut
-	case state == referral.NotePlanned:
-		return JourneyIn
-	case state == referral.NoteArrived && out:
-		return ""
-	case state == referral.NoteArrived:
-		return ToHandOver
-	}
-	residential := h.Kind == referral.Transfer && h.Residential
-	if h.Box == referral.Out {
-		switch {
-		case h.Stage == "accepted" && residential:
-			return ToArrange
-		case h.Stage == "asked" || h.Stage == "reported":
-			return Answered
-		}
-		return ""
-	}
-	switch h.Stage {
-	case "offered", "waitlisted", "cancelling":
-		return ToAnswer
-	case "departed":
-		return Travels
-	case "accepted":
-		switch {
-		case h.Kind == referral.Referral:
-			return Serves
-		case residential:
-			return BedAhead
-		}
-		return Travels
-	case "in-service", "on-hold":
-		return Serves
-	}
-	return ""
-}
 
 // ofPrepared returns for whom an offer, a letter to a partner or an answer waits before
 // it leaves the balai.

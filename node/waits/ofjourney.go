@@ -7,17 +7,21 @@ import (
 	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
-// The kinds of task for a transfer that takes too long.
+// The kinds of task for a transfer that takes too long, or whose person is not where its paperwork expects.
 const (
 	ArrivalLate      = "arrival late"       // both balai: somebody has departed, and not arrived
 	HandoverLate     = "handover late"      // both heads: somebody has arrived, and is not handed over
 	ToOfferAgain     = "offer again"        // the sender's head: the transfer has lapsed after the arrival
 	LapsedHere       = "lapsed here"        // the destination's head, likewise
+	ToBringBack      = "bring back"         // the sender: the transfer is cancelled after the arrival
+	CancelledHere    = "cancelled here"     // the destination's head, likewise
 	ToConfirmReturn  = "confirm return"     // the destination: the sender says that the person is back
 	ChartClosedThere = "chart closed"       // the sender: the destination has the person, but no chart
-	ToLocate         = "locate after lapse" // the sender's nurse and lead: no balai is known to have the person
+	ToLocate         = "locate after lapse" // the sender's nurses and lead: no balai is known to have the person
+	ReturnOverruled  = "return overruled"   // the sender's nurses and lead: somebody who was back here is handed over
 )
 
 const (
@@ -27,168 +31,206 @@ const (
 	handoverTakes = 3 * within
 )
 
-// isOnTheRoad reports whether the person of an open transfer has departed and not arrived.
-func (h notedHandoff) isOnTheRoad() bool {
-	return h.Ended.IsZero() && !h.Departed.IsZero() && h.Arrived.IsZero()
-}
-
-// withDeparture makes the destination's task due with the journey, and not with the ledger's deadline.
-func (h notedHandoff) withDeparture(list []Wait) {
-	if !h.isOnTheRoad() {
-		return
-	}
-	for i := range list {
-		w := &list[i]
-		if !slices.Contains([]string{Travels, JourneyIn, BedAhead}, w.Kind) {
-			continue
-		}
-		w.Departed, w.Due = h.Departed, h.Departed.Add(journeyTakes)
-		if !h.Deadline.IsZero() && h.Deadline.Before(w.Due) {
-			w.Due = h.Deadline
-		}
-	}
-}
-
-// A journey is a transfer whose person has set out, with those who are asked about it.
-type journey struct {
+// A traveller is the person of a transfer who has set out, with those who are asked about them.
+type traveller struct {
 	notedHandoff
-	here  *casework.Case // nil if the file has not come
-	heads For
-	leads For // the lead, the supervisors and the heads
+	journey journey.Journey
+	here    *casework.Case // nil if the file has not come
+	heads   For
+	leads   For // the lead, the supervisors and the heads
 }
 
 // ofJourney returns the tasks that keep somebody from being forgotten between two balai.
 func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
-	hasSetOut := !h.Departed.IsZero() || !h.Arrived.IsZero()
-	isUnsettled := h.Ended.IsZero() || h.Stage == "lapsed" && h.AfterLapse != referral.LapseReplaced
-	if !hasSetOut || !isUnsettled {
+	place := journey.PlaceOf(h.Stored)
+	isBetweenBalai := place.HasLeftSender() || h.CareContinues()
+	hasLaterWord := place == journey.HandedOver || h.AfterLapse == referral.LapseReplaced
+	if !isBetweenBalai || hasLaterWord {
 		return nil, nil
 	}
 	c, err := r.about(t, h.Case)
 	if err != nil {
 		return nil, err
 	}
-	j := journey{notedHandoff: h, here: c, leads: For{Roles: chiefs, May: casework.PrepareAnswer}}
+	p := traveller{notedHandoff: h, here: c, leads: For{Roles: chiefs, May: casework.PrepareAnswer}}
+	shown := h.Shown()
 	switch {
 	case c != nil:
-		j.leads.Users, j.leads.May = r.staff.active(c.Lead), casework.ReadCase
+		p.leads.Users, p.leads.May = r.staff.active(c.Lead), casework.ReadCase
+		t.followsCase = !journey.IsOver(shown) || c.Unsettled == h.ID // a death, or a later move, may be taken back
+		shown, err = journey.WithCase(r.tx, shown, *c)
 	case h.Case != "": // erased
 		return nil, nil
 	default:
-		if err := r.applyHandoffSecrecy(t, h.ID); err != nil {
-			return nil, err
+		err = r.applyHandoffSecrecy(t, h.ID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.journey, p.heads = journey.Of(shown), For{Roles: []casework.Role{casework.Head}, May: p.leads.May}
+	list, err := r.ofTravellersSteps(p)
+	hasDied := shown.Died || c != nil && c.Died != ""
+	if err != nil || hasDied {
+		return list, err
+	}
+	earlier, err := r.ofEarlierLapse(p)
+	return slices.Concat(list, earlier, p.ofDelay(), p.ofUnheardArrival(), p.ofCareAfterEnd()), err
+}
+
+// ofTravellersSteps returns a task for each step that is about where the person is, or follows the end. ofHandoff has the others.
+func (r *reader) ofTravellersSteps(p traveller) (list []Wait, _ error) {
+	for _, step := range p.journey.OurSteps() {
+		switch step.State {
+		case journey.Locate:
+			asked, err := r.ofUnknownPlace(p)
+			if err != nil {
+				return nil, err
+			}
+			list = append(list, asked...)
+		case journey.ConfirmReturn:
+			list = append(list, p.task(ToConfirmReturn, p.leads, p.journey.Since))
+		case journey.AskStillHere:
+			list = append(list, p.task(NoDeparture, p.leads, p.journey.Since))
+		case journey.BringBack:
+			list = append(list, p.task(ToBringBack, p.leads, p.Ended))
+		case journey.Lapsed:
+			w := p.task(ToOfferAgain, p.heads, p.Ended)
+			w.Form = "/kasus/" + string(p.Case) + "/rujuk"
+			list = append(list, w)
+		case journey.Died:
+			list = append(list, p.ofDeathInCare(r.cfg.Zone)...)
+		default:
 		}
 	}
-	j.heads = For{Roles: []casework.Role{casework.Head}, May: j.leads.May}
-	switch {
-	case c != nil && c.Died != "":
-		t.followsCase = true // the death may be taken back
-		return j.ofDeathAtDestination(c.Died.In(r.cfg.Zone)), nil
-	case h.Ended.IsZero():
-		return append(j.ofDelay(), j.ofUnheardArrival()...), nil
-	case h.Box == referral.In:
-		return append(j.ofLapseAtDestination(), j.ofUnheardArrival()...), nil
-	}
-	return r.ofLapseAtSender(j)
+	return list, nil
 }
 
 // task is due as soon as it appears.
-func (j journey) task(kind string, who For, since time.Time) Wait {
-	e := Errand{Kind: kind, Handoff: j.ID, Balai: j.From, Since: since, Due: since, Urgency: casework.Within24h}
-	if j.Box == referral.Out {
-		e.Balai = j.To
+func (p traveller) task(kind string, who For, since time.Time) Wait {
+	e := Errand{Kind: kind, Handoff: p.ID, Balai: p.From, Since: since, Due: since, Urgency: casework.Within24h}
+	if p.Box == referral.Out {
+		e.Balai = p.To
 	}
 	return Wait{Errand: e, For: who}
 }
 
-func (j journey) ofDelay() []Wait {
-	if j.Died || j.Merger {
+func (p traveller) ofDelay() []Wait {
+	if journey.HasEnded(p.Handoff) {
 		return nil
 	}
-	w := j.task(ArrivalLate, j.leads, j.Departed.Add(journeyTakes))
-	if !j.Arrived.IsZero() {
-		w = j.task(HandoverLate, j.heads, j.Arrived.Add(handoverTakes))
+	var w Wait
+	switch p.journey.Place {
+	case journey.OnTheWay:
+		w = p.task(ArrivalLate, p.leads, p.journey.Since.Add(journeyTakes))
+	case journey.Arrived:
+		w = p.task(HandoverLate, p.heads, p.journey.Since.Add(handoverTakes))
 		w.Urgency = ""
+	default:
+		return nil
 	}
 	w.From = w.Since
 	return []Wait{w}
 }
 
 // ofUnheardArrival has the destination phone a sender that may still have the person on its round and its roll call.
-func (j journey) ofUnheardArrival() []Wait {
-	isHere := j.Box == referral.In && j.here != nil && j.here.AwaitsHandover()
-	isUnheard := !j.Sender.Last && j.Sender.Outage.Cause != ""
-	needsCall := isHere && isUnheard && j.Departed.IsZero()
+func (p traveller) ofUnheardArrival() []Wait {
+	isHere := p.Box == referral.In && p.here != nil && p.here.AwaitsHandover()
+	isUnheard := !p.Sender.Last && p.Sender.Outage.Cause != ""
+	needsCall := isHere && isUnheard && p.Departed.IsZero()
 	if !needsCall {
 		return nil
 	}
-	return []Wait{j.task(NoteUnheard, j.leads, j.Arrived)}
+	return []Wait{p.task(NoteUnheard, p.leads, p.Arrived)}
 }
 
-// ofDeathAtDestination asks to end the care under a lapsed transfer. Nothing else would end that copy, and until then
-// it cannot be erased.
-func (j journey) ofDeathAtDestination(died time.Time) []Wait {
-	if j.Box != referral.In || !j.CareContinues() {
+// ofDeathInCare asks to end the stay of somebody who has died at the destination of an ended transfer.
+func (p traveller) ofDeathInCare(zone *time.Location) []Wait {
+	if !p.CareContinues() || p.here == nil {
 		return nil
 	}
-	w := j.task(ToTellOfDeath, j.heads, died)
+	since := p.Ended
+	if p.here.Died != "" {
+		since = p.here.Died.In(zone)
+	}
+	w := p.task(ToTellOfDeath, p.heads, since)
 	w.Form, w.Urgency, w.Due = w.Page()+formsBelow[ToConfirmReturn], "", time.Time{}
 	return []Wait{w}
 }
 
-func (j journey) ofLapseAtDestination() []Wait {
+// ofCareAfterEnd returns the calls to make while somebody lives at the destination of a transfer that has ended.
+func (p traveller) ofCareAfterEnd() []Wait {
+	if !journey.HasEnded(p.Handoff) || p.journey.Place != journey.Arrived {
+		return nil
+	}
+	if p.Box == referral.Out {
+		isServed := p.here != nil && p.here.InCare()
+		lacksChart := p.CareContinues() && (p.Sender.Closed || p.Sender.Older)
+		if !isServed || !lacksChart {
+			return nil
+		}
+		return []Wait{p.task(ChartClosedThere, p.leads, p.Ended)}
+	}
+	w := p.task(LapsedHere, p.heads, p.Ended)
+	if p.Stage == "cancelled" {
+		w.Kind = CancelledHere
+	}
 	switch {
-	case j.CareContinues() && !j.Returned.IsZero():
-		return []Wait{j.task(ToConfirmReturn, j.leads, j.Returned)}
-	case j.CareContinues():
-		return []Wait{j.task(LapsedHere, j.heads, j.Ended)}
-	case j.here == nil && !j.Arrived.IsZero(): // without a case, nothing records what became of the person
-		w := j.task(LapsedHere, j.heads, j.Ended)
-		w.Until = j.Ended.Add(week)
+	case p.CareContinues():
+		return []Wait{w}
+	case p.here == nil && p.followsMoves(): // without a case, nothing records what became of the person
+		w.Until = p.Ended.Add(week)
 		return []Wait{w}
 	}
 	return nil
 }
 
-func (r *reader) ofLapseAtSender(j journey) (list []Wait, _ error) {
-	isServed := j.here != nil && j.here.InCare()
-	if !isServed {
+// ofUnknownPlace asks the lead and the nurses, because the person gets no dose until somebody says where they are.
+func (r *reader) ofUnknownPlace(p traveller) ([]Wait, error) {
+	if p.here == nil || !p.here.InCare() {
 		return nil, nil
 	}
-	if !j.CareContinues() {
-		return r.ofUnknownPlace(j)
-	}
-	if j.here.State == casework.Open {
-		w := j.task(ToOfferAgain, j.heads, j.Ended)
-		w.Form = "/kasus/" + string(j.Case) + "/rujuk"
-		list = append(list, w)
-	}
-	if j.Sender.Closed || j.Sender.Older {
-		list = append(list, j.task(ChartClosedThere, j.leads, j.Ended))
-	}
-	return list, nil
-}
-
-// ofUnknownPlace asks the nurses and the lead, because the person is on their round again without anybody having seen them.
-func (r *reader) ofUnknownPlace(j journey) ([]Wait, error) {
-	if j.BackAtSender || !j.Aside.IsZero() {
-		return nil, nil
-	}
-	members, err := access.TeamOf(r.tx, j.Case)
+	nurses, err := r.nursesOf(p.Case)
 	if err != nil {
 		return nil, err
 	}
-	since := slices.MaxFunc([]time.Time{j.Ended, j.Returned}, time.Time.Compare)
-	lead := j.task(ToLocate, r.staff.firstActiveOrChiefs(casework.ReadCase, j.here.Lead), since)
-	lead.Until = since.Add(week)
-	nurses := lead
-	nurses.For = For{May: access.Assist, Not: j.here.Lead}
-	nurses.Case, nurses.Handoff, nurses.Path = j.Case, "", "/dampingan/"+string(j.Case)
-	for _, m := range (caseTeam{members: members, staff: r.staff}).helping(access.Nurse) {
-		nurses.For.Users = append(nurses.For.Users, m.User)
+	since := slices.MaxFunc([]time.Time{p.Ended, p.Left}, time.Time.Compare)
+	forLead := p.task(ToLocate, r.staff.firstActiveOrChiefs(casework.ReadCase, p.here.Lead), since)
+	forNurses := forLead
+	forNurses.For = For{Users: nurses, May: access.Assist, Not: p.here.Lead}
+	forNurses.Case, forNurses.Handoff, forNurses.Path = p.Case, "", "/dampingan/"+string(p.Case)+"/obat"
+	if len(nurses) == 0 {
+		return []Wait{forLead}, nil
 	}
-	if len(nurses.For.Users) == 0 {
-		return []Wait{lead}, nil
+	return []Wait{forLead, forNurses}, nil
+}
+
+// ofEarlierLapse keeps the task that a release before 1.0 gave for a week after a lapse on the road. Its person is not away.
+func (r *reader) ofEarlierLapse(p traveller) ([]Wait, error) {
+	isEarlierLapse := p.Box == referral.Out && p.Stage == "lapsed" && !p.Moves.OutlastsEnd
+	isAnswered := p.BackAtSender || !p.Aside.IsZero() || p.here != nil && p.here.Unsettled == p.ID
+	if !isEarlierLapse || isAnswered || !p.journey.Place.IsOnTheRoad() {
+		return nil, nil
 	}
-	return []Wait{lead, nurses}, nil
+	list, err := r.ofUnknownPlace(p)
+	for i := range list {
+		list[i].Until = list[i].Since.Add(week)
+	}
+	return list, err
+}
+
+// ofOverruledReturn tells the sender for a week that the destination has taken over somebody whom staff here recorded as back.
+// The nurses are not told who it is, because they may no longer open the case.
+func (r *reader) ofOverruledReturn(t *entry, h notedHandoff) ([]Wait, error) {
+	c, err := r.about(t, h.Case)
+	if c == nil {
+		return nil, err
+	}
+	forLead := traveller{notedHandoff: h}.task(ReturnOverruled, For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.FollowUp}, h.Ended)
+	forLead.Number, forLead.Until = c.Number, h.Ended.Add(week)
+	forNurses := forLead
+	forNurses.Path, forNurses.For = "/", For{Users: r.staff.active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}
+	if len(forNurses.For.Users) == 0 {
+		return []Wait{forLead}, nil
+	}
+	return []Wait{forLead, forNurses}, nil
 }

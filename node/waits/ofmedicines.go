@@ -11,7 +11,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 )
@@ -50,14 +50,11 @@ func (r *reader) readRounds(c casework.Case, since time.Time) (*rounds, error) {
 	}
 	out := &rounds{chart: file.Chart, about: Errand{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
 	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool { return m.Secrecy == "" })
-	out.hasLeft = c.Lapsed != "" && c.State != casework.Arriving
-	if c.State == casework.OnOffer && !out.hasLeft {
-		transfer, err := stored.Row[referral.Stored](r.tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-		if err != nil {
-			return nil, err
-		}
-		out.hasLeft = !departure.LeftAt(transfer).IsZero()
+	transfer, err := journey.TransferOf(r.tx, c)
+	if err != nil {
+		return nil, err
 	}
+	out.hasLeft = transfer.Box == referral.Out && journey.PlaceOf(transfer).IsAwayFromSender()
 	if err := r.addGivers(out, c); err != nil {
 		return nil, err
 	}

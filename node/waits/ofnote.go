@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // NoteUnheard is the kind of errand for a note on a handoff that has not reached the other balai.
@@ -21,15 +22,21 @@ const NoDeparture = "no departure"
 
 // notedHandoff is a row of Handoffs.
 type notedHandoff struct {
-	referral.Handoff
+	referral.Stored
 	Unheard  time.Time `json:"unheard"`
 	Withheld time.Time `json:"withheld"`
-	Departed time.Time `json:"departed"`
 
-	WithheldFrom casework.BalaiCode    `json:"withheldFrom"`
-	Sender       referral.SenderStatus `json:"sender"`
-	BackAtSender bool                  `json:"backAtSender"`
+	WithheldFrom casework.BalaiCode `json:"withheldFrom"`
+	BackAtSender bool               `json:"backAtSender"`
+	Nurses       []casework.UserID  `json:"nurses"`
+
+	Moves struct {
+		OutlastsEnd bool `json:"outlastsEnd"`
+	} `json:"journey"`
 }
+
+// followsMoves is false for a transfer that a release before 1.0 has cancelled, which was taken for the person's return.
+func (h notedHandoff) followsMoves() bool { return h.Moves.OutlastsEnd || h.Stage == "lapsed" }
 
 // ofNotedHandoff adds to what waits in a handoff that somebody should telephone. That stays for a
 // week, because nobody tells the node of the call.
@@ -38,7 +45,6 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	if err != nil {
 		return nil, err
 	}
-	h.withDeparture(list)
 	delays, err := r.ofJourney(t, h)
 	list = append(list, delays...)
 	if err == nil && h.Ended.IsZero() {
@@ -51,9 +57,9 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 		more, err = r.ofWithheld(t, h)
 		list = append(list, more...)
 	}
-	if err == nil && h.lacksDeparture() {
+	if err == nil && h.Box == referral.Out && journey.PlaceOf(h.Stored) == journey.HandedOver {
 		var more []Wait
-		more, err = r.ofMissingDeparture(t, h)
+		more, err = r.ofUnexpectedHandover(t, h)
 		list = append(list, more...)
 	}
 	if err != nil || h.Unheard.IsZero() {
@@ -87,27 +93,21 @@ func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
 	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(right, c.Lead), Until: h.Withheld.Add(week)}}, err
 }
 
-// lacksDeparture leaves out the handover of somebody who needs no bed, for whom staff record no journey.
-func (h notedHandoff) lacksDeparture() bool {
-	if h.Box != referral.Out || h.Kind != referral.Transfer || h.Merger || !h.Departed.IsZero() {
-		return false
+// ofUnexpectedHandover tells the sender for a week that somebody is handed over whom its staff have not sent off.
+// Staff record no journey of somebody who needs no bed.
+func (r *reader) ofUnexpectedHandover(t *entry, h notedHandoff) ([]Wait, error) {
+	if !h.Back.IsZero() {
+		return r.ofOverruledReturn(t, h)
 	}
-	return h.Ended.IsZero() && !h.Arrived.IsZero() || h.Stage == "received" && h.Residential
-}
-
-// ofMissingDeparture asks the lead and the chiefs at once. After a handover it stays for a week.
-func (r *reader) ofMissingDeparture(t *entry, h notedHandoff) ([]Wait, error) {
+	if !h.Residential || !h.Departed.IsZero() {
+		return nil, nil
+	}
 	c, err := r.about(t, h.Case)
 	if c == nil {
 		return nil, err
 	}
-	since := cmp.Or(h.Arrived, h.Ended)
-	w := Wait{
-		Errand: Errand{Kind: NoDeparture, Handoff: h.ID, Balai: h.To, Number: c.Number, Since: since, Due: since, Urgency: casework.Within24h},
-		For:    For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.ReadCase},
-	}
-	if !h.Ended.IsZero() {
-		w.For.May, w.Until = casework.FollowUp, h.Ended.Add(week)
-	}
+	who := For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.FollowUp}
+	w := traveller{notedHandoff: h}.task(NoDeparture, who, cmp.Or(h.Arrived, h.Ended))
+	w.Number, w.Until = c.Number, h.Ended.Add(week)
 	return []Wait{w}, err
 }

@@ -40,7 +40,7 @@ func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
 	switch {
 	case step == access.StepConfirm: // the erasure has its own task
 		return overdue(e), err
-	case step == access.StepClose && c.Lapsed != "" && c.Died == "": // the head has the task to refer again
+	case step == access.StepClose && c.Lapsed != "" && c.Died == "": // there is a task to refer again, or to bring the person back
 		return list, err
 	case step == access.StepClose && c.State == casework.Open:
 		work.Kind, work.Path = ToCloseForErasure, "/kasus/"+string(c.ID)+"/terminasi"

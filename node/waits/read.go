@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/journey"
 )
 
 // reader reads the rows of one view.
@@ -336,7 +337,7 @@ func (r *reader) handoff(id casework.HandoffID) (h referral.Handoff, found bool,
 	var p referral.Told
 	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
 	rec.Summary, rec.Talk = p.Current(), p.Talk
-	return rec.Handoff, true, err
+	return rec.Shown(), true, err
 }
 
 // about returns the case that something is about, or nil if it is not here.
@@ -353,7 +354,8 @@ func (r *reader) about(t *entry, id casework.CaseID) (*casework.Case, error) {
 }
 
 func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
-	if !h.Ended.IsZero() && h.Unreconciled.IsZero() {
+	needsHead := !h.Unreconciled.IsZero() || h.Trouble != ""
+	if !h.Ended.IsZero() && !needsHead {
 		t.news, err = r.newsOfHandoff(t, h)
 		return nil, err
 	}
@@ -366,6 +368,9 @@ func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 	c, err := r.about(t, h.Case)
 	if c == nil && h.Summary != nil {
 		t.on.secrecy = h.Summary.Groups()
+	}
+	if c != nil && err == nil {
+		h, err = journey.WithCase(r.tx, h, *c)
 	}
 	return ofHandoff(h, c, r.staff), err
 }

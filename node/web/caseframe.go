@@ -193,29 +193,3 @@ func (v *Visit) HouseholdWords(f CaseFile) string {
 		return format.JoinNonEmpty(v.T("family.unit."+unit), v.N("family.people", people))
 	}
 }
-
-// arrivalState says whether the person of an arriving case is here, and what can be done until the handover.
-func arrivalState(v *Visit, c casework.Case) (title, more string) {
-	sender := v.SpokenBalai(c.From)
-	heading := v.T("status.head.transfer.in", "balai", sender)
-	switch {
-	case c.Died != "":
-		return heading, ""
-	case c.Lapsed != "":
-		return v.T("lapse.title"), v.T("lapse.in", "balai", sender)
-	case c.AwaitsHandover():
-		since := v.T("status.where.arrived", "time", words.Time(v.Ctx, c.Arrived))
-		return words.Dotted(heading, v.T("handoff.stage.arrived")), words.Sentences(since, v.T("casefile.arrived.more", "balai", sender))
-	}
-	return words.Dotted(heading, v.T("status.place.not-arrived")), v.T("casefile.arriving.more", "balai", sender)
-}
-
-// offerState says how far the offer of a case has come, in the words of its own page.
-func (v *Visit) offerState(c casework.Case) string {
-	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff)
-	if err != nil {
-		return v.T("casefile.frozen")
-	}
-	stage := cmp.Or(string(h.JourneyState()), h.Stage)
-	return words.Dotted(v.T("status.head.transfer.out", "balai", v.BalaiName(h.To)), v.Code("handoff.stage", stage))
-}

@@ -61,7 +61,7 @@ func (s Stored) CopyStatus() Copy {
 	c := Copy{State: CopyIncomplete, From: s.From, AsOf: heard.AsOf, Phone: heard.Outage.Phone}
 	// Until it has seen the handover, a sender that is cut off may be writing corrections.
 	hasLast := heard.Last && heard.Outage.Cause == "" || s.Stage == "received" && s.Follow != AddendaWanted
-	hasLeft := !s.Departed.IsZero() || !s.Arrived.IsZero() || !s.Ended.IsZero()
+	awaitsLast := s.hasLeftSender() || !s.Ended.IsZero()
 	switch {
 	case s.CareContinues() && heard.Closed:
 		c.Cause = CauseWithheld
@@ -73,12 +73,18 @@ func (s Stored) CopyStatus() Copy {
 		c.Cause = CauseOlderRelease
 	case heard.Partial:
 		c.Cause = CauseWithheld
-	case heard.Pending || heard.AsOf.IsZero() || hasLeft:
+	case heard.Pending || heard.AsOf.IsZero() || awaitsLast:
 		c.Cause = CauseEntriesPending
 	default:
 		c.State = CopyCurrent
 	}
 	return c
+}
+
+// hasLeftSender repeats a rule of package journey, which this package cannot import. A test there compares the two.
+func (s Stored) hasLeftSender() bool {
+	isOnTheRoad := !s.Departed.IsZero() || !s.Left.IsZero() && s.Back.IsZero()
+	return isOnTheRoad || !s.Arrived.IsZero()
 }
 
 // A ChangeKind is a coarse kind of entry. It is stored, and tells a reader nothing that needs a grant.

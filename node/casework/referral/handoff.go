@@ -96,9 +96,13 @@ type Handoff struct {
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 
-	AfterLapse AfterLapse         `json:"afterLapse,omitempty" doc:"If it lapsed after the arrival: in-care, replaced or returned"`
-	Returned   time.Time          `json:"returned,omitzero" doc:"When either balai noted that the person has left the destination again"`
-	Replaces   casework.HandoffID `json:"replaces,omitempty" doc:"The lapsed transfer with which the person has already arrived"`
+	AfterLapse AfterLapse         `json:"afterLapse,omitempty" doc:"If it lapsed or was cancelled after the arrival: in-care, replaced or returned"`
+	Returned   time.Time          `json:"returned,omitzero" doc:"The earlier of back and left"`
+	Replaces   casework.HandoffID `json:"replaces,omitempty" doc:"The lapsed or cancelled transfer with which the person has already arrived"`
+
+	Back        time.Time `json:"back,omitzero" doc:"When the sender recorded that the person is back; absent after a new departure"`
+	Left        time.Time `json:"left,omitzero" doc:"When the destination recorded that the person has left again; absent after a new arrival"`
+	CancelAsked time.Time `json:"cancelAsked,omitzero" doc:"When the sender asked to cancel. Absent before 1.0"`
 
 	Copy     Copy     `json:"copy,omitzero" doc:"At the destination: how current its copy of the case is"`
 	Delivery Delivery `json:"delivery,omitzero" doc:"At the sender, from the acceptance on: what has not arrived; not in lists"`
@@ -110,6 +114,7 @@ type Handoff struct {
 
 	ArrivedBefore time.Time `json:"-"` // of an offer after a lapse: the arrival under the lapsed transfer; not in lists
 	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed at the sender; not in lists
+	Unsettled     bool      `json:"-"` // after the end: the sender still has to learn where the person is; not in lists
 
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`
@@ -122,8 +127,8 @@ const (
 	Nobody = "" // it has ended
 )
 
-// Turn says which side has to do the next thing, by stage and arrival. The table
-// of legal moves is the ledger's; this is what a list is sorted by.
+// Turn says which side has to do the next thing in an open handoff, by its stage and the recorded moves. It does not
+// know of a death, a withdrawn consent or a step that is still being sent. The node's own pages and tasks do.
 func (h Handoff) Turn() string {
 	if !h.Ended.IsZero() || !h.Aside.IsZero() {
 		return Nobody
@@ -132,18 +137,25 @@ func (h Handoff) Turn() string {
 	if h.Box == Out {
 		source, destination = Ours, Theirs
 	}
-	switch h.Stage {
-	case "asked", "reported":
-		return source
-	case "accepted":
-		if h.Kind == Transfer && h.Residential && h.Arrived.IsZero() {
-			return source // the person has to set out
-		}
-		return destination
-	case "queued":
+	switch {
+	case h.Stage == "queued":
 		return Theirs
+	case h.Stage == "asked" || h.Stage == "reported", h.awaitsSender():
+		return source
 	}
 	return destination
+}
+
+// awaitsSender reports whether the sender of an accepted transfer has to send the person off, or to find them.
+func (h Handoff) awaitsSender() bool {
+	isTravelStage := h.Stage == "accepted" || h.Stage == "departed"
+	if h.Kind != Transfer || !isTravelStage || !h.Arrived.IsZero() {
+		return false
+	}
+	hasReturn := !h.Back.IsZero() || !h.Left.IsZero()
+	hasDeparted := h.Stage == "departed" || !h.SetOut.IsZero()
+	expectsDeparture := h.Residential || !h.Planned.IsZero()
+	return hasReturn || expectsDeparture && !hasDeparted
 }
 
 // CameToNothing reports whether h is an offer of this balai after which it has to look for another
@@ -258,13 +270,29 @@ type Stored struct {
 	Follow   string    `json:"follow,omitempty"`  // addenda of the other end: wanted, here
 
 	Sender SenderStatus `json:"sender,omitzero"` // what is known of the other end's changes
+
+	Trips []Period `json:"trips,omitempty"` // absences from the sender that ended with "is back", the oldest first
+	Stays []Period `json:"stays,omitempty"` // times at the destination that ended with "leaves again", likewise
+}
+
+// A Period is the time between two moves of a person.
+type Period struct {
+	From  time.Time `json:"from"`
+	Until time.Time `json:"until"`
+}
+
+// Shown returns the handoff of s with its departure.
+func (s Stored) Shown() Handoff {
+	s.SetOut = s.Departed
+	return s.Handoff
 }
 
 // ArrivedWithoutDeparture reports whether the destination says that the person has come, while the transfer is open
 // and nobody has recorded that they left.
 func (s Stored) ArrivedWithoutDeparture() bool {
 	isOpenTransfer := s.Kind == Transfer && s.Ended.IsZero() || s.CareContinues()
-	return isOpenTransfer && !s.Arrived.IsZero() && s.Departed.IsZero()
+	hasSenderMove := !s.Departed.IsZero() || !s.Back.IsZero()
+	return isOpenTransfer && !s.Arrived.IsZero() && !hasSenderMove
 }
 
 // AddendaWanted is Stored.Follow until the other end's last entries are here.

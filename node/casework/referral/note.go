@@ -22,7 +22,7 @@ const (
 	NoteStillHere   NoteKind = "still-here"   // the source has the person, whose arrival the destination has recorded
 	NoteDeparted    NoteKind = "departed"     // the step "depart", after a departure was taken back
 
-	NoteReturned NoteKind = "returned" // after a lapse: the person has left the destination, or is back at the source
+	NoteReturned NoteKind = "returned" // the person has left the destination again, or is back at the source
 )
 
 // NoteKinds lists the kinds of notes.
@@ -54,7 +54,7 @@ func (k NoteKind) MaxText() int {
 
 // A NewHandoffNote is what a balai tells the other end of a handoff outside the ledger.
 type NewHandoffNote struct {
-	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned ends the care at the destination after a lapse"`
+	Kind   NoteKind  `json:"kind" doc:"planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again"`
 	When   time.Time `json:"when,omitzero" doc:"planned: the departure. arrived: the arrival; without it: now"`
 	Escort string    `json:"escort,omitempty" doc:"planned: who travels with the person"`
 	Text   string    `json:"text,omitempty" doc:"planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds"`

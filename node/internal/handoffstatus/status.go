@@ -1,15 +1,17 @@
-// Package handoffstatus decides what the pages say of a transfer or a referral for a service.
+// Package handoffstatus works out the top of a handoff's page: its progress line, where the case file is, and whether the
+// reader can take the next step.
 //
-// It says only what this node knows. The words of its values end the ids of their texts in node/web/words.
+// Package journey decides where the person is, and what that step is. The words of the values here end the ids of their
+// texts in node/web/words.
 package handoffstatus
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // A Status is all that the top of a handoff's page shows.
@@ -17,15 +19,19 @@ type Status struct {
 	Steps   []Step
 	Current int // index in Steps; len(Steps) if all are done
 
-	Place       Place // empty if nobody travels
+	Place       journey.Place
+	Since       time.Time // of the move that led to Place
 	Responsible casework.BalaiCode
 	File        File // empty if no file travels
 
-	State  State
-	Turn   Turn
-	Action Action    // what the reader does next; empty unless it is their turn
-	Due    time.Time // zero if there is no deadline
+	State  journey.State
+	Turn   journey.Turn   // or Yours
+	Action journey.Action // what the reader does next; empty unless it is their turn
+	Due    time.Time      // zero if there is no deadline
 }
+
+// Yours is journey.Ours for a reader who can take the step.
+const Yours journey.Turn = "yours"
 
 // A Reader is what h.Actions, h.Prepares and h.MayNote do not say about whoever reads a handoff.
 type Reader struct {
@@ -34,68 +40,28 @@ type Reader struct {
 
 // Of returns the status of h, as the handoff service has shown it to the reader.
 func Of(h referral.Handoff, reader Reader) Status {
-	s := Status{Place: PlaceOf(h), Responsible: h.From, File: fileOf(h)}
-	s.Steps, s.Current = stepsOf(h)
+	j := journey.Of(h)
+	next := j.Next()
+	s := Status{Place: j.Place, Since: j.Since, Responsible: h.From, File: fileOf(h), State: next.State, Turn: j.Turn()}
+	s.Steps, s.Current = stepsOf(h, j.Place)
 	if h.Stage == "received" {
 		s.Responsible = h.To
 	}
-	next := nextOf(h)
-	s.State, s.Turn = next.state, turnOf(h, reader, next)
-	if s.Turn == Yours {
-		s.Action = next.action
+	if s.Turn == journey.Ours || s.Turn == journey.Theirs {
+		s.Due = journey.DueOf(h, next.State)
 	}
-	if s.Turn != Nobody && s.Turn != Automatic {
-		s.Due = h.Deadline
+	if s.Turn == journey.Ours && mayTake(h, reader, next.Action) {
+		s.Turn, s.Action = Yours, next.Action
 	}
 	return s
 }
 
-// Stage is the stage of h in lists, with what a note or a lapse has added to it.
-func Stage(h referral.Handoff) string { return cmp.Or(string(h.JourneyState()), h.StageInFull()) }
-
-// A Place is what is recorded of where the person is. For a handoff that is over, it is where they were at its end.
-type Place string
-
-// The places.
-const (
-	NotDeparted Place = "not-departed"
-	OnTheWay    Place = "on-the-way"
-	NotArrived  Place = "not-arrived" // departed, and the transfer has ended without an arrival
-	Arrived     Place = "arrived"
-	Disputed    Place = "disputed"
-	Returned    Place = "returned"
-	HandedOver  Place = "handed-over"
-)
-
-// PlaceOf is empty for a referral for a service and for a merger, in which nobody travels.
-func PlaceOf(h referral.Handoff) Place {
-	switch {
-	case h.Kind != referral.Transfer || h.Merger:
-		return ""
-	case h.Stage == "received":
-		return HandedOver
-	case !h.Returned.IsZero() || h.AfterLapse == referral.LapseReturned:
-		return Returned
-	case !h.Disputed.IsZero():
-		return Disputed
-	case !h.Arrived.IsZero() || !h.ArrivedBefore.IsZero():
-		return Arrived
-	case !hasDeparted(h):
-		return NotDeparted
-	case h.Ended.IsZero():
-		return OnTheWay
+func mayTake(h referral.Handoff, reader Reader, a journey.Action) bool {
+	if a == journey.Refer {
+		return reader.MayRefer && h.Case != ""
 	}
-	return NotArrived
-}
-
-// IsOver reports whether h says nothing about today any more.
-func IsOver(h referral.Handoff) bool { return h.Turn() == referral.Nobody && !h.CareContinues() }
-
-func hasDeparted(h referral.Handoff) bool { return h.Stage == "departed" || !h.SetOut.IsZero() }
-
-// IsUnanswered reports whether h is an open offer.
-func IsUnanswered(h referral.Handoff) bool {
-	return slices.Contains([]string{"queued", "offered", "asked", "waitlisted"}, h.Stage)
+	mayAct := slices.Contains(h.Actions, string(a)) || slices.Contains(h.Prepares, string(a))
+	return mayAct || slices.Contains(h.MayNote, referral.NoteKind(a))
 }
 
 // A File is how much of the case file this balai has, or has delivered.
@@ -131,15 +97,18 @@ func fileOf(h referral.Handoff) File {
 	return fileAtDestination(h)
 }
 
+// isCopyGivenUp reports whether the destination no longer has the file under h, unless it has taken the case over.
+func isCopyGivenUp(h referral.Handoff) bool { return journey.HasEnded(h) && !h.CareContinues() }
+
 func fileAtSender(h referral.Handoff) File {
 	switch {
 	case len(h.Delivery.Missing) > 0:
 		return FileMissing
 	case h.Stage == "received":
 		return FileMoved
-	case IsUnanswered(h):
+	case journey.IsUnanswered(h):
 		return FileStays
-	case h.Delivery.To != "" && !IsOver(h):
+	case h.Delivery.To != "" && !isCopyGivenUp(h):
 		return FileDelivered
 	}
 	return FileKept
@@ -148,13 +117,13 @@ func fileAtSender(h referral.Handoff) File {
 func fileAtDestination(h referral.Handoff) File {
 	lacksDocuments := h.Documents != nil && h.Documents.Arrived < h.Documents.Total
 	switch {
-	case IsUnanswered(h):
+	case journey.IsUnanswered(h):
 		return FileSummary
-	case IsOver(h) && h.Stage != "received":
+	case isCopyGivenUp(h) && h.Stage != "received":
 		return FileNotTaken
 	case h.Packet == "lost":
 		return FileLost
-	case h.Case == "" && h.Stage != "received", h.Packet == "fetching" && !lacksDocuments:
+	case journey.AwaitsCaseFile(h):
 		return FileComing
 	case h.Copy.State == referral.CopyIncomplete:
 		return FileIncomplete

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // A StepName names a step on the way of a handoff.
@@ -32,7 +33,7 @@ type Step struct {
 }
 
 // stepsOf returns the steps that apply to h, and the index of the current one.
-func stepsOf(h referral.Handoff) (steps []Step, current int) {
+func stepsOf(h referral.Handoff, place journey.Place) (steps []Step, current int) {
 	acceptedStages := []string{
 		"accepted", "departed", "cancelling", "cancelled", "lapsed", "received", "in-service", "on-hold", "reported", "closed",
 	}
@@ -41,7 +42,7 @@ func stepsOf(h referral.Handoff) (steps []Step, current int) {
 		{StepAnswer, slices.Contains(acceptedStages, h.Stage), cmp.Or(h.Ticks.Accepted, h.Ticks.Answered)},
 	}
 	if h.Kind == referral.Transfer {
-		steps = append(steps, transferSteps(h)...)
+		steps = append(steps, transferSteps(h, place)...)
 	} else {
 		steps = append(steps, serviceSteps(h)...)
 	}
@@ -50,19 +51,19 @@ func stepsOf(h referral.Handoff) (steps []Step, current int) {
 			current = i + 1
 		}
 	}
-	if h.Turn() == referral.Nobody && current < len(steps) {
+	if journey.HasEnded(h) && current < len(steps) {
 		steps = append(steps[:current], Step{Name: StepEnd, At: cmp.Or(h.Ended, h.Aside)})
 	}
 	return steps, current
 }
 
 // transferSteps leave out the journey of somebody who needs no bed, unless it was recorded.
-func transferSteps(h referral.Handoff) (steps []Step) {
+func transferSteps(h referral.Handoff, place journey.Place) (steps []Step) {
 	isReceived := h.Stage == "received"
-	hasArrived := !h.Arrived.IsZero() && h.Disputed.IsZero()
-	travels := !h.Merger && (h.Residential || hasDeparted(h))
+	hasArrived := !h.Arrived.IsZero() && place != journey.Disputed
+	travels := !h.Merger && (h.Residential || journey.HasDeparture(h))
 	if travels {
-		steps = append(steps, Step{StepDeparture, hasDeparted(h), h.SetOut})
+		steps = append(steps, Step{StepDeparture, journey.HasDeparture(h), h.SetOut})
 	}
 	if travels || hasArrived && !isReceived {
 		steps = append(steps, Step{StepArrival, hasArrived || isReceived, h.Arrived})

@@ -213,6 +213,8 @@ func TestCareAfterAnArrivalReachesTheSenderIfTheTransferIsCancelled(t *testing.T
 		next.Act(x.id, "confirm-cancel", nil)
 		next.WaitStage(x.id, "cancelled")
 		sender.WaitStage(x.id, "cancelled")
+		x.noteReturn(next)
+		x.noteReturn(sender)
 		x.WaitFor("what the destination wrote", func() bool { return slices.Equal(sender.stays(), []string{"GWA true", "TMG false"}) })
 		x.WaitFor("its order", func() bool { return len(sender.chart("").List) == 2 })
 		next.same([]int{next.takenBeds(), len(next.tasks("worker", waits.ToGiveDose)), sender.takenBeds()}, "[0 0 1]")

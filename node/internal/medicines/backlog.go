@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 )
 
@@ -106,7 +107,7 @@ func awayDoses(chart *medchart.Chart, now time.Time) (slots []care.Slot) {
 }
 
 // CheckReturn records what was given elsewhere, after which the chart offers doses again. The errors are those of WriteDose.
-// After a transfer it also records the comparison with the travel sheet.
+// After a transfer it also records the comparison with the travel sheet, or that the person is back: see sayBackAfterEnd.
 func (s Service) CheckReturn(ctx context.Context, by casework.Actor, id casework.CaseID, in ReturnReport) error {
 	return s.write(ctx, by, id, scope{ofDose, allDays}, func(c *change) error {
 		var faults casework.Checker
@@ -118,6 +119,9 @@ func (s Service) CheckReturn(ctx context.Context, by casework.Actor, id casework
 		}
 		if len(faults) > 0 {
 			return casework.Faulty(faults...)
+		}
+		if err := s.sayBackAfterEnd(c); err != nil {
+			return err
 		}
 		if err := c.confirmMatching(in); err != nil {
 			return err
@@ -134,6 +138,29 @@ func (s Service) CheckReturn(ctx context.Context, by casework.Actor, id casework
 		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged}
 		return c.loader.Tx.Put(table.ReturnChecks, string(id), s.base.NewID(), check)
 	})
+}
+
+// sayBackAfterEnd takes the check for "is back", if the person's transfer has ended and no balai has them. Releases before 1.0
+// brought such a person back by themselves, so a program that was written for them records only the check.
+func (s Service) sayBackAfterEnd(c *change) error {
+	here := c.Person.Cases[0]
+	transfer, err := journey.TransferOf(c.loader.Tx, here)
+	isMissing := transfer.ID == here.Unsettled && journey.PlaceOf(transfer).IsOnTheRoad()
+	if err != nil || !isMissing {
+		return err
+	}
+	if err := s.cases.Assistance().NoteBack(c.loader.Tx, transfer.ID); err != nil {
+		return err
+	}
+	if here, err = casework.CaseOf(c.loader.Tx, here.ID); err != nil {
+		return err
+	}
+	c.loader.Now = s.base.Now() // the check must not be older than the return
+	if c.File, err = c.loader.Load(here); err != nil {
+		return err
+	}
+	c.Chart = c.Without(c.may.Closed)
+	return nil
 }
 
 // confirmMatching is the one confirmation that a carer may write. It names only a line's own steps as seen, so an

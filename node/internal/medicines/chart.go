@@ -14,6 +14,7 @@ import (
 	"serasi/node/casework/forms"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/restorestate"
 )
@@ -49,6 +50,8 @@ type MedicineChart struct {
 	LastChange time.Time          `json:"lastChange,omitzero" doc:"While it travels: an older sheet must be printed again"`
 
 	Copy referral.Copy `json:"copy,omitzero" doc:"Of a case that a transfer has brought: how current it is, and whom to phone"`
+
+	Journey *journey.Whereabouts `json:"journey,omitempty" doc:"If a transfer has taken the person away, or both balai count them as present"`
 
 	Listed   *care.Allergies           `json:"listedAllergies,omitempty" doc:"The list alone, for those who keep it"`
 	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Named by a warning or a form: add each with setAllergies, or strike it out"`
@@ -122,6 +125,13 @@ func (s Service) chart(r *casework.Reader, by casework.Actor, c casework.Case, r
 		return chart, err
 	}
 	chart.SetAside = setAside.Concerns(chart.Cases)
+	transfer, err := journey.TransferOf(r, c)
+	if err != nil {
+		return chart, err
+	}
+	if c.Died == "" {
+		chart.Journey = journey.WhereaboutsOf(transfer)
+	}
 	chart.addLines(loader.Now)
 	chart.addOpenDoses(loader.Now)
 	chart.addAllergies(file, may)

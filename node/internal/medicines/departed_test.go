@@ -68,6 +68,8 @@ func TestTheSenderCountsNobodyWhoHasLeft(t *testing.T) {
 		at.same([]bool{at.isAwayFromCourse(course)}, "[true]")
 		x.noteReturn(x.next)
 		x.WaitFor("the return", func() bool { return at.file().Lapsed == "" })
+		wantLeft("Sudah berangkat ke balai lain")
+		x.noteReturn(at)
 		at.housePage("").says("2 dari 2 orang hadir")
 		at.same([]bool{at.isAwayFromCourse(course)}, "[false]")
 		at.same([]int{at.proposedForSession()}, "[2]")

@@ -1,34 +1,89 @@
 package medicines
 
 import (
+	"cmp"
 	"slices"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 )
 
-// addThaw takes the sender's step for a transfer that ended without a handover. If it lapsed after the arrival, the
-// person stays at the destination until somebody records their return.
-func (l Loader) addThaw(h *medchart.History, ended casework.Step, steps []casework.Step) error {
-	if ended.Handoff == "" || stayedOn(steps, ended.Handoff) {
-		return nil
+// transfer is zero for one between two other balai, whose steps have come with the case.
+func (l Loader) transfer(id casework.HandoffID) (referral.Stored, error) {
+	if id == "" {
+		return referral.Stored{}, nil
 	}
-	transfer, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, ended.Handoff)
+	return stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
+}
+
+// addJourney adds the absences of a transfer. latest says how the newest one ends, if the person has not come back from it.
+func (l Loader) addJourney(h *medchart.History, transfer referral.Stored, latest medchart.Absence) {
+	for _, p := range journey.EarlierAbsences(transfer) {
+		h.Absences = append(h.Absences, medchart.Absence{Period: medchart.Period{From: p.From, Until: p.Until}, NeedsCheck: true})
+	}
+	if latest.From = journey.AwaySince(transfer); !latest.From.IsZero() {
+		h.Absences = append(h.Absences, latest)
+	}
+}
+
+// addOpenTransfer is for the sender, where the person is away until somebody says that they are back.
+func (l Loader) addOpenTransfer(h *medchart.History, id casework.HandoffID) error {
+	transfer, err := l.transfer(id)
 	if err != nil {
 		return err
 	}
-	switch transfer.AfterLapse {
-	case referral.LapseInCare:
-		return l.addJourney(h, ended.Handoff, medchart.Absence{})
-	case referral.LapseReplaced: // the new transfer has the same journey
-		return nil
-	case referral.LapseReturned:
-		ended.At = transfer.Returned
+	if !transfer.Back.IsZero() {
+		l.addDestinationsOrders(h, casework.Step{Handoff: id, Balai: l.Here, At: transfer.Back}, transfer.Replaces)
 	}
-	return l.addCancellation(h, ended, transfer.Replaces)
+	l.addJourney(h, transfer, medchart.Absence{})
+	return nil
+}
+
+// addThaw takes the sender's step for a transfer that ended without a handover. That end brings nobody back.
+func (l Loader) addThaw(h *medchart.History, c casework.Case, ended casework.Step, steps []casework.Step) error {
+	transfer, err := l.transfer(ended.Handoff)
+	if err != nil {
+		return err
+	}
+	if ended.Handoff == "" || stayedOn(steps, ended.Handoff) {
+		return nil
+	}
+	if transfer.AfterLapse == referral.LapseReplaced { // the new transfer has the same journey
+		return nil
+	}
+	isStillAway := transfer.CareContinues() || c.Unsettled == ended.Handoff && transfer.Back.IsZero()
+	if isStillAway && ended.Balai == l.Here {
+		l.addJourney(h, transfer, medchart.Absence{})
+		return nil
+	}
+	link, err := stored.Row[caseload.HandoffLink](l.Tx, table.CaseHandoffs, c.ID, ended.Handoff)
+	if err != nil {
+		return err
+	}
+	// The last two are for transfers that ended before release 1.0, which took that end for the person's return.
+	ended.At = cmp.Or(transfer.Back, link.Settled, transfer.Returned, ended.At)
+	l.addDestinationsOrders(h, ended, transfer.Replaces)
+	if ended.Balai == l.Here {
+		l.addJourney(h, transfer, medchart.Absence{Period: medchart.Period{Until: ended.At}, NeedsCheck: ended.At.After(h.Upgraded)})
+	}
+	return nil
+}
+
+// addDestinationsOrders lets each line wait for a confirmation when the person is back, if the destination has written an order.
+func (l Loader) addDestinationsOrders(h *medchart.History, back casework.Step, replaced casework.HandoffID) {
+	isDestinationsOrder := func(s medchart.Step) bool {
+		isOfTransfer := s.Handoff == back.Handoff || s.Handoff == cmp.Or(replaced, back.Handoff)
+		isOrder := !s.Data.Confirms && s.Data.Stopped == ""
+		return isOfTransfer && s.Balai != back.Balai && isOrder
+	}
+	if slices.ContainsFunc(h.Steps, isDestinationsOrder) {
+		l.addLeg(h, back.Balai, medchart.Arrival{At: back.At, FileCame: back.At, Balai: back.Balai, Cancelled: true})
+	}
 }
 
 // stayedOn reports whether a transfer brought the file, and its destination neither got the case by it nor gave it back.

@@ -55,7 +55,11 @@ func (x *transfer) wantCareAtDestination() {
 }
 
 func (x *transfer) noteReturn(at resident) {
-	at.browser("worker").open("/rujukan/" + string(x.id)).follow("Catat PM kembali").press("Simpan dan kirim")
+	link := "Catat PM kembali"
+	if at.Code == x.next.Code {
+		link = "Catat PM sudah pergi"
+	}
+	at.browser("worker").open("/rujukan/" + string(x.id)).follow(link).press("Simpan dan kirim")
 }
 
 func (x *transfer) offerAgain() {

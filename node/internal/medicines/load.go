@@ -8,10 +8,9 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 )
 
@@ -215,7 +214,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 		case casework.WasReceived:
 			err = l.addArrival(h, s, steps)
 		case casework.WasThawed:
-			err = l.addThaw(h, s, steps)
+			err = l.addThaw(h, c, s, steps)
 		}
 		if err != nil {
 			return err
@@ -225,7 +224,7 @@ func (l Loader) addTransfers(h *medchart.History, c casework.Case) error {
 	case c.AwaitsHandover():
 		return l.addArrival(h, casework.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
 	case c.State == casework.OnOffer:
-		return l.addJourney(h, c.Handoff, medchart.Absence{})
+		return l.addOpenTransfer(h, c.Handoff)
 	}
 	return nil
 }
@@ -238,28 +237,17 @@ func (l Loader) addArrival(h *medchart.History, received casework.Step, steps []
 	const halfDay = 12 * time.Hour
 	arrival.Sometime = isNoon(at, l.offsetOf(h, received.Balai)) && !cmp.Or(received.Written, l.Now).Before(at.Add(halfDay))
 	l.addLeg(h, received.Other, arrival)
-	journey := medchart.Absence{Period: medchart.Period{Until: at}, NeedsCheck: received.Balai == l.Here}
+	way := medchart.Absence{Period: medchart.Period{Until: at}, NeedsCheck: received.Balai == l.Here}
 	if arrival.Sometime {
-		journey.Until, journey.BackSometime = at.Add(-halfDay), true
+		way.Until, way.BackSometime = at.Add(-halfDay), true
 	}
-	return l.addJourney(h, cmp.Or(came.Handoff, received.Handoff), journey)
-}
-
-// addCancellation treats a transfer that ended without a handover as an absence from the sender. If the destination
-// has written an order meanwhile, each line also waits for a confirmation.
-func (l Loader) addCancellation(h *medchart.History, ended casework.Step, replaced casework.HandoffID) error {
-	isDestinationsOrder := func(s medchart.Step) bool {
-		isOfTransfer := s.Handoff == ended.Handoff || s.Handoff == cmp.Or(replaced, ended.Handoff)
-		isOrder := !s.Data.Confirms && s.Data.Stopped == ""
-		return isOfTransfer && s.Balai != ended.Balai && isOrder
+	transfer, err := l.transfer(received.Handoff)
+	hasMoves := !journey.AwaySince(transfer).IsZero() || len(transfer.Trips) > 0
+	if err == nil && !hasMoves { // a later transfer may not have inherited the departure
+		transfer, err = l.transfer(came.Handoff)
 	}
-	if ended.Handoff != "" && slices.ContainsFunc(h.Steps, isDestinationsOrder) {
-		l.addLeg(h, ended.Balai, medchart.Arrival{At: ended.At, FileCame: ended.At, Balai: ended.Balai, Cancelled: true})
-	}
-	if ended.Balai != l.Here {
-		return nil
-	}
-	return l.addJourney(h, ended.Handoff, medchart.Absence{Period: medchart.Period{Until: ended.At}, NeedsCheck: ended.At.After(h.Upgraded)})
+	l.addJourney(h, transfer, way)
+	return err
 }
 
 func (l Loader) addLeg(h *medchart.History, from casework.BalaiCode, arrival medchart.Arrival) {
@@ -270,19 +258,6 @@ func (l Loader) addLeg(h *medchart.History, from casework.BalaiCode, arrival med
 		arrival.At = before.Add(time.Microsecond)
 	}
 	h.Arrivals = append(h.Arrivals, arrival)
-}
-
-// addJourney gives a journey its departure, and adds it. It adds nothing if nobody has recorded that the person left.
-func (l Loader) addJourney(h *medchart.History, id casework.HandoffID, journey medchart.Absence) error {
-	if id == "" {
-		return nil
-	}
-	handoff, err := stored.Row[referral.Stored](l.Tx, table.Handoffs, casework.NodeOwner, id)
-	journey.From = departure.LeftAt(handoff)
-	if !journey.From.IsZero() {
-		h.Absences = append(h.Absences, journey)
-	}
-	return err
 }
 
 // offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.

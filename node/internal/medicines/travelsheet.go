@@ -17,7 +17,7 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
 	"serasi/node/directory"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/restorestate"
 )
@@ -148,7 +148,7 @@ func (s Service) journeyOf(tx casework.Tx, c casework.Case) (referral.Stored, er
 		return referral.Stored{}, errNoJourney
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, casework.NodeOwner, c.Handoff)
-	if err != nil || !departure.LeftAt(h).IsZero() {
+	if err != nil || journey.PlaceOf(h).HasLeftSender() {
 		return h, err
 	}
 	if !h.Stopped.IsZero() {

@@ -12,7 +12,7 @@ import (
 	"serasi/node/casework/standing"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 )
 
 // A Query says what to read of a house.
@@ -48,6 +48,8 @@ type Resident struct {
 	Notes     []caseload.BriefNote `json:"notes,omitempty" doc:"Those written in the last 24 hours that you may read, oldest first"`
 
 	Arrival *ReportedArrival `json:"reportedArrival,omitempty" doc:"Ask whether the person is still here: see disputeArrival"`
+
+	Journey *journey.Whereabouts `json:"journey,omitempty" doc:"As in getMedicines"`
 }
 
 // An occupant is an opened case with its bed.
@@ -152,7 +154,7 @@ func (s *Service) checkQuery(q Query) error {
 
 // departedBy returns nil unless the person left for another balai on that day or before.
 func (r request) departedBy(c casework.Case, day casework.Day) (*care.Absence, error) {
-	away, err := departure.Absence(r.tx, c, r.base.Zone)
+	away, err := journey.Absence(r.tx, c, r.base.Zone)
 	if away == nil || day < min(away.From, r.base.Today()) { // the other balai's clock may be ahead
 		return nil, err
 	}
@@ -165,14 +167,15 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	picture, err2 := portraitDocument(r.tx, o.ID())
 	chart, given, err3 := r.medicines(o, min(firstDay, cmp.Or(q.Day, firstDay)), casework.DayOf(now))
 	events, err4 := r.incidents(o, to.Since)
-	arrival, err5 := r.reportedArrival(o)
+	transfer, err5 := journey.TransferOf(r.tx, o.Case())
 	departed, err6 := r.departedBy(o.Case(), cmp.Or(q.Day, casework.DayOf(now)))
 	if err := cmp.Or(err1, err2, err3, err4, err5, err6); err != nil {
 		return err
 	}
 	person.Away = cmp.Or(departed, o.stay.Data.NowAway())
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
-	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), arrival
+	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), reportedArrival(transfer)
+	row.Journey = journey.WhereaboutsOf(transfer)
 	events = append(events, arrivals(*o.stay, to.Since)...)
 	if chart != nil {
 		midnight := casework.DayOf(now).Plus(1).In(r.base.Zone)

@@ -7,7 +7,8 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/internal/departure"
+	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 )
 
 // A ReportedArrival says that another balai has recorded the arrival of a resident whose departure nobody recorded here.
@@ -17,16 +18,15 @@ type ReportedArrival struct {
 	Balai    casework.BalaiCode `json:"balai"`
 	At       time.Time          `json:"at"`
 	Disputed time.Time          `json:"disputed,omitzero" doc:"Since when that balai is being told that the person is still here"`
-	Lapsed   bool               `json:"lapsed,omitempty" doc:"The transfer has lapsed, so no departure can be recorded any more"`
+	Lapsed   bool               `json:"lapsed,omitempty" doc:"The transfer has lapsed or is cancelled, so no departure can be recorded any more"`
 }
 
 // reportedArrival returns nil for almost everybody.
-func (r request) reportedArrival(o occupant) (*ReportedArrival, error) {
-	h, err := departure.Outgoing(r.tx, o.Case())
-	if !h.ArrivedWithoutDeparture() {
-		return nil, err
+func reportedArrival(h referral.Stored) *ReportedArrival {
+	if h.Box != referral.Out || !h.ArrivedWithoutDeparture() {
+		return nil
 	}
-	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed, Lapsed: h.CareContinues()}, err
+	return &ReportedArrival{Handoff: h.ID, Balai: h.To, At: h.Arrived, Disputed: h.Disputed, Lapsed: h.CareContinues()}
 }
 
 // A StillHere names the resident whom staff have with them.
@@ -51,7 +51,8 @@ func (s *Service) DisputeArrival(ctx context.Context, by casework.Actor, id care
 		if o == nil || err != nil {
 			return cmp.Or(err, notListed("case"))
 		}
-		arrival, err := r.reportedArrival(*o)
+		transfer, err := journey.TransferOf(r.tx, o.Case())
+		arrival := reportedArrival(transfer)
 		if arrival == nil || !arrival.Disputed.IsZero() {
 			return err
 		}

@@ -54,8 +54,9 @@ var protected = map[string][]string{
 	"node/folder": runtimePackages,
 	"node/member": runtimePackages,
 	"replication": {"node", "node/folder", "node/member", "node/handoff/internal/outbox", "node/monitor", "node/bench", "node/nodetest"},
-	"replication/ledger": append([]string{"replication/...", "node/handoff/...", "node/national", "node/custody", "node/officer"},
-		runtimePackages...),
+	"replication/ledger": append([]string{
+		"replication/...", "node/handoff/...", "node/internal/journey", "node/national", "node/custody", "node/officer",
+	}, runtimePackages...),
 	"federation/...": append([]string{"federation/..."}, runtimePackages...),
 }
 

@@ -22,8 +22,8 @@ import (
 var areas = []struct{ name, about, patterns string }{
 	{"Casework", "These features work within one balai.", `caseload/... counter district exchange/... inbox internal/... letter outreach
 		partner partnerapp programme report request training waits`},
-	{"Shared work", "These features need other balai.", `circular custody directory handoff/... internal/carers internal/merger national
-		tracing/... wishes workshop`},
+	{"Shared work", "These features need other balai.", `circular custody directory handoff/... internal/carers internal/journey
+		internal/merger national tracing/... wishes workshop`},
 	{"Interfaces", "These serve other programs and the HTTP ports. They hold no business rules.", `api/... client doorway fhir hsds once
 		partnerapi port webhook`},
 	{"Pages", "These are the interface for people. Each package serves one subject, and `web/internal` has what they share.", `web/...`},

@@ -290,13 +290,22 @@ func (w *world) want(p *person, b *balai, login string, kinds ...string) {
 func (w *world) checkTransferInOutage(p *person) {
 	switch x := p.transfer; p.place() {
 	case lapsedThere:
-		w.want(p, x.to, head, waits.LapsedHere)
+		w.want(p, x.to, head, waits.LapsedHere, waits.CancelledHere)
 	case lapsedOnRoad:
 		w.want(p, x.from, lead, waits.ToLocate)
 	case onTheRoad:
 		if w.day > x.departed+2 {
 			w.want(p, x.from, lead, waits.ArrivalLate, waits.ToLocate)
 		}
+	}
+}
+
+// checkAway demands that the end of her transfer has not brought back somebody who is on the road.
+func (w *world) checkAway(p *person) {
+	b := p.transfer.from
+	row, isListed := b.today.residents[p.cases[b]]
+	if isListed && (row.Person.Away == nil || len(offeredDoses(row)) > 0) {
+		w.breach(p, "she is on the road, and %s counts her as present", b.Code)
 	}
 }
 
@@ -308,10 +317,14 @@ func (w *world) checkTransfer(p *person) {
 	case x == nil || x.isOffered:
 	case !w.inTouch(x):
 		w.checkTransferInOutage(p)
+	case x.isCancelled && x.arrived != 0:
+		want(x.from, lead, waits.ToBringBack)
+		want(x.to, head, waits.CancelledHere)
 	case x.lapsed != 0 && x.arrived != 0:
 		want(x.from, head, "offer again")
 		want(x.to, head, "lapsed here")
 	case x.lapsed != 0:
+		w.checkAway(p)
 		want(x.from, lead, "locate after lapse")
 		if w.nurseMaySee(p, x.from) {
 			want(x.from, nurse, "locate after lapse")

@@ -1,5 +1,6 @@
 // Package continuity checks that nobody drops out of care, or stays in it wrongly, without a person's decision or a warning.
-// Whole nodes at three balai play thirteen months. Staff are late, leave tasks undone, make slips and build on each other's slips.
+// Whole nodes at three balai play thirteen months. Staff are late, cancel at any step, leave tasks undone, make slips
+// and build on each other's slips.
 //
 // The rules:
 //

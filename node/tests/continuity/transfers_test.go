@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	lapsedInCare = "lapses after the arrival"
-	never        = 1000 // days
+	lapsedInCare    = "lapses after the arrival"
+	cancelledInCare = "is cancelled after the arrival"
+	never           = 1000 // days
 )
 
 // A transfer has one next step. Staff take it on the day due, unless the deadline comes first.
@@ -26,6 +27,8 @@ type transfer struct {
 	arrived    int  // likewise
 	lapsed     int  // the day, until a new offer is accepted
 	isOffered  bool // and not answered
+
+	isCancelled bool // lapsed is the day of a cancellation, which ends alike
 }
 
 func (x *transfer) then(step func(*person), day int) { x.next, x.due = step, day }
@@ -58,6 +61,8 @@ func (w *world) takeStep(p *person) {
 		w.travelInOutage(p)
 	case x.isAccepted && w.isPastDeadline(x):
 		w.lapse(p)
+	case x.isAccepted && w.outage == nil && w.chance(3):
+		w.cancel(p)
 	case w.day >= x.due:
 		x.next(p)
 		w.settle()
@@ -109,7 +114,7 @@ func (w *world) answer(p *person) {
 	x.to.WaitPacket(x.id)
 	p.cases[x.to] = x.to.Handoff(x.id).Case
 	p.isErasedAt[x.to] = false
-	x.isOffered, x.isAccepted, x.lapsed = false, true, 0
+	x.isOffered, x.isAccepted, x.lapsed, x.isCancelled = false, true, 0, false
 	if p.sleepsAt == x.to {
 		w.record(p, x.to, "is accepted again")
 		x.then(w.handOver, w.inDays(1, 2, never))
@@ -191,23 +196,38 @@ func (w *world) handOver(p *person) {
 }
 
 func (w *world) lapse(p *person) {
+	p.transfer.waitStage("lapsed")
+	w.endWithoutHandover(p, "lapses")
+}
+
+// cancel is paperwork, which the heads may do at any step after the acceptance.
+func (w *world) cancel(p *person) {
 	x := p.transfer
-	x.waitStage("lapsed")
+	x.from.Act(x.id, "cancel", object{"reason": "rencana berubah"})
+	x.waitStage("cancelling")
+	x.to.Act(x.id, "confirm-cancel", nil)
+	x.waitStage("cancelled")
+	x.isCancelled = true
+	w.endWithoutHandover(p, "is cancelled")
+}
+
+func (w *world) endWithoutHandover(p *person, how string) {
+	x := p.transfer
 	w.settle()
 	x.isAccepted, x.lapsed = false, w.day
 	switch {
 	case x.arrived != 0:
-		w.record(p, x.to, lapsedInCare)
+		w.record(p, x.to, how+" after the arrival")
 		x.then(w.offer, w.inDays(1, 3, 20))
 		if w.chance(30) {
 			x.next = w.goBack
 		}
 	case x.departed != 0:
-		w.record(p, x.from, "lapses on the road")
+		w.record(p, x.from, how+" on the road")
 		p.sleepsAt = nil
 		x.then(w.comeHome, w.inDays(1, 2))
 	default:
-		w.record(p, x.from, "lapses before the departure")
+		w.record(p, x.from, how+" before the departure")
 		p.transfer = nil
 	}
 }
@@ -231,6 +251,9 @@ func (w *world) recordReturn(p *person, b *balai) {
 }
 
 func (w *world) comeHome(p *person) {
+	if away := p.responsible.chart(p).Journey; away != nil {
+		p.responsible.Must(lead, http.MethodPost, "/handoffs/"+string(away.Handoff)+"/notes", object{"kind": "returned"}, nil)
+	}
 	p.sleepsAt, p.isRecorded, p.transfer = p.responsible, true, nil
 	w.record(p, p.sleepsAt, "is back")
 }

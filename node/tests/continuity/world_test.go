@@ -55,7 +55,7 @@ type run struct {
 }
 
 var (
-	everyday = []string{lapsedInCare, orderTakenBack, hiddenByGrant, pagesCompared}
+	everyday = []string{lapsedInCare, cancelledInCare, orderTakenBack, hiddenByGrant, pagesCompared}
 
 	ofFaults = []string{
 		checked(dies, afterArrival), checked(mistakenDead, onTheRoad), checked(mistakenDead, lapsedThere), deathUndone,

@@ -9,7 +9,7 @@ import (
 	"serasi/node/casework/care"
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
-	"serasi/node/internal/handoffstatus"
+	"serasi/node/internal/journey"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
@@ -52,7 +52,7 @@ func (v *visit) expectedResidents(awaited []casework.HandoffID, unhoused []care.
 
 // expectedWords say how far an expected resident has come, and how many beds a family needs.
 func (v *visit) expectedWords(h referral.Handoff) string {
-	stage := v.T("handoff.stage." + handoffstatus.Stage(h))
+	stage := v.T("handoff.stage." + journey.Stage(h))
 	if h.BedsNeeded() > 1 {
 		return format.JoinNonEmpty(stage, v.N("group.beds.needed", h.BedsNeeded()))
 	}

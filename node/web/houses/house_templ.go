@@ -13,10 +13,11 @@ import (
 	"cmp"
 	"strings"
 
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/shift"
 	"serasi/node/web/internal/careparts"
 	"serasi/node/web/internal/caseparts"
+	"serasi/node/web/internal/doseparts"
 	"serasi/node/web/internal/paths"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -183,7 +184,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var7 string
 					templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("house.grant.ended", "day", v.Day(notice.Ended[len(notice.Ended)-1].LastDay)))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 46, Col: 88}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 47, Col: 88}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 					if templ_7745c5c3_Err != nil {
@@ -196,7 +197,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var8 string
 					templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(cmp.Or(v.TOf("house.grant.call", "who", strings.Join(notice.Heads, ", ")), v.T("house.grant.nohead")))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 47, Col: 108}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 48, Col: 108}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 					if templ_7745c5c3_Err != nil {
@@ -209,7 +210,7 @@ func grantNotice(v *visit, notice *shift.GrantNotice) templ.Component {
 					var templ_7745c5c3_Var9 string
 					templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.TOf("house.grant.phone", "phone", notice.Phone))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 48, Col: 56}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 49, Col: 56}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 					if templ_7745c5c3_Err != nil {
@@ -486,7 +487,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 		var templ_7745c5c3_Var19 string
 		templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(v.rollCallLead(h))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 101, Col: 23}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `houses/house.templ`, Line: 102, Col: 23}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 		if templ_7745c5c3_Err != nil {
@@ -530,7 +531,7 @@ func rollCallForm(v *visit, f *ui.Form, h shift.HouseShift) templ.Component {
 	})
 }
 
-// rollCallRow has no choice for somebody who has left for another balai. Only the transfer can take that back.
+// rollCallRow has no choice for somebody who has left for another balai. Only a move of the transfer brings them back.
 //
 //go:noinline
 func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) templ.Component {
@@ -550,7 +551,7 @@ func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) te
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if !departure.Explains(r.Person.Away) {
+		if !journey.Explains(r.Person.Away) {
 			templ_7745c5c3_Err = ui.Hidden(fieldShown, string(r.Person.Case)+" "+shift.StateOf(r.Person.Away)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -570,6 +571,15 @@ func rollCallRow(v *visit, f *ui.Form, r shift.Resident, options []ui.Option) te
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+		} else if href := v.backPath(r); href != "" {
+			templ_7745c5c3_Err = ui.More(href, v.T("journey.ask")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
+		templ_7745c5c3_Err = ui.Caution(doseparts.Chart{V: v.Visit}.DisputeWarning(r.Journey)).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
 		}
 		return nil
 	})

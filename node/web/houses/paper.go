@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
-	"serasi/node/internal/departure"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/shift"
 	"serasi/node/report"
@@ -62,7 +62,7 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 	}
 	for _, r := range h.Residents {
 		row := []string{lines(format.JoinNonEmpty(r.Room, r.Bed), r.Person.Name, r.Person.Alert), emptyBox}
-		if away := r.Person.Away; departure.Explains(away) {
+		if away := r.Person.Away; journey.Explains(away) {
 			row[1] = v.Code("care.absence", away.Kind)
 		} else if away != nil {
 			row[1] = lines(emptyBox, v.Code("care.absence", away.Kind))
@@ -79,7 +79,7 @@ func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, 
 func (v *visit) paperWarnings(r shift.Resident) string {
 	m := r.Medicines
 	texts := []string{v.chartOf(r).SetAsideWarning(), referralparts.CopyWarning(v.Visit, m.Copy)}
-	texts = append(texts, doseparts.AllergyWords(v.Visit, m.Allergies))
+	texts = append(texts, v.chartOf(r).DisputeWarning(r.Journey), doseparts.AllergyWords(v.Visit, m.Allergies))
 	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
 	for _, line := range m.Status.Lines {
 		if len(line.Holds) > 0 {

@@ -416,6 +416,19 @@ func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 	return acts
 }
 
+// backPath is where the reader records the move of somebody who is away on a transfer. It is "" if they may record none.
+func (v *visit) backPath(r shift.Resident) string {
+	switch {
+	case r.Journey == nil:
+		return ""
+	case r.ReadsFile:
+		return "/rujukan/" + string(r.Journey.Handoff)
+	case r.Medicines != nil:
+		return v.chartOf(r).Link(doseparts.BackPage)
+	}
+	return ""
+}
+
 func (v *visit) disputeArrival() error {
 	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
 	return v.Pressed(err, v.backToRow(doseparts.Disputed), "")

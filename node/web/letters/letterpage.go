@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 	"serasi/node/letter"
 	"serasi/node/web/internal/format"
 	"serasi/node/web/internal/paths"
@@ -103,7 +104,7 @@ func (v *visit) carrierStops(h referral.Handoff) (stops []referralparts.RouteSto
 	add(h.Ticks.Delivered, v.T("letter.way.delivered"))
 	add(h.Ticks.Read, v.T("letter.way.read"))
 	add(h.Ticks.Answered, v.T("letter.way.answered"))
-	if h.ID != "" && h.Ticks.Answered.IsZero() && h.Turn() != referral.Nobody {
+	if h.ID != "" && h.Ticks.Answered.IsZero() && !journey.HasEnded(h) {
 		stop := referralparts.RouteStop{Progress: ui.Later, Title: v.T("letter.way.answer")}
 		if !h.Deadline.IsZero() {
 			stop.Note = v.T("letter.way.until", "time", words.Time(v.Ctx, h.Deadline))

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
@@ -92,18 +93,16 @@ func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
 
 // fillGroupArrival proposes those who have departed, or everybody if no departure was recorded.
 func (v *visit) fillGroupArrival(f *ui.Form, g *groupView) {
-	setOut := func(h referral.Handoff) bool {
-		return h.Stage == "departed" || h.Stage == "received" || !h.Arrived.IsZero()
-	}
-	anySetOut := slices.ContainsFunc(g.Handoffs, setOut)
+	hasSetOut := func(h referral.Handoff) bool { return journey.Of(h).Place.HasLeftSender() }
+	anySetOut := slices.ContainsFunc(g.Handoffs, hasSetOut)
 	for i, row := range g.rows {
-		isExpected := setOut(row.Handoff) || !anySetOut && row.Stage == "accepted"
-		g.rows[i].proposed = isExpected && !row.Died
+		isExpected := hasSetOut(row.Handoff) || !anySetOut && row.Stage == "accepted"
+		g.rows[i].proposed = isExpected && !row.Died && !journey.FollowsReturn(row.Handoff)
 		fillStatements(f, row.field(""), row.Handoff)
 	}
 	expected := sliceutil.Filter(g.rows, isProposed)
 	f.Set("form.handedBy", sharedValue(expected, func(h referral.Handoff) string { return departureRecord(h)["handedBy"] }))
-	v.fillTimeAndPlace(f, g.rows[0].Arrived)
+	v.fillTimeAndPlace(f, standingArrival(g.rows[0].Handoff))
 }
 
 // sharedValue is empty unless all rows have the same.

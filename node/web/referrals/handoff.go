@@ -33,7 +33,7 @@ var steps = []struct {
 	{"berangkat", "depart", false},
 	{"serah-terima", "receive", false},
 	{"batalkan", "cancel", false},
-	{"setuju-batal", "confirm-cancel", true},
+	{"setuju-batal", "confirm-cancel", false},
 	{"mulai", "start", true},
 	{"tunda", "hold", true},
 	{"lapor", "report", false},
@@ -164,7 +164,7 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
 	v.Subject, v.MenuPath = v.NamedHandoffSubject(h), listOf(h)
 	lead := words.Dotted(v.direction(h), v.bedWords(h))
-	return v.Show(ui.PageProps{Title: v.T("handoff.step." + slug), Lead: lead, Form: f}, body)
+	return v.Show(ui.PageProps{Title: v.stepTitle(h, slug), Lead: lead, Form: f}, body)
 }
 
 // readStep reads the words of a step.

@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/ui"
 )
@@ -28,7 +29,23 @@ var noteSlugs = map[referral.NoteKind]string{
 func (h handoffView) mayNote(kind referral.NoteKind) bool { return slices.Contains(h.MayNote, kind) }
 
 func (v *visit) noteAct(h handoffView, kind referral.NoteKind) ui.Act {
-	return ui.GoTo(h.path()+"/"+noteSlugs[kind], v.T("handoff.step."+noteSlugs[kind]))
+	return ui.GoTo(h.path()+"/"+noteSlugs[kind], v.stepTitle(h.Handoff, noteSlugs[kind]))
+}
+
+// stepTitle names a step or a note. A return has other words at each end: the person is back, or has left again.
+func (v *visit) stepTitle(h referral.Handoff, slug string) string {
+	if slug == noteSlugs[referral.NoteReturned] && h.Box == referral.In {
+		return v.T("handoff.step.pergi-lagi")
+	}
+	return v.T("handoff.step." + slug)
+}
+
+// noteTitle says what a note has told.
+func (v *visit) noteTitle(h referral.Handoff, n referral.HandoffNote) string {
+	if n.Kind == referral.NoteReturned && n.By == h.From {
+		return v.T("handoff.note.kind.back")
+	}
+	return v.Code("handoff.note.kind", string(n.Kind))
 }
 
 // askedNote returns the kind of note that the address names, if the visitor may write it now.
@@ -43,8 +60,7 @@ func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) err
 	}
 	f := v.Form()
 	if kind == referral.NoteArrived {
-		last := h.LastNote(kind)
-		when := cmp.Or(last.When, v.Now()).In(v.Zone)
+		when := cmp.Or(standingArrival(h), v.Now()).In(v.Zone)
 		f.SetDate("when", when.Format(time.DateOnly))
 		f.Set("clock", when.Format("15.04"))
 		f.Set("text", notedCondition(h))
@@ -94,10 +110,17 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 }
 
 func (v *visit) aboutNote(h referral.Handoff, kind referral.NoteKind) string {
-	if kind == referral.NoteReturned && h.Died {
+	switch {
+	case kind != referral.NoteReturned:
+		return v.T("handoff.note.about." + string(kind))
+	case h.Died:
 		return v.T("lapse.died")
+	case h.Box == referral.Out:
+		return v.T("handoff.note.about.back")
+	case journey.HasEnded(h):
+		return v.T("handoff.note.about.left.ended")
 	}
-	return v.T("handoff.note.about." + string(kind))
+	return v.T("handoff.note.about.left")
 }
 
 func hasOptionalText(kind referral.NoteKind) bool {
@@ -111,23 +134,59 @@ func (v *visit) noteTextLabel(kind referral.NoteKind) string {
 	return v.T("handoff.note.text." + string(kind))
 }
 
-// lacksDeparture reports whether an arrival may be about the wrong referral. Staff record no journey of somebody who needs
-// no bed, and an arrival that stands was asked about before.
-func lacksDeparture(h referral.Handoff) bool {
-	return h.NoDeparture && h.Residential && h.Arrived.IsZero()
+// standingArrival is zero if no arrival is recorded, or if either balai has recorded a return since.
+func standingArrival(h referral.Handoff) time.Time {
+	if journey.FollowsReturn(h) {
+		return time.Time{}
+	}
+	return h.Arrived
 }
 
-// askIfSureOfArrival returns a fault at the field "sure" for an arrival or a handover without a departure, until that is ticked.
+// doubtOfArrival is the id of the words with which staff confirm that the person is here, or "" if nothing speaks against that.
+// Staff record no journey of somebody who needs no bed, and an arrival that stands was asked about before.
+func doubtOfArrival(h referral.Handoff) string {
+	switch {
+	case journey.FollowsReturn(h):
+		return "arrival.sure.returned"
+	case h.NoDeparture && h.Residential && h.Arrived.IsZero():
+		return "arrival.sure"
+	}
+	return ""
+}
+
+// askIfSureOfArrival returns a fault at the field "sure" for an arrival or a handover that is in doubt, until that is ticked.
 func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
-	if !lacksDeparture(h) || f.Value("sure") != "" {
+	switch {
+	case doubtOfArrival(h) == "" || f.Value("sure") != "":
 		return nil
+	case journey.FollowsReturn(h):
+		return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because a return of the person is recorded"})
 	}
 	return casework.Faulty(casework.Fault{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
 }
 
+// aboutCancelling says where the person is recorded, and what a cancellation leaves as it is. It is "" for any other step.
+func (v *visit) aboutCancelling(h referral.Handoff, s stepLink) string {
+	isCancelling := s.Act == "cancel" || s.Act == "confirm-cancel"
+	if !isCancelling || h.Merger {
+		return ""
+	}
+	if h.Died {
+		return v.T("cancel.where.died")
+	}
+	place := journey.Of(h).Place
+	switch {
+	case place.IsAtDestination():
+		place = journey.Arrived
+	case place.IsOnTheRoad():
+		place = journey.OnTheWay
+	}
+	return v.T("cancel.where."+string(place), "from", v.BalaiName(h.From), "to", v.BalaiName(h.To))
+}
+
 // isFinal reports whether the other balai is told of a step that nobody can take back.
 func (s stepLink) isFinal() bool {
-	return !s.Prepare && (s.Act == "receive" || s.Act == "withdraw" || s.Act == "cancel")
+	return !s.Prepare && slices.Contains([]string{"receive", "withdraw", "cancel", "confirm-cancel"}, s.Act)
 }
 
 // undeliveredNote returns the newest note of this balai, if the other balai did not get it.

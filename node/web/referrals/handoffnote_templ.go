@@ -101,7 +101,7 @@ func handoffNoteForm(v *visit, f *ui.Form, h referral.Handoff, kind referral.Not
 			return templ_7745c5c3_Err
 		}
 		if kind == referral.NoteReconciled {
-			templ_7745c5c3_Err = handoffNotes(v, h.Notes).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = handoffNotes(v, h).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -132,8 +132,8 @@ func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if lacksDeparture(h) {
-			templ_7745c5c3_Err = ui.Check(f, "sure", v.T("arrival.sure"), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		if doubt := doubtOfArrival(h); doubt != "" {
+			templ_7745c5c3_Err = ui.Check(f, "sure", v.T(doubt), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -143,7 +143,7 @@ func sureOfArrival(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 }
 
 //go:noinline
-func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
+func handoffNotes(v *visit, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -172,7 +172,7 @@ func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			for _, n := range slices.Backward(notes) {
+			for _, n := range slices.Backward(h.Notes) {
 				templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -190,9 +190,9 @@ func handoffNotes(v *visit, notes []referral.HandoffNote) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var8 string
-					templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(v.Code("handoff.note.kind", string(n.Kind)))
+					templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(v.noteTitle(h, n))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffnote.templ`, Line: 42, Col: 53}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffnote.templ`, Line: 42, Col: 27}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 					if templ_7745c5c3_Err != nil {

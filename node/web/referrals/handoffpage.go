@@ -10,6 +10,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/directory"
 	"serasi/node/internal/handoffstatus"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medicines"
 	"serasi/node/web"
 	"serasi/node/web/internal/format"
@@ -73,7 +74,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, wat
 	if h.chart, err = v.currentChart(read); err != nil {
 		return err
 	}
-	isUnderWay := h.Ended.IsZero() || h.CareContinues()
+	isUnderWay := h.Ended.IsZero() || !journey.IsOver(read)
 	if h.Case != "" && isUnderWay { // the destination has the case, and so the name, from the acceptance on
 		v.AboutCase(h.Case)
 	}
@@ -162,7 +163,7 @@ func (v *visit) nextAct(h handoffView) ui.Act {
 	switch action := h.status.Action; {
 	case action == "":
 		return ui.Act{}
-	case action == handoffstatus.Refer:
+	case action == journey.Refer:
 		return ui.GoTo(paths.Case(h.Case, "rujuk"), v.referAgainLabel(h)).Filled()
 	case action == "accept": // its form has the filled button, below the summary
 		return ui.GoTo("#"+answersID, v.T("status.answer.go"))
@@ -224,9 +225,9 @@ func (v *visit) pageLinks(h handoffView) (links []ui.NavItem) {
 func (v *visit) noteLinks(h handoffView) (links []ui.NavItem) {
 	for _, kind := range h.MayNote {
 		hasOtherWay := kind == referral.NotePlanned && h.can(departSlug) || string(kind) == string(h.status.Action)
-		isInBox := kind == referral.NoteStillHere && h.status.State == handoffstatus.AskStillHere
+		isInBox := kind == referral.NoteStillHere && h.status.State == journey.AskStillHere
 		if slug := noteSlugs[kind]; slug != "" && !hasOtherWay && !isInBox {
-			links = append(links, ui.NavItem{Href: h.path() + "/" + slug, Label: v.T("handoff.step." + slug)})
+			links = append(links, ui.NavItem{Href: h.path() + "/" + slug, Label: v.stepTitle(h.Handoff, slug)})
 		}
 	}
 	return links

@@ -38,7 +38,7 @@ const (
 
 // fillRecord proposes the time, the place and the names, and what somebody has written already.
 func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
-	v.fillTimeAndPlace(f, h.Arrived)
+	v.fillTimeAndPlace(f, standingArrival(h))
 	f.Set("form.handedBy", departureRecord(h)["handedBy"])
 	fillStatements(f, "", h)
 }
@@ -63,7 +63,7 @@ func fillStatements(f *ui.Form, prefix string, h referral.Handoff) {
 // notedCondition is empty if no arrival was noted, if it was taken back, or if the reader may not see its text.
 func notedCondition(h referral.Handoff) string {
 	text := h.LastNote(referral.NoteArrived).Text
-	if h.Arrived.IsZero() || text == copies.Withheld {
+	if standingArrival(h).IsZero() || text == copies.Withheld {
 		return ""
 	}
 	return text

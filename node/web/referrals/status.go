@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/casework/referral"
 	"serasi/node/internal/handoffstatus"
+	"serasi/node/internal/journey"
 	"serasi/node/web/internal/parts"
 	"serasi/node/web/internal/referralparts"
 	"serasi/node/web/ui"
@@ -16,7 +17,7 @@ import (
 // This file puts a handoffstatus.Status into words.
 
 func (v *visit) stageWords(h referral.Handoff) string {
-	return v.Code("handoff.stage", handoffstatus.Stage(h))
+	return v.Code("handoff.stage", journey.Stage(h))
 }
 
 // progressLine calls a step by a noun until it has happened, and then by the fact.
@@ -27,7 +28,7 @@ func (v *visit) progressLine(h handoffView) (line []ui.Stage) {
 		case step.Name == handoffstatus.StepEnd && h.Ended.IsZero(): // it was only set aside here
 			stage.Note = v.timeOrBlank(step.At)
 		case step.Name == handoffstatus.StepEnd && h.AfterLapse != "": // the words of its stage are too long for a phone
-			stage.Name, stage.Note = v.T("status.lapsed"), v.timeOrBlank(step.At)
+			stage.Name, stage.Note = v.T("status."+h.Stage), v.timeOrBlank(step.At)
 		case step.Name == handoffstatus.StepEnd:
 			stage.Name, stage.Note = v.stageWords(h.Handoff), v.timeOrBlank(step.At)
 		case step.Done:
@@ -54,15 +55,15 @@ func (v *visit) timeOrBlank(t time.Time) string {
 // keyFacts answer where the person is, who is responsible, and where the file is, as far as each applies.
 func (v *visit) keyFacts(h handoffView) (facts []ui.KeyFact) {
 	tense := "now"
-	if handoffstatus.IsOver(h.Handoff) {
+	if journey.IsOver(h.Handoff) {
 		tense = "end"
 	}
-	if place := h.status.Place; place != "" {
+	if place := h.status.Place; place != journey.NoJourney {
 		facts = append(facts, ui.KeyFact{
 			Question: v.T("status.ask.place." + tense),
-			Answer:   v.T("status.place."+string(place), "balai", v.BalaiName(h.To)),
+			Answer:   v.T("status.place."+placeWord(h), "balai", v.BalaiName(h.To), "from", v.BalaiName(h.From)),
 			Note:     v.placeNote(h),
-			Doubt:    place == handoffstatus.Disputed || place == handoffstatus.NotArrived,
+			Doubt:    place == journey.Disputed || place == journey.LeftAgain || isUnaccounted(h),
 		})
 	}
 	facts = append(facts, ui.KeyFact{
@@ -74,20 +75,38 @@ func (v *visit) keyFacts(h handoffView) (facts []ui.KeyFact) {
 	return facts
 }
 
-func (v *visit) placeNote(h handoffView) string {
-	switch h.status.Place {
-	case handoffstatus.NotDeparted:
-		return v.TOf("status.where.planned", "time", v.timeOrBlank(h.Planned))
-	case handoffstatus.OnTheWay, handoffstatus.NotArrived:
-		return v.TOf("status.where.departed", "time", v.timeOrBlank(h.SetOut))
-	case handoffstatus.Arrived:
-		return v.T("status.where.arrived", "time", v.timeOrBlank(cmp.Or(h.Arrived, h.ArrivedBefore)))
-	case handoffstatus.Disputed:
-		return v.T("status.where.disputed", "from", v.BalaiName(h.From), "to", v.BalaiName(h.To))
-	case handoffstatus.Returned:
-		return v.TOf("status.where.returned", "time", v.timeOrBlank(h.Returned))
+// isUnaccounted reports whether the person has departed, and the transfer has ended without an arrival.
+func isUnaccounted(h handoffView) bool {
+	return h.status.Place == journey.OnTheWay && journey.HasEnded(h.Handoff)
+}
+
+// placeWord does not call somebody "on the way" to a balai that no longer expects them.
+func placeWord(h handoffView) string {
+	if isUnaccounted(h) {
+		return "not-arrived"
 	}
-	return ""
+	return string(h.status.Place)
+}
+
+func (v *visit) placeNote(h handoffView) string {
+	since, from, to := v.timeOrBlank(h.status.Since), v.BalaiName(h.From), v.BalaiName(h.To)
+	switch h.status.Place {
+	case journey.NotDeparted:
+		return v.TOf("status.where.planned", "time", v.timeOrBlank(h.Planned))
+	case journey.OnTheWay:
+		return v.TOf("status.where.departed", "time", since)
+	case journey.Arrived:
+		return v.T("status.where.arrived", "time", since)
+	case journey.Disputed:
+		if h.Disputed.IsZero() {
+			return v.T("status.where.disputed.back", "from", from, "to", to)
+		}
+		return v.T("status.where.disputed", "from", from, "to", to)
+	case journey.LeftAgain, journey.Back:
+		return v.TOf("status.where.returned", "time", since)
+	default:
+		return ""
+	}
 }
 
 func (v *visit) responsibleNote(h handoffView) string {
@@ -96,7 +115,7 @@ func (v *visit) responsibleNote(h handoffView) string {
 		return v.T("status.responsible.service")
 	case h.Stage == "received":
 		return v.T("status.responsible.moved")
-	case handoffstatus.IsOver(h.Handoff) || h.Died:
+	case journey.HasEnded(h.Handoff) && !h.CareContinues() || h.Died, h.Stage == "cancelled":
 		return v.T("status.responsible.unmoved")
 	}
 	return v.T("status.responsible.until", "balai", v.BalaiName(h.To))
@@ -146,7 +165,8 @@ func (v *visit) turnWords(h handoffView) string {
 		return turn
 	}
 	due := "status.due"
-	if h.Kind == referral.Transfer && !handoffstatus.IsUnanswered(h.Handoff) {
+	isHandoverDue := !journey.IsUnanswered(h.Handoff) && h.status.State != journey.Cancelling
+	if h.Kind == referral.Transfer && isHandoverDue {
 		due = "status.due.handover"
 	}
 	return words.Dotted(turn, v.T(due, "time", words.Time(v.Ctx, h.status.Due)))
@@ -155,23 +175,25 @@ func (v *visit) turnWords(h handoffView) string {
 // headline is the large sentence of the state box.
 func (v *visit) headline(h referral.Handoff, s handoffstatus.Status) string {
 	switch {
-	case s.State == handoffstatus.Ended && h.Died:
+	case s.State == journey.Ended && h.Died:
 		return v.T("status.ended.died")
-	case s.State == handoffstatus.Ended && h.Ended.IsZero():
+	case s.State == journey.Ended && h.Ended.IsZero():
 		return v.T("handoff.fact.aside")
-	case s.State == handoffstatus.Ended && h.Box == referral.In && v.HasText("handoff.over."+handoffstatus.Stage(h)):
-		return v.T("handoff.over." + handoffstatus.Stage(h))
-	case s.State == handoffstatus.Lapsed:
+	case s.State == journey.Ended && h.Box == referral.In && v.HasText("handoff.over."+journey.Stage(h)):
+		return v.T("handoff.over." + journey.Stage(h))
+	case s.State == journey.Lapsed:
 		return v.T("lapse.title")
-	case slices.Contains([]handoffstatus.State{handoffstatus.Ended, handoffstatus.Unplaced, handoffstatus.Unknown}, s.State):
+	case s.State == journey.BringBack && s.Turn == journey.Theirs:
+		return v.T("cancel.title")
+	case slices.Contains([]journey.State{journey.Ended, journey.Unplaced, journey.Unknown}, s.State):
 		return v.stageWords(h)
-	case s.State == handoffstatus.Undelivered && h.Outage.Cause != "":
+	case s.State == journey.Undelivered && h.Outage.Cause != "":
 		return v.T("delay.unaware", "balai", v.BalaiName(h.To))
-	case s.State == handoffstatus.Sending && h.Outage.Cause != "":
+	case s.State == journey.Sending && h.Outage.Cause != "":
 		return v.T("status.held", "balai", v.BalaiName(otherBalai(h)))
-	case s.State == handoffstatus.Undelivered, s.State == handoffstatus.Sending:
+	case s.State == journey.Undelivered, s.State == journey.Sending:
 		return v.T("handoff.pending", "balai", v.BalaiName(otherBalai(h)))
-	case s.Turn == handoffstatus.Theirs:
+	case s.Turn == journey.Theirs:
 		return v.T("status.wait."+string(s.State), "balai", v.BalaiName(otherBalai(h)))
 	}
 	return v.T("status.do."+string(s.State), "balai", v.BalaiName(otherBalai(h)))
@@ -189,26 +211,52 @@ func (v *visit) standing(h referral.Handoff) string {
 func (v *visit) advice(h handoffView) string {
 	other := v.BalaiName(otherBalai(h.Handoff))
 	switch h.status.State {
-	case handoffstatus.Trouble:
+	case journey.Trouble:
 		return v.Say(h.Trouble)
-	case handoffstatus.Undelivered, handoffstatus.Sending, handoffstatus.AwaitsFile:
+	case journey.Undelivered, journey.Sending, journey.AwaitsFile:
 		return v.WordsIf(h.Outage.Cause == "", "handoff.pending.more")
-	case handoffstatus.InDispute:
+	case journey.InDispute:
 		if h.Box == referral.Out {
 			return v.T("arrival.disputed.more", "balai", other)
 		}
-	case handoffstatus.AskStillHere:
+	case journey.AskStillHere:
 		return v.T("arrival.ask.more", "balai", other, "time", words.Time(v.Ctx, h.Arrived))
-	case handoffstatus.Lapsed:
+	case journey.Lapsed:
 		return v.T("lapse."+string(h.Box), "balai", other)
-	case handoffstatus.OfferedAgain:
+	case journey.BringBack:
+		return v.T("cancel."+string(h.Box), "balai", other)
+	case journey.Locate:
+		return v.WordsIf(h.Box == referral.Out, "status.locate.more")
+	case journey.ConfirmReturn:
+		return v.T("journey.both", "balai", other)
+	case journey.Ended:
+		return v.endedAdvice(h)
+	case journey.OfferedAgain:
 		return v.WordsIf(h.Box == referral.In, "status.in.inbox")
-	case handoffstatus.Unplaced:
-		return v.WordsIf(h.status.Place == handoffstatus.NotArrived, "status.locate")
-	case handoffstatus.Answer, handoffstatus.Waitlisted:
+	case journey.Unplaced:
+		return v.WordsIf(h.status.Place.IsOnTheRoad(), "status.locate") // it ended before release 1.0
+	case journey.Answer, journey.Waitlisted:
 		return v.answerAdvice(h)
 	}
 	return ""
+}
+
+// endedAdvice is for the destination of somebody who may still be on the road, and whose file it no longer has.
+func (v *visit) endedAdvice(h handoffView) string {
+	if h.Box != referral.In || !isUnaccounted(h) || h.Died {
+		return ""
+	}
+	return v.T("status.should.come", "balai", v.BalaiName(h.From))
+}
+
+// needsCall reports whether the next step of h begins with a call to the other balai.
+func needsCall(h handoffView) bool {
+	switch h.status.State {
+	case journey.Died, journey.Stopped, journey.Locate, journey.ConfirmReturn, journey.BringBack:
+		return true
+	default:
+		return h.Box == referral.In && isUnaccounted(h) && !h.Died
+	}
 }
 
 // answerAdvice tells the destination whether it has a bed, and the sender whether anybody has opened the offer.
@@ -243,7 +291,7 @@ func (v *visit) stateFacts(h referral.Handoff) (f parts.Facts) {
 		if h.Conditional {
 			f.Prose(v.T("handoff.fact.conditional"), cmp.Or(lastRemark(h, "accept"), v.T("handoff.yes")))
 		}
-		if h.Arrived.IsZero() && !h.Died {
+		if h.Arrived.IsZero() && !h.Died && !journey.FollowsReturn(h) {
 			f.Add(v.T("handoff.note.escort"), departureRecord(h)["handedBy"])
 		}
 	}
@@ -261,7 +309,7 @@ func lastRemark(h referral.Handoff, act string) string {
 
 // boxActs are the buttons of the state box. The question whether somebody is still here has two answers, and proposes neither.
 func (v *visit) boxActs(h handoffView) []ui.Act {
-	if h.status.State == handoffstatus.AskStillHere && h.mayNote(referral.NoteStillHere) {
+	if h.status.State == journey.AskStillHere && h.mayNote(referral.NoteStillHere) {
 		acts := []ui.Act{v.noteAct(h, referral.NoteStillHere)}
 		if h.can(departSlug) {
 			acts = append(acts, ui.GoTo(h.path()+"/"+departSlug, v.T("arrival.ask.left")))

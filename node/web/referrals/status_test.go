@@ -69,7 +69,18 @@ func departed(h *referral.Handoff) {
 	h.Talk = append(h.Talk, referral.Remark{Act: "depart", By: h.From, At: hoursAgo(5), Form: map[string]string{"handedBy": "Sari Contoh"}})
 }
 
-func arrived(h *referral.Handoff)   { h.Arrived = hoursAgo(3) }
+func arrived(h *referral.Handoff) { h.Arrived = hoursAgo(3) }
+func back(h *referral.Handoff) {
+	h.Back, h.SetOut, h.MayNote = hoursAgo(2), time.Time{}, nil
+	if h.Stage == "departed" {
+		h.Stage = "accepted"
+	}
+}
+func leftAgain(h *referral.Handoff) { h.Arrived, h.Left = time.Time{}, hoursAgo(2) }
+func unsettled(h *referral.Handoff) { h.Unsettled = h.Box == referral.Out }
+func mayReturn(box referral.Box) change {
+	return only(box, func(h *referral.Handoff) { h.MayNote = []referral.NoteKind{referral.NoteReturned} })
+}
 func service(h *referral.Handoff)   { h.Kind, h.Residential = referral.Referral, false }
 func died(h *referral.Handoff)      { h.Died = true }
 func stopped(h *referral.Handoff)   { h.Stopped = hoursAgo(1) }
@@ -125,7 +136,12 @@ var examples = []example{
 	ex("the arrival is disputed", accepted, arrived, func(h *referral.Handoff) { h.Disputed = hoursAgo(1) }),
 	ex("the handover waits for the file", departed, pending(referral.In, "receive"),
 		only(referral.In, func(h *referral.Handoff) { h.Packet, h.Arrived = "fetching", hoursAgo(3) })),
-	ex("asked to cancel", accepted, atStage("cancelling"), func(h *referral.Handoff) { h.Reason = "rencana berubah" }),
+	ex("turned back on the road", departed, back),
+	ex("has left the destination again", departed, leftAgain, mayReturn(referral.Out)),
+	ex("back at the sender, while the arrival stands", departed, arrived, back, mayReturn(referral.In)),
+	ex("asked to cancel", accepted, atStage("cancelling"), func(h *referral.Handoff) { h.Reason, h.CancelAsked = "rencana berubah", hoursAgo(1) }),
+	ex("asked to cancel, because the consent is withdrawn", accepted, stopped, atStage("cancelling")),
+	ex("the consent is withdrawn on the way", departed, stopped),
 	ex("the consent is withdrawn", accepted, stopped),
 	ex("died on the way", departed, stopped, died),
 	ex("the node is behind", func(h *referral.Handoff) { h.Checking = true }),
@@ -139,12 +155,16 @@ var examples = []example{
 	ex("declined", endedAs("declined"), func(h *referral.Handoff) { h.Reason = "penuh" }),
 	ex("declined, and referred elsewhere since", endedAs("declined"), func(h *referral.Handoff) { h.CaseMovedOn = true }),
 	ex("withdrawn", endedAs("withdrawn")),
-	ex("lapsed on the way", departed, endedAs("lapsed")),
+	ex("cancelled on the way", departed, endedAs("cancelled"), unsettled, mayReturn(referral.Out)),
+	ex("cancelled, and back", departed, back, endedAs("cancelled")),
+	ex("cancelled after the arrival", lapsedInCare, atStage("cancelled")),
+	ex("lapsed on the way", departed, endedAs("lapsed"), unsettled, mayReturn(referral.Out)),
+	ex("lapsed on the way before release 1.0", departed, endedAs("lapsed")),
 	ex("lapsed after the arrival", lapsedInCare),
 	ex("lapsed, and offered again", lapsedInCare, func(h *referral.Handoff) { h.CaseMovedOn = true }),
 	ex("the second offer", func(h *referral.Handoff) { h.ArrivedBefore = hoursAgo(400) }),
-	ex("lapsed, and the sender has recorded the return", lapsedInCare, func(h *referral.Handoff) { h.Returned = hoursAgo(0) },
-		only(referral.Out, func(h *referral.Handoff) { h.AfterLapse, h.MayNote = referral.LapseReturned, nil })),
+	ex("lapsed, and the sender has recorded the return", lapsedInCare, back, unsettled, mayReturn(referral.In),
+		only(referral.Out, func(h *referral.Handoff) { h.AfterLapse = referral.LapseReturned })),
 	ex("lapsed, and died", lapsedInCare, died),
 	ex("a service is accepted", service, accepted),
 	ex("a service is given", service, accepted, atStage("in-service")),
@@ -205,6 +225,7 @@ func TestWhatThePageSaysInEachState(t *testing.T) {
 			status := handoffstatus.Of(d.H, handoffstatus.Reader{MayRefer: true})
 			shown[string(status.State)], shown[string(status.Place)], shown[string(status.File)] = true, true, true
 			all.WriteString(describePage(t, w.Get(handoffPath).HTML))
+			all.WriteString(describeLists(t, d.H))
 		}
 		all.WriteString("\n")
 	}
@@ -225,12 +246,12 @@ func TestWhatThePageSaysInEachState(t *testing.T) {
 
 // statusValues reads every state, place and file from the source, so that a new one needs an example.
 func statusValues(t *testing.T) (values []string) {
-	for _, name := range []string{"status.go", "next.go"} {
-		source, err := os.ReadFile("../../internal/handoffstatus/" + name)
+	for _, name := range []string{"handoffstatus/status.go", "journey/place.go", "journey/next.go"} {
+		source, err := os.ReadFile("../../internal/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, m := range regexp.MustCompile(`(?:State|Place|File) = "(.+?)"`).FindAllSubmatch(source, -1) {
+		for _, m := range regexp.MustCompile(`(?:State|Place|File) = "([^"]+)"`).FindAllSubmatch(source, -1) {
 			values = append(values, string(m[1]))
 		}
 	}

@@ -249,6 +249,8 @@ func (v *visit) itemStatus(it inbox.Item) string {
 		}
 	}
 	switch {
+	case it.Undelivered:
+		return v.T("handoff.stage.queued")
 	case it.Kind != "" && (it.Type == "request" || it.Type == "referral"):
 		return v.Code("errand", it.Kind)
 	case it.Type == "request" && it.Balai != "" && it.Status == request.Passed:

@@ -85,7 +85,7 @@ func (svc *Service) outgoingTo(tx casework.Tx, rec record.Record, to casework.Ba
 	if rec.Box == referral.Out && to == rec.To && !rec.HasFailed() {
 		out.set.Journey.Departed = rec.Departed
 	}
-	if !rec.IsOver() {
+	if !rec.IsOver() && rec.Left.IsZero() {
 		out.set.Journey.Arrived = rec.Arrived
 	}
 	j := out.set.Journey

@@ -233,7 +233,7 @@ func (svc *Service) take(tx casework.Tx, a fetch.Request, id casework.CaseID, se
 	if err := svc.takeJourney(tx, &rec, set.Journey); err != nil {
 		return err
 	}
-	if err := takeLapse(tx, &rec, set.Journey); err != nil {
+	if err := svc.takeLapse(tx, &rec, set.Journey); err != nil {
 		return err
 	}
 	rec.Sender.AsOf, rec.Sender.Last, rec.Sender.Partial = asked, set.Journey.isLast(), set.Partial
@@ -274,17 +274,19 @@ func (svc *Service) takeJourney(tx casework.Tx, rec *record.Record, j journey) e
 	return record.BeginCare(tx, *rec, now)
 }
 
-// takeLapse notes whether the other end goes on after a lapse. A sender that was cut off learns of the arrival only now.
-func takeLapse(tx casework.Tx, rec *record.Record, j journey) error {
+// takeLapse notes whether the other end goes on caring after the end. A sender that was cut off learns of the arrival only now.
+// After a return it waits for the note, because this set may be older than that return.
+func (svc *Service) takeLapse(tx casework.Tx, rec *record.Record, j journey) error {
 	rec.Sender.Closed = j.Ended && !j.careContinues()
 	isNews := rec.Box == referral.Out && rec.HasEnded() && rec.AfterLapse == ""
-	if !isNews || !j.careContinues() {
+	if !isNews || !j.careContinues() || len(rec.Stays) > 0 {
 		return nil
 	}
 	if rec.Arrived.IsZero() {
 		rec.Arrived = slices.MinFunc([]time.Time{j.Arrived.UTC(), rec.Ended}, time.Time.Compare)
+		rec.Journey.NotArrived = false
 	}
-	return record.ContinueCare(tx, rec)
+	return record.FollowAfterEnd(tx, rec, svc.cfg.Records.Now())
 }
 
 func newDocuments(tx casework.Tx, id casework.CaseID, listed []casework.Document) ([]casework.Document, error) {

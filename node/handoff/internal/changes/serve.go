@@ -132,7 +132,7 @@ func (svc *Service) confirm(tx casework.Tx, name packet.Name, caller casework.Ba
 	state.Missing, state.Withheld, state.Revision = stillMissing.kinds(), len(stillMissing) > 0, out.revision
 	if len(stillMissing.vital()) == 0 {
 		rec.Withheld, state.Phoned = time.Time{}, ""
-		p.DangerUnheard = p.DangerUnheard && !(p.DangerHeld && rec.HasDeparted()) // the signs have gone with the changes
+		p.DangerUnheard = p.DangerUnheard && !(p.DangerHeld && rec.Place().HasLeftSender()) // the signs have gone with the changes
 	}
 	rec.Settled = rec.IsOver()
 	if err := svc.dropSealed(&rec); err != nil {

@@ -218,13 +218,13 @@ func (svc *Service) announce(tx casework.Tx, rec record.Record, isOverdue bool) 
 	}
 	vital := missing.vital()
 	isMissing = rec.Box == referral.Out && len(vital) > 0 && state.Phoned != vital.digest(rec)
-	if isMissing && (state.Older || isOverdue && rec.HasDeparted()) {
+	if isMissing && (state.Older || isOverdue && rec.Place().HasLeftSender()) {
 		state.Phoned, rec.Withheld, isMissing = vital.digest(rec), svc.cfg.Records.Now(), false
 	}
 	if reflect.DeepEqual(before, p.Changes) {
-		return isMissing && rec.HasDeparted(), nil
+		return isMissing && rec.Place().HasLeftSender(), nil
 	}
-	return isMissing && rec.HasDeparted(), putBoth(tx, rec, p)
+	return isMissing && rec.Place().HasLeftSender(), putBoth(tx, rec, p)
 }
 
 // askIfDue asks the sender from time to time, and stores an outage, so that every page of the case can tell of it.

@@ -112,7 +112,7 @@ func (svc *Policy) ScopeOfChanges(tx casework.Tx, rec record.Record) (Scope, err
 			return AllEntries, err
 		}
 	}
-	if rec.HasDeparted() {
+	if rec.Place().HasLeftSender() {
 		return VitalEntries, nil
 	}
 	return NoEntries, nil

@@ -49,7 +49,7 @@ func prospectOf(tx casework.Tx, rec record.Record) (referral.Prospect, error) {
 	switch {
 	case rec.HasEnded():
 		return referral.Staying, nil
-	case !rec.Arrived.IsZero():
+	case rec.Place().IsAtDestination():
 		return referral.There, nil
 	}
 	waiting, _, err := outbox.PendingAct(tx, rec.ID)

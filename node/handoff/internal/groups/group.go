@@ -248,7 +248,7 @@ func (s groupStep) plan(r *casework.Reader, rec record.Record, said referral.Sai
 	plan := referral.NewHandoffNote{Kind: referral.NotePlanned, When: s.in.When, Escort: said.Form["handedBy"], Text: said.Text}
 	note := referral.HandoffNote{NewHandoffNote: plan, By: s.cfg.Balai, At: s.cfg.Records.Now()}
 	p, err := record.LoadCorrespondence(r, rec)
-	if err := errors.Join(err, s.cfg.Notes.CheckOwnNote(rec, note)); err != nil {
+	if err := errors.Join(err, s.cfg.Notes.CheckOwnNote(r, rec, note)); err != nil {
 		return err
 	}
 	last := referral.Handoff{Notes: p.Notes}.LastNote(referral.NotePlanned)

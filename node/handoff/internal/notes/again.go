@@ -29,6 +29,7 @@ type noteAgain struct {
 	Before []string `json:"before,omitempty"` // IDs of the notes that its author wrote later
 
 	Returned bool `json:"returned,omitempty"` // its recipient wrote it: see relearn.go
+	Outdated bool `json:"outdated,omitempty"` // with Returned: its recipient has recorded a later move
 }
 
 func (svc *Service) join() {
@@ -36,6 +37,9 @@ func (svc *Service) join() {
 	stalled := func(tx casework.Tx, m courier.Message) error { return svc.recordDelivery(tx, m, noteStalled) }
 	courier.Handle(svc.post, kindNote, courier.Handler[record.NoteMessage]{
 		Receive: svc.receiveNote, Done: svc.recordDelivery, Stalled: stalled,
+	})
+	courier.Handle(svc.post, kindEarlyReturn, courier.Handler[noteAgain]{
+		Receive: svc.receiveNoteAgain, Done: svc.recordDelivery, Stalled: stalled,
 	})
 	courier.Handle(svc.post, kindNoteAgain, courier.Handler[noteAgain]{
 		Receive: svc.receiveNoteAgain, Done: svc.noteAgainDone,
@@ -65,7 +69,7 @@ func (svc openNotes) Open(tx casework.Tx) (open []courier.Thing, err error) {
 }
 
 // notesToRepeat returns no notes if the person was erased here. If they have a secret that the offer did not name, it blanks
-// all notes but those that take a departure or an arrival back, or record it anew, and these lose their words.
+// all notes but those that take a move back, tell of a return or follow one, and these lose their words.
 func notesToRepeat(tx casework.Tx, id casework.HandoffID) (rec record.Record, p record.Correspondence, err error) {
 	if rec, err = record.Need(tx, id); err != nil {
 		return rec, p, err
@@ -92,7 +96,7 @@ func onlyTakingBack(notes []referral.HandoffNote) []referral.HandoffNote {
 	kept := make([]referral.HandoffNote, len(notes))
 	isAfterSlip := false
 	for i, n := range notes {
-		isAfterSlip = isAfterSlip || n.Kind.TakesBack()
+		isAfterSlip = isAfterSlip || endsMove(n.Kind)
 		if !isAfterSlip || !n.Kind.TellsWhereabouts() {
 			continue
 		}
@@ -128,6 +132,10 @@ func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 		}
 		m := noteLetter(rec, i, again.NoteMessage)
 		m.Kind, m.ID, m.Body = kindNoteAgain, "", again
+		if isEarlyReturn(rec, n) {
+			err = errors.Join(err, svc.sendEarlyReturn(tx, release, m, again))
+			continue
+		}
 		err = errors.Join(err, svc.post.Send(tx, release, m))
 	}
 	return err
@@ -167,7 +175,7 @@ func (svc *Service) noteAgainDone(tx casework.Tx, m courier.Message, outcome cou
 // receiveNoteAgain stores a note that was lost here, in front of those that its author wrote later.
 func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m noteAgain) error {
 	if m.Returned {
-		return svc.receiveReturned(tx, from, m.NoteMessage)
+		return svc.receiveReturned(tx, from, m)
 	}
 	load := func() (rec record.Record, p record.Correspondence, err error) {
 		if casework.IsID(string(m.Handoff)) {
@@ -198,10 +206,8 @@ func (svc *Service) receiveNoteAgain(tx casework.Tx, from casework.BalaiCode, m 
 			at = i
 		}
 	}
-	all := referral.Handoff{Notes: p.Notes}
-	rec.Planned = all.LastNote(referral.NotePlanned).When
-	if !rec.Journey.NotArrived {
-		rec.Arrived = all.LastNote(referral.NoteArrived).When
+	if planned := (referral.Handoff{Notes: p.Notes}).LastNote(referral.NotePlanned); m.Kind == referral.NotePlanned {
+		rec.Planned = planned.When
 	}
 	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
 }

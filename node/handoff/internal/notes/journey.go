@@ -1,6 +1,7 @@
 package notes
 
 import (
+	"cmp"
 	"time"
 
 	"serasi/node/caseload"
@@ -13,12 +14,15 @@ import (
 
 var errHandoverSigned = casework.Conflict.Because("the handover is signed, and that is final; a new transfer brings the case back")
 
-// checkTakesBack returns why a departure or an arrival cannot be taken back now. It is nil for any other kind of note.
-func (svc *Service) checkTakesBack(tx casework.Tx, rec record.Record, kind referral.NoteKind) error {
-	if !kind.TakesBack() {
+// endsMove reports whether a note says that a departure or an arrival no longer holds. No such note follows a signed handover.
+func endsMove(kind referral.NoteKind) bool { return kind.TakesBack() || kind == referral.NoteReturned }
+
+// checkEndsMove returns why such a note cannot be written now. It is nil for any other kind of note.
+func (svc *Service) checkEndsMove(tx casework.Tx, rec record.Record, kind referral.NoteKind) error {
+	if !endsMove(kind) {
 		return nil
 	}
-	if follows, known := svc.cfg.FollowsTakingBack(rec.Other()); known && !follows {
+	if follows, known := svc.cfg.FollowsTakingBack(rec.Other()); kind.TakesBack() && known && !follows {
 		return casework.Conflict.Because(
 			"%s runs an earlier release, which cannot follow this; phone it, and cancel the transfer if the person stays", rec.Other())
 	}
@@ -44,18 +48,81 @@ func stampJourney(rec record.Record, n *referral.HandoffNote) {
 	}
 }
 
-// followJourney applies a note about the departure or the arrival to the handoff and its case.
-func (svc *Service) followJourney(tx casework.Tx, rec *record.Record, n referral.HandoffNote) error {
-	if !rec.TakeJourneyNote(n) {
+// A move is a note about where the person is, with what only its message knows.
+type move struct {
+	referral.HandoffNote
+	earlierStays int // of a departure: see record.Journey
+
+	// mayBeOutdated is set for a note of this balai that comes back after a restore, if a later arrival may follow it.
+	// The destination does not give up its copy of the case for such a note, because no later note could bring it back.
+	mayBeOutdated bool
+}
+
+// followMove applies a move to the handoff and its case. The caller stores rec.
+func (svc *Service) followMove(tx casework.Tx, rec *record.Record, m move) error {
+	if m.Kind == referral.NoteDeparted && !m.At.Before(rec.Journey.DepartureTold) {
+		rec.Journey.EarlierStays = max(0, m.earlierStays)
+	}
+	if !rec.TakeJourneyNote(m.HandoffNote) {
 		return nil
 	}
-	switch n.Kind {
-	case referral.NoteArrived:
-		return record.BeginCare(tx, *rec, svc.cfg.Records.Now())
-	case referral.NoteNotArrived:
-		return record.EndCare(tx, *rec)
+	if err := svc.followInCase(tx, rec, m); err != nil {
+		return err
 	}
-	return nil
+	// The move may have been on its way while a new transfer took over the journey.
+	successor, isReplaced, err := record.Successor(tx, *rec)
+	if err != nil || !isReplaced {
+		return err
+	}
+	if err := svc.followMove(tx, &successor, m); err != nil {
+		return err
+	}
+	return record.Put(tx, successor)
+}
+
+func (svc *Service) followInCase(tx casework.Tx, rec *record.Record, m move) error {
+	now, isOwn := svc.cfg.Records.Now(), m.By == svc.cfg.Balai
+	saysHere := m.Kind == referral.NoteReturned || m.Kind == referral.NoteStillHere
+	switch {
+	case rec.Box == referral.Out && rec.HasFailed():
+		return svc.followAtSenderAfterEnd(tx, rec)
+	case rec.Box == referral.Out && isOwn && saysHere:
+		return record.Settle(tx, *rec, now)
+	case rec.Box == referral.Out || !isOwn: // the destination keeps the bed and the chart until its own staff say otherwise
+		return nil
+	case m.Kind == referral.NoteArrived:
+		return record.BeginCare(tx, *rec, now)
+	case rec.CareContinues() && !m.mayBeOutdated:
+		return svc.cfg.ReleaseCopy(tx, rec)
+	case rec.HasEnded():
+		return nil
+	case m.Kind == referral.NoteReturned:
+		return svc.endStay(tx, *rec)
+	}
+	return record.EndCare(tx, *rec)
+}
+
+func (svc *Service) followAtSenderAfterEnd(tx casework.Tx, rec *record.Record) error {
+	wasInCare := rec.CareContinues()
+	if err := record.FollowAfterEnd(tx, rec, svc.cfg.Records.Now()); err != nil {
+		return err
+	}
+	if !wasInCare || rec.CareContinues() {
+		return nil
+	}
+	return svc.cfg.FollowDocuments(tx, rec)
+}
+
+// endStay ends the bed and the doses of somebody who has left the destination of an open transfer. The file stays.
+func (svc *Service) endStay(tx casework.Tx, rec record.Record) error {
+	id, err := record.CaseInCare(tx, rec)
+	if err != nil || id == "" {
+		return err
+	}
+	if err := svc.cfg.EndStay(tx, id); err != nil {
+		return err
+	}
+	return record.EndCare(tx, rec)
 }
 
 // yieldToDispute takes the arrival back if the sender had the person with it afterwards. The sender offers doses again only
@@ -80,7 +147,15 @@ func (svc *Service) yieldToDispute(tx casework.Tx, id casework.HandoffID) error 
 	return svc.SendNote(tx, rec, answer)
 }
 
-// SendDeparture tells of the true departure, after one was taken back. w has its record.
+// SendArrival tells of the arrival that a handover stands for after a return. The sender would otherwise learn of it only
+// from the ledger, which may lack a majority for days.
+func (svc *Service) SendArrival(tx casework.Tx, rec record.Record, at time.Time, condition string) error {
+	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
+	note.Kind, note.When, note.Text = referral.NoteArrived, at, cmp.Or(condition, "-") // an arrival needs a text
+	return svc.send(tx, rec, note, nil)
+}
+
+// SendDeparture tells of a departure that follows a return, or one that was taken back. w has its record.
 func (svc *Service) SendDeparture(tx casework.Tx, rec record.Record, w record.Message) error {
 	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
 	note.Kind, note.When = referral.NoteDeparted, note.At

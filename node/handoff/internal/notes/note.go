@@ -37,23 +37,26 @@ func (svc *Service) releaseNote(tx casework.Tx, rec record.Record, kind referral
 func (svc *Service) PossibleNotes(tx casework.Tx, by casework.Actor, rec record.Record, p record.Correspondence) []referral.NoteKind {
 	by.StepUp = true // one more proof is asked for when the note is written
 	return slices.DeleteFunc(slices.Clone(referral.NoteKinds), func(k referral.NoteKind) bool {
-		if !rec.KeepsNotes(p) || !rec.MayAuthor(svc.cfg.Balai, k) || !rec.NoteFitsStage(k) {
+		if !rec.KeepsNotes(p) || !rec.MayAuthor(svc.cfg.Balai, k) || !rec.NoteFitsStage(tx, k) {
 			return true
 		}
-		if k.TakesBack() && checkNoHandover(tx, rec) != nil {
+		if endsMove(k) && checkNoHandover(tx, rec) != nil {
 			return true
 		}
 		_, refused := svc.releaseNote(tx, rec, k)
-		return refused != nil || svc.cfg.Permissions.MayRead(tx, by, rec) != nil || svc.cfg.Permissions.May(tx, by, rec.NoteGate(k), rec) != nil
+		if refused != nil || svc.cfg.Permissions.MayRead(tx, by, rec) != nil {
+			return true
+		}
+		return svc.cfg.Permissions.May(tx, by, rec.NoteGate(k), rec) != nil && !svc.MaySayBack(tx, by, rec, k)
 	})
 }
 
-func (svc *Service) CheckOwnNote(rec record.Record, n referral.HandoffNote) error {
+func (svc *Service) CheckOwnNote(tx casework.Tx, rec record.Record, n referral.HandoffNote) error {
 	f := casework.Checker(n.Check())
 	dayOf := func(t time.Time) casework.Day { return casework.DayOf(t.In(svc.cfg.Zone)) }
 	switch planned, arrived := n.Kind == referral.NotePlanned, n.Kind == referral.NoteArrived; {
 	case len(f) > 0:
-	case !rec.MayAuthor(n.By, n.Kind) || !rec.NoteFitsStage(n.Kind):
+	case !rec.MayAuthor(n.By, n.Kind) || !rec.NoteFitsStage(tx, n.Kind):
 		return ErrNoteNotNow
 	case planned && dayOf(n.When) < dayOf(n.At):
 		f.Addf("when", "is on a day that has passed")
@@ -68,7 +71,7 @@ func (svc *Service) CheckOwnNote(rec record.Record, n referral.HandoffNote) erro
 }
 
 func (svc *Service) SendNote(tx casework.Tx, rec record.Record, n referral.HandoffNote) error {
-	if err := svc.checkTakesBack(tx, rec, n.Kind); err != nil {
+	if err := svc.checkEndsMove(tx, rec, n.Kind); err != nil {
 		return err
 	}
 	return svc.send(tx, rec, n, nil)
@@ -83,15 +86,29 @@ func (svc *Service) send(tx casework.Tx, rec record.Record, n referral.HandoffNo
 	stampJourney(rec, &n)
 	n.Delivery = referral.NotePending
 	id := svc.cfg.NewID()
-	index, err := svc.storeNote(tx, rec, n, id)
+	own := move{HandoffNote: n}
+	if n.Kind == referral.NoteDeparted && len(rec.Trips) > 0 {
+		own.earlierStays = len(rec.Stays)
+	}
+	index, err := svc.storeNote(tx, rec, own, id)
 	if err != nil {
 		return err
 	}
 	if err := storeDeparture(tx, rec, n, departure); err != nil {
 		return err
 	}
-	m := noteLetter(rec, index, record.NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: id, Departure: departure})
-	if err = svc.post.Send(tx, release, m); errors.Is(err, casework.Invalid) {
+	body := record.NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: id}
+	body.Departure, body.EarlierStays = departure, own.earlierStays
+	m := noteLetter(rec, index, body)
+	if isEarlyReturn(rec, n) {
+		return svc.sendEarlyReturn(tx, release, m, noteAgain{NoteMessage: body})
+	}
+	return svc.queue(tx, release, m)
+}
+
+func (svc *Service) queue(tx casework.Tx, release standing.Release, m courier.Message) error {
+	err := svc.post.Send(tx, release, m)
+	if errors.Is(err, casework.Invalid) {
 		return svc.recordDelivery(tx, m, courier.Gone)
 	}
 	return err
@@ -118,7 +135,7 @@ func noteOf(m courier.Message) (id casework.HandoffID, index int, err error) {
 }
 
 // storeNote appends a note to the correspondence and returns its index there.
-func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.HandoffNote, id string) (index int, err error) {
+func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n move, id string) (index int, err error) {
 	p, err := record.LoadCorrespondence(tx, rec)
 	if err != nil {
 		return 0, err
@@ -141,12 +158,8 @@ func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.Hand
 	switch n.When = n.When.UTC(); {
 	case n.Kind == referral.NotePlanned:
 		rec.Planned = n.When
-	case isReturn(rec, n):
-		if err := svc.followReturn(tx, &rec, n); err != nil {
-			return 0, err
-		}
 	case n.Kind.TellsWhereabouts():
-		if err := svc.followJourney(tx, &rec, n); err != nil {
+		if err := svc.followMove(tx, &rec, n); err != nil {
 			return 0, err
 		}
 	case n.Kind == referral.NoteDiffers && rec.Unreconciled.IsZero():
@@ -154,7 +167,7 @@ func (svc *Service) storeNote(tx casework.Tx, rec record.Record, n referral.Hand
 	case n.Kind == referral.NoteReconciled && n.By == svc.cfg.Balai: // no balai settles it for the other
 		rec.Unreconciled = time.Time{}
 	}
-	p.Notes = append(p.Notes, n)
+	p.Notes = append(p.Notes, n.HandoffNote)
 	p.SetNoteID(len(p.Notes)-1, id)
 	return len(p.Notes) - 1, errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
 }
@@ -186,11 +199,9 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m recor
 	if !rec.Erased && !rec.KeepsNotes(p) && (svc.cfg.Replica.Restored.Load() || rec.WantsPacket() || !rec.HasEnded()) {
 		return casework.Unavailable.Because("there is no such handoff") // its letter was lost with a disk, and its file may still come
 	}
-	if m.At.After(now) || m.At.Before(rec.Created) {
-		m.At = now
-	}
+	m.At = plausibleTime(m, rec, now)
 	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: from, At: m.At.UTC()}
-	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
+	if _, err := svc.storeNote(tx, rec, move{HandoffNote: note, earlierStays: m.EarlierStays}, m.ID); err != nil {
 		return err
 	}
 	if err := storeDeparture(tx, rec, note, m.Departure); err != nil {
@@ -200,6 +211,17 @@ func (svc *Service) receiveNote(tx casework.Tx, from casework.BalaiCode, m recor
 		return err
 	}
 	return svc.cfg.Records.Audit(tx, casework.PrepareAnswer, "handoff note", rec)
+}
+
+// plausibleTime corrects the time of a note from a balai whose clock is off. Its moves keep their order.
+func plausibleTime(m record.NoteMessage, rec record.Record, now time.Time) time.Time {
+	switch {
+	case m.At.Before(rec.Created) && m.Kind.TellsWhereabouts():
+		return rec.Created
+	case m.At.Before(rec.Created), m.At.After(now):
+		return now
+	}
+	return m.At
 }
 
 // recordDelivery writes beside a note of this balai how its message ended.

@@ -4,6 +4,7 @@ package notes
 import (
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/disclosure"
@@ -20,9 +21,14 @@ type Config struct {
 	KeepSealed time.Duration
 
 	FollowsTakingBack func(casework.BalaiCode) (follows, known bool)
+	FollowsReturns    func(casework.BalaiCode) (follows, known bool)
+	EndStay           func(casework.Tx, casework.CaseID) error
+	MedicineAccess    func(*casework.Reader, casework.Actor, casework.Case, bool) (caseload.MedicineAccess, error)
 
-	// ApplyReturn ends the care under a lapsed transfer.
-	ApplyReturn func(casework.Tx, *record.Record) error
+	// ReleaseCopy gives up the destination's copy of a case, whose person has left after the end of their transfer.
+	ReleaseCopy func(casework.Tx, *record.Record) error
+	// FollowDocuments stops the exchange of documents at the sender of such a transfer.
+	FollowDocuments func(casework.Tx, *record.Record) error
 
 	Records     *record.Store
 	Replica     *replica.Ledger

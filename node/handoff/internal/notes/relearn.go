@@ -1,19 +1,22 @@
 package notes
 
 import (
+	"slices"
+
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
 	"serasi/node/courier"
 	"serasi/node/handoff/internal/record"
 )
 
-// A restore can lose a node's own note that took a departure or an arrival back. Doses would then be offered at both
+// A restore can lose a node's own note about a move. Doses would then be offered at both
 // balai, or at neither. So the other end returns such notes to their author. Release 0.7 refuses them.
 
 // isReturnable reports whether n is the other end's word on its departure or arrival.
 func isReturnable(rec record.Record, n referral.HandoffNote) bool {
 	isOfJourney := n.Kind.TellsWhereabouts() && n.Kind != referral.NoteStillHere
-	return isOfJourney && n.By == rec.Other() && rec.SharesChanges()
+	stillCounts := rec.SharesChanges() || rec.Journey.OutlastsEnd && rec.Case != ""
+	return isOfJourney && n.By == rec.Other() && stillCounts
 }
 
 // returnNotes needs no check for a new secret: the recipient wrote all that it gets.
@@ -31,6 +34,7 @@ func (svc *Service) returnNotes(tx casework.Tx, rec record.Record) error {
 			return err
 		}
 		again := noteAgain{NoteMessage: p.NoteMessage(rec, i), Returned: true}
+		again.Outdated = slices.ContainsFunc(p.Notes[i+1:], func(later referral.HandoffNote) bool { return isReturnable(rec, later) })
 		m := noteLetter(rec, i, again.NoteMessage)
 		m.Kind, m.ID, m.Ref, m.Body = kindNoteAgain, "", "", again
 		if err := svc.post.Send(tx, release, m); err != nil {
@@ -41,7 +45,7 @@ func (svc *Service) returnNotes(tx casework.Tx, rec record.Record) error {
 }
 
 // receiveReturned believes that this balai wrote a note only if a restore since can have lost it.
-func (svc *Service) receiveReturned(tx casework.Tx, from casework.BalaiCode, m record.NoteMessage) error {
+func (svc *Service) receiveReturned(tx casework.Tx, from casework.BalaiCode, m noteAgain) error {
 	hasIDs := casework.IsID(string(m.Handoff)) && casework.IsID(m.ID)
 	if !hasIDs || len(m.Check()) > 0 {
 		return ErrNoteNotNow
@@ -63,7 +67,7 @@ func (svc *Service) receiveReturned(tx casework.Tx, from casework.BalaiCode, m r
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
 	switch {
-	case err != nil || p.IndexOf(svc.cfg.Balai, m) >= 0:
+	case err != nil || p.IndexOf(svc.cfg.Balai, m.NoteMessage) >= 0:
 		return err
 	case !rec.KeepsNotes(p) && rec.HasEnded():
 		return nil
@@ -71,7 +75,9 @@ func (svc *Service) receiveReturned(tx casework.Tx, from casework.BalaiCode, m r
 		return notYet
 	}
 	note := referral.HandoffNote{NewHandoffNote: m.NewHandoffNote, By: svc.cfg.Balai, At: m.At.UTC(), Delivery: string(courier.Delivered)}
-	if _, err := svc.storeNote(tx, rec, note, m.ID); err != nil {
+	// Releases before 1.0 never say Outdated. No arrival can follow their returns, but one can follow any other note.
+	relearned := move{HandoffNote: note, earlierStays: m.EarlierStays, mayBeOutdated: m.Outdated || m.Kind != referral.NoteReturned}
+	if _, err := svc.storeNote(tx, rec, relearned, m.ID); err != nil {
 		return err
 	}
 	return svc.cfg.Records.Audit(tx, casework.PrepareAnswer, "handoff note", rec)

@@ -54,8 +54,9 @@ func (r *Row) remedyAfterMove(tx casework.Tx, self casework.BalaiCode) (remedy, 
 	case slices.Contains(h.Actions(ledger.NodeID(self)), r.LedgerAct()):
 		r.Prev = rec.Head
 		return anew, nil
-	case r.LedgerAct() == ledger.Depart && h.Stage == ledger.Received, slices.Contains(actsThatKeepCase, r.LedgerAct()) &&
-		slices.Contains(endsThatKeepCase, h.Stage):
+	case r.LedgerAct() == ledger.Depart: // the move stands without the ledger
+		return needless, nil
+	case slices.Contains(actsThatKeepCase, r.LedgerAct()) && slices.Contains(endsThatKeepCase, h.Stage):
 		return needless, nil
 	}
 	return giveUp, nil

@@ -3,7 +3,6 @@ package outbox
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
@@ -172,9 +171,6 @@ func (svc *Queue) Reject(tx casework.Tx, r Row, words string) error {
 		if err := svc.cfg.Letters().Void(tx, r.Handoff, r.Act, words); err != nil {
 			return fmt.Errorf("revoke the letter of a step: %w", err)
 		}
-	}
-	if r.LedgerAct() == ledger.Depart {
-		return record.SetDeparture(tx, r.Handoff, time.Time{})
 	}
 	if r.Offer == nil {
 		return nil

@@ -64,7 +64,7 @@ func (svc *Service) followStop(tx casework.Tx, rec record.Record) error {
 	}
 	act := ledger.Withdraw
 	isAcceptedTransfer := rec.Stage == ledger.Accepted.String() && rec.Kind == referral.Transfer
-	isBeforeJourney := isAcceptedTransfer && rec.Arrived.IsZero() && waiting.LedgerAct() != ledger.Depart
+	isBeforeJourney := isAcceptedTransfer && !rec.Place().HasLeftSender() && waiting.LedgerAct() != ledger.Depart
 	if isBeforeJourney && !rec.Died {
 		act = ledger.Cancel
 	} else if !rec.CanBeWithdrawn() {

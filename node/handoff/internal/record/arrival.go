@@ -10,7 +10,7 @@ import (
 
 // BeginCare lets the destination care for a person whose arrival is noted, as soon as their file is here too.
 func BeginCare(tx casework.Tx, r Record, now time.Time) error {
-	if r.Arrived.IsZero() {
+	if r.Arrived.IsZero() || !r.Left.IsZero() {
 		return nil
 	}
 	if r.Arrived.After(now) { // a wall clock may be a little ahead, and a dose cannot wait for it
@@ -20,12 +20,34 @@ func BeginCare(tx casework.Tx, r Record, now time.Time) error {
 }
 
 func noteArrival(tx casework.Tx, r Record, at time.Time) error {
-	if r.Box != referral.In || r.Case == "" {
+	if r.Box != referral.In {
 		return nil
 	}
-	c, err := casework.CaseOf(tx, r.Case)
+	id, err := CaseInCare(tx, r)
+	if err != nil || id == "" {
+		return err
+	}
+	c, err := casework.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
+	if c.Handoff == r.Replaces {
+		return caseload.NoteArrival(tx, c, r.Replaces, at)
+	}
 	return caseload.NoteArrival(tx, c, r.ID, at)
+}
+
+// EndCare is the reverse of BeginCare. What was written meanwhile stays in the file.
+func EndCare(tx casework.Tx, r Record) error {
+	return noteArrival(tx, r, time.Time{})
+}
+
+// CaseInCare returns the case that the destination of r cares for, or "". Until the file of a transfer has come, that is
+// the case of the transfer that it replaces.
+func CaseInCare(tx casework.Tx, r Record) (casework.CaseID, error) {
+	if r.Case != "" || r.Replaces == "" {
+		return r.Case, nil
+	}
+	replaced, err := Need(tx, r.Replaces)
+	return replaced.Case, err
 }

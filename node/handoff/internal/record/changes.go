@@ -63,19 +63,15 @@ func (r Record) SharesChanges() bool {
 	return isUnderWay && hasCase && !r.Merger && !r.destinationLacksChart()
 }
 
-// destinationLacksChart reports at the sender that the destination has the person, but closed its copy at the lapse.
-// Release 0.7 and earlier do that.
+// destinationLacksChart reports at the sender that the destination has the person, but closed its copy at the end.
+// Releases before 0.8 do that at a lapse, and those before 1.0 at a cancellation.
 func (r Record) destinationLacksChart() bool {
 	hasClosed := r.Sender.Closed || r.Sender.Older
 	return r.Box == referral.Out && r.CareContinues() && hasClosed
 }
 
-// HasDeparted reports whether this node knows that the person has set out, with or without the ledger.
-func (r Record) HasDeparted() bool {
-	return !r.Departed.IsZero() || !r.Arrived.IsZero() || r.Stage == ledger.Departed.String()
-}
-
-// SetDeparture notes when the person set out, without waiting for the ledger. A zero time takes that back.
+// SetDeparture notes when the person set out, without waiting for the ledger. It stays if the ledger refuses the step,
+// because the transfer's paperwork cannot bring the person back.
 func SetDeparture(tx casework.Tx, id casework.HandoffID, at time.Time) error {
 	rec, err := Need(tx, id)
 	if err != nil || rec.Stage != ledger.Accepted.String() {

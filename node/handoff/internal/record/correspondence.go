@@ -29,6 +29,8 @@ type NoteMessage struct {
 	ID      string             `json:"id,omitempty"` // earlier releases give none
 
 	Departure *Message `json:"departure,omitempty"` // the record that goes with referral.NoteDeparted
+
+	EarlierStays int `json:"earlierStays,omitempty"` // with referral.NoteDeparted: see Journey.EarlierStays
 }
 
 // NoteID is empty for a note that an earlier release wrote or stored.
@@ -70,7 +72,11 @@ func (p Correspondence) HasWithoutID(by casework.BalaiCode, m NoteMessage) bool 
 
 func (p Correspondence) NoteMessage(rec Record, index int) NoteMessage {
 	n := p.Notes[index]
-	return NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: p.NoteID(index)}
+	m := NoteMessage{NewHandoffNote: n.NewHandoffNote, Handoff: rec.ID, At: n.At, ID: p.NoteID(index)}
+	if n.Kind == referral.NoteDeparted {
+		m.EarlierStays = rec.Journey.EarlierStays
+	}
+	return m
 }
 
 // Correspondence is a row of Correspondence: what people wrote and may read at this end.

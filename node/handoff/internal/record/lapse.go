@@ -2,31 +2,39 @@ package record
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
+	"serasi/node/internal/journey"
 	"serasi/replication/ledger"
 )
 
-// The ledger does not know that somebody has arrived, so it lets their transfer lapse like any other. Both ends then
-// keep it in the state referral.LapseInCare until people decide: by a new transfer, or by a note that the person has returned.
-// The state is stored and not derived, because earlier releases left lapsed transfers whose care has long ended.
+// The ledger does not know where a person is, so it lets a transfer lapse or be cancelled whatever has happened on the road.
+// This file lets the moves outlast that end. After an arrival, both ends keep the transfer in the state referral.LapseInCare.
+// On the road, and while the two balai disagree, the sender's case names it as Unsettled. Both states are stored and not
+// derived, because earlier releases left ended transfers whose care has long been over.
 
 // IsOver reports whether r has ended, and nobody is cared for under it.
 func (r Record) IsOver() bool { return r.HasEnded() && !r.CareContinues() }
 
-// lapsedAfterArrival reports whether an arrival stands in a lapsed transfer, about which nothing is decided yet.
-func (r Record) lapsedAfterArrival() bool {
-	arrivalStands := !r.Arrived.IsZero() && r.Disputed.IsZero()
-	isUndecided := r.AfterLapse == "" && r.Returned.IsZero() && r.Aside.IsZero()
-	return r.Stage == ledger.Lapsed.String() && arrivalStands && isUndecided
+// KeepJourney is called when a transfer has ended without a handover, before its case is thawed or released. The caller stores r.
+func KeepJourney(tx casework.Tx, r *Record, now time.Time) error {
+	r.Journey.OutlastsEnd = true
+	if !r.Disputed.IsZero() { // the other server can no longer take the arrival back by itself
+		r.takeBack(r.Disputed)
+		r.showReturns()
+	}
+	return FollowAfterEnd(tx, r, now)
 }
 
-// ContinueCare keeps the person in the care of the destination, if r has lapsed after their arrival. The caller stores r.
-func ContinueCare(tx casework.Tx, r *Record) error {
-	if !r.lapsedAfterArrival() || r.Case == "" {
+// FollowAfterEnd brings the case in line with the moves of a transfer that has ended without a handover. It never ends
+// the care at the destination, because only that balai's staff do. The caller stores r.
+func FollowAfterEnd(tx casework.Tx, r *Record, now time.Time) error {
+	followsMoves := r.Journey.OutlastsEnd || r.Stage == ledger.Lapsed.String() // 0.8 and 0.9 followed them after a lapse
+	if !followsMoves || r.Case == "" || r.AfterLapse == referral.LapseReplaced {
 		return nil
 	}
 	c, err := casework.CaseOf(tx, r.Case)
@@ -34,19 +42,80 @@ func ContinueCare(tx casework.Tx, r *Record) error {
 		return err
 	}
 	hasMovedOn, err := movedOnSince(tx, c, *r)
-	if err != nil || hasMovedOn {
+	if err != nil {
 		return err
 	}
-	r.AfterLapse, r.Settled = referral.LapseInCare, false
-	return caseload.NoteLapse(tx, c, r.ID)
+	endsWithDeath := r.Stage == ledger.Cancelled.String() && !r.CareContinues() && (c.Died != "" || r.Died)
+	continuesCare := r.Place() == journey.Arrived || r.Box == referral.In && r.Place() == journey.Disputed
+	if continuesCare && !hasMovedOn && !endsWithDeath {
+		return continueCare(tx, r, c, now)
+	}
+	if r.Box == referral.In {
+		return nil
+	}
+	isLateMove := r.Journey.OutlastsEnd && r.Place().HasLeftSender() && !hasMovedOn // it was held back, or a restore had lost it
+	speaksForCase := slices.Contains([]casework.HandoffID{c.Handoff, c.Lapsed, c.Unsettled}, r.ID)
+	if !speaksForCase && !isLateMove {
+		return nil
+	}
+	return followAtSender(tx, r, now)
+}
+
+func continueCare(tx casework.Tx, r *Record, c casework.Case, now time.Time) error {
+	if !r.CareContinues() {
+		r.AfterLapse, r.Settled = referral.LapseInCare, false
+	}
+	if err := caseload.NoteLapse(tx, c, r.ID); err != nil {
+		return err
+	}
+	return noteUnsettled(tx, r.Case, "", now)
+}
+
+// followAtSender is for a person who is not in the destination's care.
+func followAtSender(tx casework.Tx, r *Record, now time.Time) error {
+	if err := SettleLapse(tx, r, referral.LapseReturned); err != nil {
+		return err
+	}
+	c, err := casework.CaseOf(tx, r.Case)
+	if err != nil {
+		return err
+	}
+	switch place := r.Place(); {
+	case place.HasLeftSender() && c.State != casework.Closed:
+		return caseload.NoteUnsettled(tx, c, r.ID, now)
+	case place == journey.Back || c.Unsettled == r.ID:
+		return caseload.NoteUnsettled(tx, c, "", now)
+	}
+	return nil
+}
+
+// Settle says that the person of an outgoing transfer is here, whatever an earlier transfer has left open.
+func Settle(tx casework.Tx, r Record, now time.Time) error {
+	if r.Box != referral.Out || r.Case == "" {
+		return nil
+	}
+	return noteUnsettled(tx, r.Case, "", now)
+}
+
+func noteUnsettled(tx casework.Tx, id casework.CaseID, h casework.HandoffID, now time.Time) error {
+	c, err := casework.CaseOf(tx, id)
+	if err != nil {
+		return err
+	}
+	return caseload.NoteUnsettled(tx, c, h, now)
 }
 
 // movedOnSince reports whether a later transfer than r says where the person is.
 func movedOnSince(tx casework.Tx, c casework.Case, r Record) (bool, error) {
-	if c.State == casework.HandedOver || c.Lapsed != "" {
+	isOther := func(id casework.HandoffID) bool { return id != "" && id != r.ID }
+	switch {
+	case c.State == casework.HandedOver, isOther(c.Lapsed):
 		return true, nil
-	}
-	if c.Handoff == "" || c.Handoff == r.ID {
+	case c.Handoff == r.ID:
+		return false, nil
+	case isOther(c.Unsettled):
+		return true, nil
+	case c.Handoff == "":
 		return false, nil
 	}
 	later, _, err := Load(tx, c.Handoff)
@@ -69,7 +138,7 @@ func SettleLapse(tx casework.Tx, r *Record, outcome referral.AfterLapse) error {
 	return caseload.NoteLapse(tx, c, "")
 }
 
-// ReplaceLapsed settles and stores the lapsed transfer under which a case is in care, and returns it. It is zero if there is none.
+// ReplaceLapsed settles and stores the ended transfer under which a case is in care, and returns it. It is zero if there is none.
 func ReplaceLapsed(tx casework.Tx, id casework.CaseID) (Record, error) {
 	c, err := casework.CaseOf(tx, id)
 	if errors.Is(err, casework.NotFound) {
@@ -86,6 +155,40 @@ func ReplaceLapsed(tx casework.Tx, id casework.CaseID) (Record, error) {
 		return Record{}, err
 	}
 	return lapsed, Put(tx, lapsed)
+}
+
+// ReplaceDisputed is ReplaceLapsed for a sender that has the person back, while the destination of next still counts them
+// as its resident. That destination replaces its transfer, so the sender must too, or only one would show the disagreement.
+func ReplaceDisputed(tx casework.Tx, id casework.CaseID, next Record, now time.Time) (Record, error) {
+	c, err := casework.CaseOf(tx, id)
+	if errors.Is(err, casework.NotFound) {
+		return Record{}, nil
+	}
+	if err != nil || c.Unsettled == "" {
+		return Record{}, err
+	}
+	disputed, err := Need(tx, c.Unsettled)
+	if err != nil || disputed.To != next.To || disputed.Place() != journey.Disputed {
+		return Record{}, err
+	}
+	disputed.AfterLapse = referral.LapseReplaced
+	if err := caseload.NoteUnsettled(tx, c, "", now); err != nil {
+		return Record{}, err
+	}
+	return disputed, Put(tx, disputed)
+}
+
+// Successor returns the transfer that has replaced r, and reports whether there is one. It reads all handoffs, because
+// the destination's case does not name a transfer whose file has not come.
+func Successor(tx casework.Tx, r Record) (Record, bool, error) {
+	if r.AfterLapse != referral.LapseReplaced {
+		return Record{}, false, nil
+	}
+	later, err := Where(tx, func(other Record) bool { return other.Replaces == r.ID })
+	if err != nil || len(later) == 0 {
+		return Record{}, false, err
+	}
+	return later[0], true, nil
 }
 
 // Current returns the open transfer that has replaced r, or else r.

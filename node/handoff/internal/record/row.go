@@ -110,7 +110,10 @@ type Record struct {
 
 	Journey Journey `json:"journey,omitzero"`
 
-	BackAtSender bool `json:"backAtSender,omitempty"` // after a lapse, the sender's staff have said that they have the person
+	BackAtSender bool `json:"backAtSender,omitempty"` // releases 0.8 and 0.9: the return in Returned was the sender's
+
+	// Nurses cared for the person at the sender when a handover overruled "is back". Those of a house leave the team with the bed.
+	Nurses []casework.UserID `json:"nurses,omitempty"`
 
 	Stop       standing.Obstacle    `json:"stop,omitempty"`       // that was last followed
 	StopAt     string               `json:"stopAt,omitempty"`     // source: its place then

@@ -79,13 +79,15 @@ func (r Record) MayAuthor(balai casework.BalaiCode, kind referral.NoteKind) bool
 		return r.Kind == referral.Transfer && balai == r.From
 	case referral.NoteArrived, referral.NoteNotArrived:
 		return r.Kind == referral.Transfer && balai == r.To
+	case referral.NoteReturned:
+		return r.Kind == referral.Transfer && (balai == r.From || balai == r.To)
 	}
 	return balai == r.From || balai == r.To
 }
 
 // NoteFitsStage reports whether this balai has reason to write a kind of note now. The notes of
 // the other balai are not held to it: they may have been on their way for days.
-func (r Record) NoteFitsStage(kind referral.NoteKind) bool {
+func (r Record) NoteFitsStage(tx casework.Tx, kind referral.NoteKind) bool {
 	switch stage := r.AsLedger().Stage; kind {
 	case referral.NotePlanned:
 		return stage == ledger.Accepted && r.Arrived.IsZero()
@@ -96,7 +98,7 @@ func (r Record) NoteFitsStage(kind referral.NoteKind) bool {
 	case referral.NoteNotArrived, referral.NoteNotDeparted, referral.NoteStillHere:
 		return r.mayTakeBack(kind)
 	case referral.NoteReturned:
-		return r.CareContinues()
+		return r.mayReturn(tx)
 	case referral.NoteDeparted: // only the step writes it
 		return false
 	}
@@ -113,7 +115,8 @@ func (r Record) KeepsNotes(p Correspondence) bool {
 func (r *Record) ClearNoteTimes() {
 	r.Planned, r.Arrived, r.Unreconciled, r.Unheard = time.Time{}, time.Time{}, time.Time{}, time.Time{}
 	r.Disputed, r.Journey.ArrivalTold, r.Journey.DepartureTold = time.Time{}, time.Time{}, time.Time{}
-	r.AfterLapse, r.Returned = "", time.Time{}
+	r.AfterLapse, r.Returned, r.Back, r.Left = "", time.Time{}, time.Time{}, time.Time{}
+	r.Trips, r.Stays, r.Nurses = nil, nil, nil
 }
 
 // SendsDocumentsSingly reports whether documents follow the packet that r has offered.

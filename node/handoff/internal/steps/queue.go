@@ -16,6 +16,7 @@ import (
 	"serasi/node/handoff/internal/families"
 	"serasi/node/handoff/internal/outbox"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/internal/journey"
 	"serasi/node/loop"
 	"serasi/replication/ledger"
 )
@@ -110,7 +111,7 @@ func (svc *Service) QueueActWith(
 		return err
 	}
 	if a == ledger.Receive && !rec.Merger { // nobody travels in a merger
-		if err := svc.noteArrival(tx, rec.ID, w.Day); err != nil {
+		if err := svc.noteArrival(tx, rec.ID, w); err != nil {
 			return err
 		}
 	}
@@ -145,19 +146,26 @@ func (svc *Service) noteDeparture(tx casework.Tx, id casework.HandoffID, a ledge
 }
 
 // noteArrival takes a signed handover as the arrival, because it may wait days for a majority. A note of the arrival
-// is more exact, unless the handover names an earlier day. day may be empty.
-func (svc *Service) noteArrival(tx casework.Tx, id casework.HandoffID, day casework.Day) error {
+// is more exact, unless the handover names an earlier day, or either balai has recorded a return since.
+func (svc *Service) noteArrival(tx casework.Tx, id casework.HandoffID, handover record.Message) error {
 	rec, err := record.Need(tx, id)
 	if err != nil {
 		return err
 	}
 	now := svc.cfg.Records.Now()
-	if rec.Arrived.IsZero() {
-		rec.Arrived, rec.Journey.NotArrived = now, false
+	hasReturned := len(rec.Trips)+len(rec.Stays) > 0
+	isNew := rec.Arrived.IsZero() || journey.FollowsReturn(rec.Handoff)
+	arrived := rec.Arrived
+	if isNew {
+		arrived = now
 	}
-	if day != "" && day < casework.DayOf(rec.Arrived.In(svc.cfg.Zone)) {
-		rec.Arrived = day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
+	if day := handover.Day; day != "" && day < casework.DayOf(arrived.In(svc.cfg.Zone)) {
+		arrived = day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
 	}
+	if isNew && hasReturned {
+		return svc.cfg.SendArrival(tx, rec, arrived, handover.Form["condition"])
+	}
+	rec.Arrived, rec.Journey.NotArrived = arrived, false
 	if err := record.Put(tx, rec); err != nil {
 		return err
 	}

@@ -2,6 +2,8 @@
 package steps
 
 import (
+	"time"
+
 	"serasi/node/casework"
 	"serasi/node/handoff/internal/families"
 	"serasi/node/handoff/internal/outbox"
@@ -22,6 +24,7 @@ type Config struct {
 	Letters func() outbox.Letters
 
 	// SendDeparture tells of a departure that the ledger cannot take, because it has one that was taken back.
+	SendArrival   func(tx casework.Tx, rec record.Record, at time.Time, condition string) error
 	SendDeparture func(casework.Tx, record.Record, record.Message) error
 
 	Records  *record.Store

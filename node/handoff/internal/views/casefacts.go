@@ -5,6 +5,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/casework/table"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/internal/journey"
 )
 
 // addCaseFacts adds what only the case knows about the person of a handoff, if the reader may read that case.
@@ -13,13 +14,10 @@ func (svc *Service) addCaseFacts(tx casework.Tx, rec record.Record, h *referral.
 	if err != nil || !found {
 		return err
 	}
-	isOwnCase := rec.Case != ""
-	if isOwnCase && c.Died != "" { // a death stops only a handoff that is open, and only at the sender
-		h.Died = h.Died || !rec.IsOver()
-	}
-	hasEndedAtSender := rec.Box == referral.Out && rec.HasEnded()
-	if isOwnCase && hasEndedAtSender {
-		h.CaseMovedOn = c.State != casework.Open || c.Died != ""
+	if rec.Case != "" {
+		if *h, err = journey.WithCase(tx, *h, c); err != nil {
+			return err
+		}
 	}
 	if rec.Box == referral.In && rec.CareContinues() {
 		h.CaseMovedOn, err = svc.isOfferedAgain(tx, rec)

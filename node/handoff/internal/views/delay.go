@@ -10,11 +10,23 @@ import (
 	"serasi/node/casework/stored"
 	"serasi/node/handoff/internal/outbox"
 	"serasi/node/handoff/internal/record"
+	"serasi/node/internal/journey"
 )
+
+// turnOf is whose turn it is in an open handoff, in the words of a list's filter. What a server has to send counts as theirs.
+func turnOf(rec record.Record) string {
+	switch h := rec.Shown(); {
+	case journey.HasEnded(h):
+		return referral.Nobody
+	case journey.Of(h).Turn() == journey.Ours:
+		return referral.Ours
+	}
+	return referral.Theirs
+}
 
 // outageOf returns the outage that holds a handoff up. None does while only the staff here have to act.
 func (svc *Service) outageOf(rec record.Record, hasPendingAct bool) referral.Outage {
-	needsOthers := hasPendingAct || rec.Turn() == referral.Theirs || rec.WantsPacket()
+	needsOthers := hasPendingAct || turnOf(rec) == referral.Theirs || rec.WantsPacket()
 	if !needsOthers {
 		return referral.Outage{}
 	}
@@ -75,7 +87,7 @@ func (svc *Service) openHandoff(tx casework.Tx, rec record.Record) (referral.Ope
 		h.Cause = referral.CauseFile
 	case isPending || rec.Undelivered():
 		h.Cause = referral.CauseSending
-	case rec.Turn() == referral.Ours:
+	case turnOf(rec) == referral.Ours:
 		h.Cause = referral.CauseOurTurn
 	case rec.Ticks.Read.IsZero() && rec.Ticks.Answered.IsZero():
 		h.Cause = referral.CauseUnread

@@ -55,7 +55,7 @@ func entryOf(r record.Record) *listEntry {
 		staff:    r.Staff,
 		group:    r.Group,
 		stage:    r.Stage,
-		turn:     r.Turn(),
+		turn:     turnOf(r),
 		held:     r.Held,
 		created:  r.Created,
 		deadline: r.Deadline,

@@ -215,9 +215,8 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 // withActions returns a handoff with its progress and the actions open to by, without its
 // correspondence.
 func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record.Record) (referral.Handoff, error) {
-	h := rec.Handoff
+	h := rec.Shown()
 	h.Copy = rec.CopyStatus()
-	h.SetOut = rec.Departed
 	h.NoDeparture = rec.Kind == referral.Transfer && rec.Accepted && !rec.HasEnded() && !rec.Merger && rec.Departed.IsZero()
 	waiting, busy, err := outbox.PendingAct(tx, rec.ID)
 	if err != nil {
@@ -236,7 +235,9 @@ func (svc *Service) withActions(tx casework.Tx, by casework.Actor, rec record.Re
 		acts = []ledger.Act{ledger.Withdraw}
 	default:
 		acts = slices.DeleteFunc(rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai)), func(a ledger.Act) bool {
-			return busy && !waiting.YieldsTo(a) || svc.cfg.Disclosure.MayTake(tx, rec, a, false) != nil
+			isNote := a == ledger.Depart && rec.DepartsByNote() // it does not wait for the step in the outbox
+			mustWait := busy && !waiting.YieldsTo(a) && !isNote
+			return mustWait || svc.cfg.Disclosure.MayTake(tx, rec, a, false) != nil
 		})
 	}
 	if rec.Replaces != "" && !rec.Departed.IsZero() {
