@@ -36,7 +36,7 @@ func TestTheArchitecturePageIsCurrent(t *testing.T) {
 
 func wholeChangelog(t *testing.T) string {
 	t.Helper()
-	return readDocument(t, "CHANGELOG.md") + readDocument(t, "deploy/CHANGELOG-0.1-0.4.md")
+	return readDocument(t, "CHANGELOG.md") + readDocument(t, "deploy/CHANGELOG-older.md")
 }
 
 func TestTheReadmeStaysShort(t *testing.T) {
