@@ -79,10 +79,13 @@ func (svc *Service) openForNote(
 	r *casework.Reader, by casework.Actor, rec record.Record, kind referral.NoteKind,
 ) (readsHandoff bool, err error) {
 	act := rec.NoteGate(kind)
-	if svc.permissions.May(r, by, act, rec) != nil && svc.notes.MaySayBack(r, by, rec, kind) {
+	isBack := kind == referral.NoteReturned && rec.Box == referral.Out && rec.Case != ""
+	onlyAssists := svc.permissions.May(r, by, act, rec) != nil && svc.permissions.May(r, by, access.Assist, rec) == nil
+	if isBack && onlyAssists {
 		r.Line.Act = string(access.Assist)
-		_, err := r.Case(access.Assist, rec.Case)
-		return false, err
+		if _, err := r.Case(access.Assist, rec.Case); err != nil || svc.notes.MaySayBack(r, by, rec, kind) {
+			return false, err
+		}
 	}
 	r.Line.Act = string(act)
 	if err := svc.permissions.OpenToRead(r, by, rec); err != nil {

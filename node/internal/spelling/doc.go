@@ -1,2 +1,2 @@
-// Package spelling reads telephone numbers, and orders labels, as people write them.
+// Package spelling reads phone numbers, and orders labels, as people write them.
 package spelling

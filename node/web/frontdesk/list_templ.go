@@ -24,6 +24,7 @@ import (
 	"serasi/node/web/words"
 )
 
+//go:noinline
 func listBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -137,6 +138,7 @@ func listBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -176,6 +178,7 @@ func scopeNotes(v *listVisit, scope caselist.ListScope) templ.Component {
 	})
 }
 
+//go:noinline
 func searchBody(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -271,6 +274,7 @@ func searchBody(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 func colleaguesCases(v *listVisit, found *searchResult, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -356,6 +360,7 @@ func colleaguesCases(v *listVisit, found *searchResult, names map[casework.UserI
 	})
 }
 
+//go:noinline
 func colleaguesCards(v *listVisit, cards []casework.Card, names map[casework.UserID]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -402,6 +407,8 @@ func colleaguesCards(v *listVisit, cards []casework.Card, names map[casework.Use
 }
 
 // caseTable has its children between the rows and the actions on them.
+//
+//go:noinline
 func caseTable(v *listVisit, view listView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -507,6 +514,7 @@ func caseTable(v *listVisit, view listView) templ.Component {
 	})
 }
 
+//go:noinline
 func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -642,6 +650,8 @@ func selectionBar(v *listVisit, view listView, acts []ui.Act) templ.Component {
 }
 
 // caseRow has the cells of listVisit.headings.
+//
+//go:noinline
 func caseRow(v *listVisit, view listView, row caselist.CaseListRow, worker string, selectable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -826,6 +836,7 @@ func caseRow(v *listVisit, view listView, row caselist.CaseListRow, worker strin
 	})
 }
 
+//go:noinline
 func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -899,6 +910,7 @@ func nextInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	})
 }
 
+//go:noinline
 func dueInCase(v *listVisit, line waits.CaseLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -942,6 +954,8 @@ func dueInCase(v *listVisit, line waits.CaseLine) templ.Component {
 }
 
 // foundRequests stand in the search for cases when it has found none.
+//
+//go:noinline
 func foundRequests(v *listVisit, page request.PublicRequests) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -29,14 +29,14 @@ func (svc *Service) sendEarlyReturn(tx casework.Tx, release standing.Release, m 
 }
 
 // MaySayBack reports whether the note is "is back", and by may check the person's medicines after an absence. Nurses
-// are the first to see who has returned, and they have no right to the transfer itself.
+// are the first to see who has returned, and they have no right to the transfer itself. The caller has opened the case.
 func (svc *Service) MaySayBack(tx casework.Tx, by casework.Actor, rec record.Record, kind referral.NoteKind) bool {
 	reader, isReader := tx.(*casework.Reader)
 	isBack := kind == referral.NoteReturned && rec.Box == referral.Out
 	if !isReader || !isBack || rec.Case == "" {
 		return false
 	}
-	c, err := casework.CaseOf(casework.AsNode(tx), rec.Case)
+	c, err := casework.CaseOf(tx, rec.Case)
 	if err != nil || svc.cfg.Gate.Check(tx, by, access.Assist, &c) != nil {
 		return false
 	}
