@@ -43,7 +43,10 @@ func completeDocument(spec []byte) ([]byte, error) {
 	describeActs(document)
 	listCodes(document, "/inbox", "get", "door", inbox.Doors[inbox.In])
 	listCodes(document, "/sent", "get", "door", inbox.Doors[inbox.Out])
-	markExtensions(document)
+	eachObject(document, markExtension)
+	if err := openAnswers(document); err != nil {
+		return nil, err
+	}
 	return json.Marshal(document)
 }
 
@@ -91,21 +94,11 @@ func listCodes(document map[string]any, path, method, name string, codes []strin
 	}
 }
 
-// markExtensions gives huma's own keyword the prefix that OpenAPI tools expect of an unknown one.
-func markExtensions(part any) {
-	switch part := part.(type) {
-	case []any:
-		for _, inner := range part {
-			markExtensions(inner)
-		}
-	case map[string]any:
-		if text, ok := part["patternDescription"].(string); ok {
-			delete(part, "patternDescription")
-			part["x-pattern-description"] = text
-		}
-		for _, inner := range part {
-			markExtensions(inner)
-		}
+// markExtension gives huma's own keyword the prefix that OpenAPI tools expect of an unknown one.
+func markExtension(object map[string]any) {
+	if text, ok := object["patternDescription"].(string); ok {
+		delete(object, "patternDescription")
+		object["x-pattern-description"] = text
 	}
 }
 

@@ -26,7 +26,7 @@ func TestPublishedSchemasStay(t *testing.T) {
 	}
 }
 
-// A schema forbids the fields that it does not list, so an answer with a hidden field would not fit it.
+// A field that the document hides would be missing from every generated client.
 func TestNoSchemaHidesAFieldOfItsAnswer(t *testing.T) {
 	neverSent := []string{"Statement.Admins"} // mail addresses for backup peers, which cluster health removes
 	if hidden := newWorld(t).api.HiddenFields(); !slices.Equal(hidden, neverSent) {

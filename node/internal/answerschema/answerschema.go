@@ -35,8 +35,35 @@ type operation struct {
 	pointer string // to the operation in the description
 }
 
-// New reads an OpenAPI 3.1 description.
-func New(description []byte) (*Checker, error) {
+// New reads an OpenAPI 3.1 description. The description lets later releases add fields and values, but this release
+// must send only what it lists, so the Checker refuses all others.
+func New(description []byte) (*Checker, error) { return read(description, closeSchemas) }
+
+// AsPublished is New for a Checker that takes the description as it is, like a client that was generated from it.
+func AsPublished(description []byte) (*Checker, error) { return read(description, func(any) {}) }
+
+// closeSchemas forbids the fields and the values that the schemas in part do not list.
+func closeSchemas(part any) {
+	switch part := part.(type) {
+	case []any:
+		for _, inner := range part {
+			closeSchemas(inner)
+		}
+	case map[string]any:
+		for _, inner := range part {
+			closeSchemas(inner)
+		}
+		isObject := part["type"] == "object" && part["properties"] != nil
+		if _, isStated := part["additionalProperties"]; isObject && !isStated {
+			part["additionalProperties"] = false
+		}
+		if values, isListed := part["x-extensible-enum"]; isListed {
+			part["enum"] = values
+		}
+	}
+}
+
+func read(description []byte, adjust func(whole any)) (*Checker, error) {
 	var parsed struct {
 		Paths map[string]map[string]operation
 	}
@@ -47,6 +74,7 @@ func New(description []byte) (*Checker, error) {
 	if err != nil {
 		return nil, err
 	}
+	adjust(whole)
 	c := &Checker{operations: map[string]operation{}, compiler: jsonschema.NewCompiler()}
 	c.compiler.AssertFormat()
 	if err := c.compiler.AddResource(location, whole); err != nil {
