@@ -29,13 +29,14 @@ type formSweep struct {
 	queue   []string            // links that are still to be opened
 	opened  map[string]bool     // shapes that have answered since the last restart
 	excused list
+	prose   proseCheck
 	pages   int
 	faults  []string
 }
 
 func (w *world) newFormSweep(look func(web.Route, string, *html.Node)) *formSweep {
 	s := &formSweep{
-		w: w, look: look, excused: readList(w.t, "unreached.txt"),
+		w: w, look: look, excused: readList(w.t, "unreached.txt"), prose: proseCheck{tried: map[string]bool{}},
 		reached: map[string]bool{}, links: map[string][]string{}, known: map[string]bool{}, opened: map[string]bool{},
 	}
 	for _, r := range w.pages {
@@ -292,6 +293,7 @@ func (s *formSweep) read(by *account, link string, got answer) bool {
 	if err != nil {
 		by.t.Fatalf("%s: %v", link, err)
 	}
+	s.prose.look(s, by, link, page)
 	for _, a := range dom.Elements(page, "a") {
 		s.addLink(resolve(link, dom.Attr(a, "href")))
 	}

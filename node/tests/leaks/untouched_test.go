@@ -28,7 +28,7 @@ import (
 )
 
 // Whatever a form would send untouched must be the stored value of the record that it edits, or stand in
-// testdata/proposals.txt. deploy/guide/development/pages.md has the rule.
+// testdata/proposals.txt. deploy/guide/development/pages.md has the rule. The same walk through all forms serves proseCheck.
 func TestNoFormProposesAFact(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
@@ -49,7 +49,9 @@ func TestNoFormProposesAFact(t *testing.T) {
 	for _, state := range rareStates {
 		virtual.Run(t, state.name, func(t *testing.T) { state.sweep(scene{t: t, forms: s, check: check}) })
 	}
-	report(t, check.faults(), check.stale(), s.unreached(), s.excused.stale(), s.faults)
+	report(t, check.faults(), check.stale(), s.unreached(), s.excused.stale(), s.faults, s.prose.faults)
+	t.Logf("of the boxes for prose, %d keep a draft and %d ask", s.prose.kept, s.prose.asking)
+	noticesPlantedBoxes(t, s)
 	t.Logf("%d forms of %d on %d pages", len(s.reached), len(s.posts), s.pages)
 	noticesPlantedDefaults(t, s, check)
 	noticesStaleLines(t, s, check)
