@@ -125,9 +125,16 @@ type benchVisitor struct {
 	http  *http.Client
 	url   string
 	cases []string // paths, from the first page of the visitor's list
+
+	updates string // the address at which the visitor's pages ask what has changed
+	inbox   string // the count that they last got there
 }
 
-var caseLinks = regexp.MustCompile(`/kasus/[0-9a-f]{32}`)
+var (
+	caseLinks      = regexp.MustCompile(`/kasus/[0-9a-f]{32}`)
+	updatesAddress = regexp.MustCompile(`/perubahan\?untuk=\w+`)
+	inboxCount     = regexp.MustCompile(`"inbox":(\d+)`)
+)
 
 func (o *benchOffice) signIn(ctx context.Context, login, list string) (*benchVisitor, error) {
 	jar, _ := cookiejar.New(nil) // never fails
@@ -139,10 +146,27 @@ func (o *benchOffice) signIn(ctx context.Context, login, list string) (*benchVis
 	if err := v.fetch(ctx, list, nil, &page); err != nil {
 		return nil, err
 	}
+	v.updates = updatesAddress.FindString(page.String())
 	if v.cases = caseLinks.FindAllString(page.String(), -1); len(v.cases) == 0 {
 		return nil, fmt.Errorf("%s sees no case", login)
 	}
 	return v, nil
+}
+
+// awaitNews asks what has changed until ctx ends, as the script of a visible tab does.
+func (v *benchVisitor) awaitNews(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(300 * time.Millisecond):
+		}
+		var update strings.Builder
+		_ = v.fetch(ctx, v.updates+"&kotak="+v.inbox, nil, &update) // the end of ctx breaks it off
+		if count := inboxCount.FindStringSubmatch(update.String()); count != nil {
+			v.inbox = count[1]
+		}
+	}
 }
 
 // visit gets a page, or sends a form and gets the page that follows.

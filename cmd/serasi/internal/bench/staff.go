@@ -113,8 +113,7 @@ func (o *benchOffice) work(hours context.Context, v *benchVisitor, superior bool
 	ctx := context.WithoutCancel(hours) // the last page counts, too
 	for err == nil {
 		reading, done := context.WithTimeout(hours, rand.N(2*think))
-		_ = v.visit(reading, "/aliran", nil) // ends with the pause
-		<-reading.Done()
+		v.awaitNews(reading)
 		if done(); hours.Err() != nil {
 			break
 		}
@@ -144,7 +143,7 @@ func serverTimes(log string) ([]finding, error) {
 	const every = "ALL PAGES"
 	times := map[string][]float64{}
 	for _, m := range loggedPage.FindAllStringSubmatch(log, -1) {
-		if took, err := time.ParseDuration(m[2]); err == nil && m[1] != "GET /aliran" {
+		if took, err := time.ParseDuration(m[2]); err == nil && m[1] != "GET /perubahan" {
 			ms := took.Seconds() * 1000
 			times[every], times[m[1]] = append(times[every], ms), append(times[m[1]], ms)
 		}
