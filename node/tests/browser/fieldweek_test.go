@@ -87,7 +87,9 @@ func (p fieldPhone) visitAtHome(name string) {
 	for i := range 4 {
 		p.begin("Kunjungan")
 		p.fill("text", fmt.Sprint("Atapnya bocor, ", name, i))
-		p.must("Object.assign(day, {value: "+quote(daysFromNow(-i-1))+"}).dispatchEvent(new Event('input', {bubbles: true}))", nil)
+		for j, part := range strings.Split(daysFromNow(-i-1), "-") {
+			p.fill("day."+"ymd"[j:j+1], part)
+		}
 		p.finish()
 	}
 	p.begin("Foto")

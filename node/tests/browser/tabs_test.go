@@ -230,7 +230,8 @@ func (d *sharedDesk) changeOfShift() {
 	b.see(residentName)
 	b.fill("text", "Tensi 130/80")
 	var note struct{ Action, Fields string }
-	b.must(`(form => ({Action: form.action, Fields: '' + new URLSearchParams(new FormData(form))}))(document.querySelector('[name=text]').form)`, &note)
+	b.must(`(form => ({Action: form.action, Fields: '' + new URLSearchParams(new FormData(form))}))
+		(document.querySelector('[name=text]').form)`, &note)
 	a.signOut()
 	b.awaitNobody(residentName)
 	b.awaitWords("Halaman ini sudah ditutup")
@@ -240,7 +241,8 @@ func (d *sharedDesk) changeOfShift() {
 	// A tab without script still has its form.
 	a.signIn("pengasuh")
 	var answer string
-	a.must(fmt.Sprintf("(await fetch(%s, {method: 'POST', body: new URLSearchParams(%s)})).text()", quote(note.Action), quote(note.Fields)), &answer)
+	const send = "(await fetch(%s, {method: 'POST', body: new URLSearchParams(%s)})).text()"
+	a.must(fmt.Sprintf(send, quote(note.Action), quote(note.Fields)), &answer)
 	if !strings.Contains(answer, "dibuka oleh pengguna lain") || strings.Contains(answer, "Tensi") || len(d.Notes(d.resident)) > 0 {
 		d.t.Errorf("the nurse's note was not refused to the carer:\n%s", answer)
 	}
@@ -282,7 +284,8 @@ func (d *sharedDesk) pass(minutes time.Duration) {
 func (d *sharedDesk) awaitAnswer(f func()) {
 	d.first.must("performance.clearResourceTimings()", nil)
 	f()
-	d.first.waitFor("the node's answer", "performance.getEntriesByType('resource').some(r => /perubahan/.test(r.name) && r.responseStatus === 200)")
+	d.first.waitFor("the node's answer",
+		"performance.getEntriesByType('resource').some(r => /perubahan/.test(r.name) && r.responseStatus === 200)")
 }
 
 func (d *sharedDesk) timeEndsOnlyAnIdleSession() {

@@ -25,6 +25,11 @@ type trainee struct {
 
 var formNumber = regexp.MustCompile(`name="_nomor" value="([^"]+)"`)
 
+// updatesOf returns the address at which an open page asks whether its user is still signed in.
+func updatesOf(page string) string {
+	return strings.ReplaceAll(regexp.MustCompile(`data-live="([^"]+)"`).FindStringSubmatch(page)[1], "&amp;", "&")
+}
+
 // browse opens a page, or sends fields to it, and wants a status and some words in the answer.
 func (x *trainee) browse(path string, status int, words string, fields ...string) string {
 	x.t.Helper()
@@ -57,6 +62,7 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	x.browse("/latihan", 200, "dinyalakan", "langkah", "on")
 	x.browse("/latihan/peran", 404, "", "role", "admin it")
 	realForm, events := x.number, len(b.Events())
+	realTab := updatesOf(x.browse("/latihan", 200, ""))
 
 	x.browse("/latihan/peran", 200, "Sumi Rekaan", "role", "kepala balai")
 	x.browse(actual, 404, `class="practice"`)
@@ -77,6 +83,8 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	}
 
 	// Tabs that stayed open while the browser changed sides.
+	x.browse(realTab, 200, `"open"`)
+	x.browse(updatesOf(day), 200, `"open"`)
 	practiceForm := x.number
 	x.number = realForm
 	x.browse(brief, 409, "pekerjaan sungguhan", "text", "catatan nyata")
@@ -91,6 +99,7 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	x.browse(brief, 404, "")
 	b.Must("head", http.MethodPut, "/training", map[string]bool{"on": false}, nil)
 	x.browse("/kasus/baru", 200, "Latihan sudah berakhir")
+	x.browse(updatesOf(day), 200, `"open"`)
 	if len(b.Cases()) != 1 || len(b.Events()) != events {
 		t.Errorf("the real balai has %d cases and %d new events", len(b.Cases()), len(b.Events())-events)
 	}

@@ -79,6 +79,8 @@ func (w villagers) follow(a webtest.Answer, label string) webtest.Answer {
 }
 
 func TestFiltersCombine(t *testing.T) {
+	const dateBoxes = "dari.service-day.d=&dari.service-day.m=&dari.service-day.y=&" +
+		"sampai.service-day.d=2&sampai.service-day.m=9&sampai.service-day.y=2026"
 	w := newVillagers(t)
 	for filter, want := range map[string]string{
 		"village=Desa+Karangmangu":                 "Asih Darmi Jumadi",
@@ -89,6 +91,7 @@ func TestFiltersCombine(t *testing.T) {
 		"item=kursi+roda":                          "Darmi Jumadi",
 		"item=kursi+roda&service-day=this-quarter": "Darmi",
 		"item=kursi+roda&service-day=2/9/2026":     "Jumadi",
+		"item=kursi+roda&" + dateBoxes:             "Jumadi",
 		"item=kursi+roda&served=2026-q4":           "Darmi",
 		"service=-&served=this-month":              "Lasmi Asih",
 		"rupiah=1900000..":                         "Jumadi",
