@@ -1,6 +1,10 @@
 package leaks_test
 
-import "strings"
+import (
+	"strings"
+
+	"serasi/testdata/long"
+)
 
 // A fate is what happens to a person, as chapters of testdata/story.txt, and who must not see their markers then.
 type fate struct {
@@ -16,6 +20,9 @@ type fate struct {
 	// So the sample has such a person too. Of the other fates it has only the one with a NIK, who has every field.
 	isFoundByName bool
 }
+
+// hasTwoPeople reports whether somebody without a NIK meets the fate too.
+func (f *fate) hasTwoPeople() bool { return f.isFoundByName || long.Whole() }
 
 const wholeStory = "beds, arrival, care, office, abroad, side doors"
 

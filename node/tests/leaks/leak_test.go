@@ -22,7 +22,7 @@ func testNoMarkerGetsOut(t *testing.T) {
 	srk, mgl := w.cluster.Of(home), w.cluster.Of(away)
 	for _, f := range fates {
 		for _, withNIK := range []bool{false, true} {
-			if withNIK || f.isFoundByName || long.Whole() {
+			if withNIK || f.hasTwoPeople() {
 				w.bring(f, withNIK)
 				w.stopIfFailed()
 			}

@@ -136,8 +136,8 @@ var (
 )
 
 // hasTurn shares out the addresses, by nothing that differs from run to run. Every role opens every list, and all of
-// one secret person. Of the other people, a role near the cases opens each route for the one with a NIK or the one
-// without. The head opens all that has a NIK, and every filter of a list.
+// one secret person. Of the other fates, a role near the cases opens each route for the one person that the sample has,
+// or by lot for one of two. The head opens all that has a NIK, and every filter of a list.
 func hasTurn(by *account, at address) bool {
 	near, wholeList, ofAFate := nearTheCases.match(by.name), at.isList() && at.isPlain(), at.of != nil && at.of.fate != nil
 	key := by.name + at.route
@@ -161,6 +161,8 @@ func hasTurn(by *account, at address) bool {
 		return true
 	case hasNIK && (at.of.fate.name == "secret" || isHead):
 		return true
+	case ofAFate && !at.of.fate.hasTwoPeople():
+		return near
 	case ofAFate:
 		return near && long.Drawn("NIK "+key+at.of.fate.name, 2) != hasNIK
 	case wholeList || !at.isList() || isHead:
@@ -218,7 +220,7 @@ func (r round) search(by *account) {
 			},
 		} {
 			isMainSearch := seen == "search by listCases" && m.written == "name"
-			isDrawn := isMainSearch || long.InSample(by.name+seen+word, 4)
+			isDrawn := isMainSearch || kind == "nik" || long.InSample(by.name+seen+word, 4)
 			if refused[seen] || !isDrawn {
 				continue
 			}
