@@ -22,7 +22,7 @@ var PartFiles = map[string]string{
 	"counts.css":        "/aset/app-counts.c8f08be50d53.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
-	"field.js":          "/aset/app-field.6f30c984f469.js",
+	"field.js":          "/aset/app-field.893d62f79df7.js",
 	"grid.css":          "/aset/app-grid.c54ddbba26d9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"instructions.css":  "/aset/app-instructions.35ccdd6cd930.css",

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/danger"
 	"serasi/node/casework/forms"
@@ -23,6 +24,7 @@ type appSetup struct {
 	Words          map[string]string           `json:"words"`
 	Entries        forms.Form                  `json:"entries"`
 	Dangers        []dangerWords               `json:"dangers"`
+	Incidents      map[string]incidentDangers  `json:"incidents"`
 	Secrecy        map[string]casework.Secrecy `json:"secrecy"`
 	ConsentText    string                      `json:"consentText"`
 	TrainingCookie string                      `json:"trainingCookie"`
@@ -34,6 +36,24 @@ type dangerWords struct {
 	Advice string      `json:"advice"`
 }
 
+// incidentDangers are the dangers that one kind of incident signals, by the answer whether it is serious. Each may be empty.
+type incidentDangers struct {
+	Serious  danger.Kind `json:"serious"`
+	Ordinary danger.Kind `json:"ordinary"`
+}
+
+// dangersOfIncidents gives the script the rule by which the node marks a person. The event "" is one that is not chosen yet.
+func dangersOfIncidents() map[string]incidentDangers {
+	all := map[string]incidentDangers{}
+	for _, event := range append(caseload.IncidentEvents(), "") {
+		all[event] = incidentDangers{
+			Serious:  caseload.IncidentReport{Event: event, Serious: true}.Fears(),
+			Ordinary: caseload.IncidentReport{Event: event}.Fears(),
+		}
+	}
+	return all
+}
+
 // appPage is stored unencrypted, so it is the same for everybody.
 func (v *visit) appPage() error {
 	if v.Practice { // the script would touch what this browser keeps for the real balai
@@ -41,7 +61,7 @@ func (v *visit) appPage() error {
 	}
 	setup := appSetup{
 		Words: words.ForScript(v.Ctx, "fieldapp."), Entries: v.entryForms(), Secrecy: map[string]casework.Secrecy{},
-		ConsentText: consentparts.Text, TrainingCookie: v.TrainingCookie(),
+		ConsentText: consentparts.Text, TrainingCookie: v.TrainingCookie(), Incidents: dangersOfIncidents(),
 	}
 	for _, kind := range danger.Kinds {
 		setup.Dangers = append(setup.Dangers, dangerWords{kind, kind.Name().In(v.Lang), danger.Advice([]danger.Kind{kind}, v.Lang)})

@@ -50,9 +50,15 @@ export function traitsOf({traits, values}) {
   };
 }
 
+/** @param {Draft['values']} values */
+function dangersOfIncident(values) {
+  const {serious, ordinary} = setup.incidents[one(values, 'incident')] ?? setup.incidents[''];
+  return [one(values, 'serious') === 'yes' ? serious : ordinary].filter(Boolean);
+}
+
 /** @param {Draft} draft */
 export function dangersOf({kind, form: packed, answers, values}) {
-  if (kind === 'incident') return ['incident'];
+  if (kind === 'incident') return dangersOfIncident(values);
   if (kind === 'visit') return answersTo(values, 'danger').filter(Boolean);
   const kinds = packed?.form.sections.flatMap(section => {
     return dangers(packed.form, section, packed.rules[section.key] ?? {}, clean(section.fields, answers[section.key]));

@@ -110,6 +110,7 @@
  * @property {Record<string, string>} words
  * @property {Form} entries One section for each kind of draft.
  * @property {{kind: string, name: string, advice: string}[]} dangers The gravest first.
+ * @property {Record<string, {serious: string, ordinary: string}>} incidents The danger that each event signals, or ''.
  * @property {Record<string, string>} secrecy The secrecy group of each confidential category.
  * @property {string} consentText
  * @property {string} trainingCookie
