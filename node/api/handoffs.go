@@ -128,6 +128,7 @@ type Terms struct {
 	Wanted      string                              `json:"wanted" doc:"What is asked of the destination"`
 	Given       string                              `json:"given,omitempty" doc:"Basic services already given"`
 	Health      string                              `json:"health,omitempty"`
+	Healths     map[casework.CaseID]string          `json:"healths,omitempty" doc:"By case, of a collective offer: each person's own text in place of health"`
 	Journey     string                              `json:"journey,omitempty" doc:"Special needs on the way"`
 	Bidang      string                              `json:"bidang,omitempty" doc:"Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan"`
 	Contact     string                              `json:"contact,omitempty" doc:"Office contact of the sender"`

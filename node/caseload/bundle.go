@@ -210,6 +210,8 @@ func (b Bundle) Summary(at time.Time) referral.Summary {
 		Number:   b.Case.Number,
 		Pages:    len(b.Documents),
 		Secrecy:  &groups,
+
+		AgeEstimate: referral.AgeEstimateOf(b.Person, at),
 	}
 	if r := b.Person.Value(casework.ClaimRegion); len(r) >= 5 {
 		s.Region = r[:5] // the regency: a village would name too few people

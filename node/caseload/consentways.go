@@ -4,11 +4,12 @@ import (
 	"cmp"
 
 	"serasi/node/casework"
+	"serasi/node/internal/copies"
 )
 
 // BySigns is an answer in signs or pictures. Older nodes refuse a way that they do not know, so a
 // consent keeps it as a spoken one with that means of communication.
-const BySigns = "signs"
+const BySigns = copies.BySigns
 
 // AnswerWays are the ways of answering that staff choose from. Consents also take the way "guardian",
 // which only repeats who answered.
@@ -21,12 +22,7 @@ var AllWays = append([]string{BySigns}, casework.ConsentWays...)
 var NewsGivers = []string{"person", "guardian"}
 
 // WayOf says how a consent was given: one of AllWays.
-func WayOf(c casework.Consent) string {
-	if c.How == "spoken" && (c.Means == BySigns || c.Means == "pictures") {
-		return BySigns
-	}
-	return c.How
-}
+func WayOf(c casework.Consent) string { return copies.ConsentWay(c) }
 
 func withStoredWay(c casework.Consent) casework.Consent {
 	if c.How == BySigns {

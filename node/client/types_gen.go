@@ -2560,6 +2560,7 @@ type FamilyMember struct {
 	AgeBand       string       `json:"ageBand,omitempty"`
 	Kinds         []string     `json:"kinds"` // What they are to this person, such as child or guardian
 	Prospect      string       `json:"prospect"`
+	AgeEstimate   string       `json:"ageEstimate,omitempty"`   // If the estimated age spans two bands, so that ageBand is empty: child or uncertain
 	ChildAndCarer bool         `json:"childAndCarer,omitempty"` // One of the two is a child whom the other cares for
 	Separations   []Separation `json:"separations,omitempty"`
 }
@@ -5141,6 +5142,7 @@ type NewOffer struct {
 	Journey     string            `json:"journey,omitempty"`
 	Bidang      string            `json:"bidang,omitempty"` // Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan
 	Contact     string            `json:"contact,omitempty"`
+	Healths     map[string]string `json:"healths,omitempty"` // For a collective offer: each person's own text in place of health, by case
 	Basis       string            `json:"basis,omitempty"`
 	BasisWhy    string            `json:"basisWhy,omitempty"`
 	Grounds     map[string]Ground `json:"grounds,omitempty"`
@@ -5431,6 +5433,7 @@ type OfferGroupInput struct {
 	Given       string            `json:"given,omitempty"`   // Basic services already given
 	Grounds     map[string]Ground `json:"grounds,omitempty"` // By case, of a collective offer: cases that rest on another basis than the rest
 	Health      string            `json:"health,omitempty"`
+	Healths     map[string]string `json:"healths,omitempty"` // By case, of a collective offer: each person's own text in place of health
 	Journey     string            `json:"journey,omitempty"` // Special needs on the way
 	Kind        string            `json:"kind"`
 	Reason      string            `json:"reason"`                // Why the person is handed on
@@ -6029,6 +6032,7 @@ type PreparedOffer struct {
 	Given       string            `json:"given,omitempty"`   // Basic services already given
 	Grounds     map[string]Ground `json:"grounds,omitempty"` // By case, of a collective offer: cases that rest on another basis than the rest
 	Health      string            `json:"health,omitempty"`
+	Healths     map[string]string `json:"healths,omitempty"` // By case, of a collective offer: each person's own text in place of health
 	Journey     string            `json:"journey,omitempty"` // Special needs on the way
 	Kind        string            `json:"kind"`
 	Reason      string            `json:"reason"`                // Why the person is handed on
@@ -6813,7 +6817,7 @@ type Remark struct {
 	By   string            `json:"by"`
 	At   time.Time         `json:"at"`
 	Text string            `json:"text,omitempty"`
-	Form map[string]string `json:"form,omitempty"` // With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness. With depart: handedBy, belongings, documents and medicines
+	Form map[string]string `json:"form,omitempty"` // With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness, and the sender's list in belongingsListed or documentsListed if it differs. With depart: handedBy, belongings, documents and medicines
 	Day  string            `json:"day,omitempty"`  // When the person set out or came, if it was not the day of At
 }
 
@@ -7141,7 +7145,7 @@ type RunImportInput struct {
 // Said is the schema Said of the OpenAPI document.
 type Said struct {
 	Text        string            `json:"text,omitempty"`        // Goes sealed to the other side: a question, conditions, advice
-	Form        map[string]string `json:"form,omitempty"`        // For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown
+	Form        map[string]string `json:"form,omitempty"`        // For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. If what came differs from the sender's list, put that list into belongingsListed or documentsListed; both heads are then asked to reconcile. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown
 	Reason      string            `json:"reason,omitempty"`      // Code of why: decline, redirect, withdraw, cancel, report
 	Redirect    string            `json:"redirect,omitempty"`    // Balai that may help instead, for redirect
 	Expected    time.Time         `json:"expected,omitzero"`     // When a place may come free, for wait
@@ -7778,28 +7782,29 @@ type Submission struct {
 
 // Summary is the schema Summary of the OpenAPI document.
 type Summary struct {
-	Initials  string               `json:"initials"`
-	AgeBand   string               `json:"ageBand"`
-	Sex       string               `json:"sex"`
-	Cluster   string               `json:"cluster,omitempty"`
-	PPKS      []string             `json:"ppks,omitempty"`
-	Ragam     []string             `json:"ragam,omitempty"`
-	Region    string               `json:"region,omitempty"`
-	Urgency   string               `json:"urgency,omitempty"`
-	Basis     string               `json:"basis"`
-	Reason    string               `json:"reason,omitempty"`
-	Wanted    string               `json:"wanted,omitempty"`
-	Given     string               `json:"given,omitempty"`
-	Health    string               `json:"health,omitempty"`
-	Journey   string               `json:"journey,omitempty"`
-	Bidang    string               `json:"bidang,omitempty"`
-	Contact   string               `json:"contact,omitempty"`
-	Number    string               `json:"number,omitempty"`
-	Pages     int                  `json:"pages,omitempty"`
-	Bytes     int64                `json:"bytes,omitempty"`
-	Secrecy   *[]string            `json:"secrecy,omitempty"`   // Secrecy groups of the case; left out by older programs
-	Dangers   []string             `json:"dangers,omitempty"`   // What is feared for the person, as it stands now
-	Household []AccompanyingMember `json:"household,omitempty"` // Who else moves with a family that is one case; each needs a bed
+	Initials    string               `json:"initials"`
+	AgeBand     string               `json:"ageBand"`
+	Sex         string               `json:"sex"`
+	Cluster     string               `json:"cluster,omitempty"`
+	PPKS        []string             `json:"ppks,omitempty"`
+	Ragam       []string             `json:"ragam,omitempty"`
+	Region      string               `json:"region,omitempty"`
+	Urgency     string               `json:"urgency,omitempty"`
+	Basis       string               `json:"basis"`
+	Reason      string               `json:"reason,omitempty"`
+	Wanted      string               `json:"wanted,omitempty"`
+	Given       string               `json:"given,omitempty"`
+	Health      string               `json:"health,omitempty"`
+	Journey     string               `json:"journey,omitempty"`
+	Bidang      string               `json:"bidang,omitempty"`
+	Contact     string               `json:"contact,omitempty"`
+	Number      string               `json:"number,omitempty"`
+	Pages       int                  `json:"pages,omitempty"`
+	Bytes       int64                `json:"bytes,omitempty"`
+	Secrecy     *[]string            `json:"secrecy,omitempty"`     // Secrecy groups of the case; left out by older programs
+	Dangers     []string             `json:"dangers,omitempty"`     // What is feared for the person, as it stands now
+	AgeEstimate string               `json:"ageEstimate,omitempty"` // If the estimated age spans two bands, so that ageBand is empty: child or uncertain
+	Household   []AccompanyingMember `json:"household,omitempty"`   // Who else moves with a family that is one case; each needs a bed
 }
 
 // TakeBackClosureInput is the schema TakeBackClosureInBody of the OpenAPI document.
@@ -7868,6 +7873,7 @@ type Terms struct {
 	Given       string            `json:"given,omitempty"`    // Basic services already given
 	Grounds     map[string]Ground `json:"grounds,omitempty"`  // By case, of a collective offer: cases that rest on another basis than the rest
 	Health      string            `json:"health,omitempty"`
+	Healths     map[string]string `json:"healths,omitempty"`     // By case, of a collective offer: each person's own text in place of health
 	Journey     string            `json:"journey,omitempty"`     // Special needs on the way
 	Reason      string            `json:"reason"`                // Why the person is handed on
 	Residential bool              `json:"residential,omitempty"` // Transfers: the person travels and is handed over with a record

@@ -161,14 +161,33 @@ func (svc *Service) paperParts(b caseload.Bundle, at time.Time, names []string) 
 	}
 	consents := part{
 		Title:   "Persetujuan",
-		Columns: []string{"Waktu", "Lingkup", "Kepada", "Untuk", "Cara", "Oleh", "Ditarik"},
+		Columns: []string{"Waktu", "Lingkup", "Kepada", "Untuk", "Jawaban", "Cara", "Oleh", "Ditarik"},
 	}
 	for _, c := range b.Consents {
+		answer, withdrawn := consentAnswer(c)
 		consents.Rows = append(consents.Rows, texts(
 			moment(c.At, at), spoken("scope", c.Scope), cmp.Or(svc.balaiName(c.Recipient), c.Partner), c.Purpose,
-			spoken("how", c.How), spoken("giver", c.GivenBy), moment(c.Withdrawn, at)))
+			answer, consentWay(c), spoken("giver", c.GivenBy), moment(withdrawn, at)))
 	}
 	return []part{notes, docs, consents}
+}
+
+// consentAnswer tells a consent from a refusal and from a mistake, which are both stored as withdrawn consents.
+func consentAnswer(c casework.Consent) (answer string, withdrawn time.Time) {
+	switch {
+	case c.InError:
+		return "salah input", time.Time{}
+	case c.Refused:
+		return "tidak setuju", time.Time{}
+	}
+	return "setuju", c.Withdrawn
+}
+
+func consentWay(c casework.Consent) string {
+	if caseload.WayOf(c) == caseload.BySigns {
+		return "isyarat atau gambar"
+	}
+	return spoken("how", c.How)
 }
 
 // formParts shows the newest answer of each section under the questions it was
@@ -223,6 +242,10 @@ func (svc *Service) careParts(records care.Care) (out []part, err error) {
 		p := part{Title: kind.Title}
 		for _, r := range rows {
 			l := list{Title: r.Written.Format("02-01-2006") + ", " + svc.balaiName(r.Balai)}
+			if ending, isEnding := r.Data.(care.Discharge); isEnding {
+				ending.Outcome = care.StatedOutcome(care.Record[care.Discharge]{Version: r.Version, Data: ending})
+				r.Data = ending
+			}
 			var fields any
 			if data, worded := r.Data.(care.Worded); worded {
 				fields = map[string]any{"words": data.InWords()}

@@ -72,6 +72,12 @@ func (svc *Service) act(
 		if err := also(r); err != nil {
 			return err
 		}
+		if err := svc.drafts.EndOverruled(r, rec, a); err != nil {
+			return err
+		}
+		if err := svc.notes.TellDifferences(r, id, in.Form); err != nil {
+			return err
+		}
 		if out, err = svc.views.View(r, by, id); err != nil {
 			return err
 		}

@@ -268,6 +268,7 @@ func clipSummary(s referral.Summary) referral.Summary {
 		*f = envelope.Clip(*f, record.MaxField)
 	}
 	s.PPKS, s.Ragam = s.PPKS[:min(len(s.PPKS), casework.MaxCodes)], s.Ragam[:min(len(s.Ragam), casework.MaxCodes)]
+	s.AgeEstimate = referral.AgeEstimate(envelope.Clip(string(s.AgeEstimate), record.MaxField))
 	s.Household = clipHousehold(s.Household)
 	if s.Secrecy != nil { // nobody here could have a grant for a group that this program does not know
 		known := slices.DeleteFunc(slices.Clone(*s.Secrecy), func(g casework.Secrecy) bool { return !slices.Contains(casework.Secrecies, g) })

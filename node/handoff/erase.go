@@ -25,12 +25,21 @@ import (
 func (svc *Service) Keepers() []room.Keeper {
 	search := room.Each(table.Handoffs, func(_ casework.Tx, rec record.Record, r *room.Row) error {
 		r.Cases, r.Links, r.Key = []casework.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
+		if isNewOffer(rec) {
+			r.Links = []string{r.ID}
+		}
 		return nil
 	})
 	return []room.Keeper{
 		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
 		{Table: table.Handoffs, Files: packetFiles},
 	}
+}
+
+// isNewOffer reports whether rec is an open offer to this balai whose file has not come. It holds nothing of an old
+// copy of the same person here, so it must outlive the erasure of that copy: the sender is waiting for an answer.
+func isNewOffer(rec record.Record) bool {
+	return rec.Box == referral.In && rec.Case == "" && !rec.HasEnded()
 }
 
 // forget removes the sealed copies of cases that are to be erased, whoever they were sealed to.
@@ -40,6 +49,9 @@ func (svc *Service) forget(ctx context.Context, erased room.Who, rows []room.Row
 		var r record.Record
 		err := svc.records.Update(ctx, casework.HandoffID(row.ID), func(tx casework.Tx, now record.Record) error {
 			r = now
+			if now.WantsPacket() { // nobody has to look for the file of an erased person
+				now.Trouble = ""
+			}
 			return record.MarkErased(tx, now)
 		})
 		if err != nil {
@@ -192,7 +204,16 @@ func (svc *Service) redactCompanions(tx casework.Tx, cases []casework.CaseID, er
 }
 
 func (names nameSet) redactOffer(o *referral.NewOffer) bool {
-	return o != nil && names.redact(&o.Reason, &o.Wanted, &o.Given, &o.Health, &o.Journey, &o.Contact, &o.BasisWhy)
+	if o == nil {
+		return false
+	}
+	found := names.redact(&o.Reason, &o.Wanted, &o.Given, &o.Health, &o.Journey, &o.Contact, &o.BasisWhy)
+	for id, health := range o.Healths {
+		if names.redact(&health) {
+			o.Healths[id], found = health, true
+		}
+	}
+	return found
 }
 
 func (names nameSet) redactRemark(text *string, form map[string]string) bool {

@@ -191,7 +191,7 @@ func (svc *Service) draft(ctx context.Context, by casework.Actor, o referral.New
 func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOffer, b caseload.Bundle) (_ draft, err error) {
 	id, now := b.Case.ID, svc.records.Now()
 	dr.sum = b.Summary(now.In(svc.cfg.Zone))
-	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.Health
+	dr.sum.Reason, dr.sum.Wanted, dr.sum.Given, dr.sum.Health = o.Reason, o.Wanted, o.Given, o.HealthOf(id)
 	dr.sum.Journey, dr.sum.Contact, dr.sum.Basis = o.Journey, o.Contact, o.Ground(id).Basis
 	dr.sum.Bidang = o.Bidang
 	if dr.danger != nil {

@@ -105,11 +105,11 @@ func (svc *Service) connect() {
 	svc.views = views.New(views.Config{
 		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions, Fetches: svc.fetches, Notes: svc.notes, Families: svc.families,
-		Changes: svc.changes,
+		Changes: svc.changes, Drafts: svc.drafts,
 	})
 	svc.groups = groups.New(groups.Config{
 		Base: cfg.Base, Point: cfg.Point, Step: cfg.Step, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
-		Permissions: svc.permissions, Notes: svc.notes, Families: svc.families, Steps: svc.steps, Views: svc.views,
+		Permissions: svc.permissions, Notes: svc.notes, Families: svc.families, Steps: svc.steps, Views: svc.views, Drafts: svc.drafts,
 	})
 	svc.protective = protective.New(protective.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Courier: cfg.Courier, Poll: cfg.Poll, Records: svc.records, Replica: svc.replica,

@@ -19,6 +19,8 @@ type draftRequest struct {
 
 	to    Addressee // a partner that runs no node,
 	reply string    // and the code it answers with
+
+	toPartner casework.BalaiCode // the code of that partner, when a draft follows its case without its referral at hand
 }
 
 // key identifies the letter of a handoff: there is one of each kind, and one for each
@@ -160,7 +162,7 @@ func (svc *Service) begin(tx casework.Tx, by casework.Actor, b draftRequest) (*f
 			return nil, err
 		}
 	}
-	if err := svc.startFollowing(f, by); err != nil {
+	if err := svc.startFollowing(f, by, b.partner()); err != nil {
 		return nil, err
 	}
 	return f, f.save()
@@ -196,13 +198,10 @@ func (svc *Service) draft(by casework.Actor, b draftRequest, c *casework.Case, k
 		}
 	}
 	if b.h != nil {
-		other := b.h.To
-		if b.h.Box == referral.In {
-			other = b.h.From
-		}
-		l.To = Addressee{Name: "Kepala " + svc.cfg.Name(other, svc.today()), Balai: other}
-		if b.reply != "" {
-			l.To = b.to
+		l.To = b.addressee()
+		if b.reply == "" {
+			l.To.Name = "Kepala " + svc.cfg.Name(l.To.Balai, svc.today())
+		} else {
 			at := slices.IndexFunc(l.Parts, func(p Part) bool { return p.Key == "answer" })
 			l.Parts[at].Rows = append(l.Parts[at].Rows, Row{Name: "Kode balasan", Value: b.reply}, Row{
 				Name:  replyPageRow,

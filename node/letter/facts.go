@@ -38,7 +38,7 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 		}
 	}
 	if b.h != nil {
-		svc.ofSaid(f, b)
+		svc.ofSaid(f, b.answer(), b.saidWith(svc.cfg.Balai))
 		svc.setHandoffFacts(f, *b.h)
 	}
 	if c == nil {
@@ -50,7 +50,12 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 	}
 	svc.ofCase(f, *c, p)
 	f.set("request", requestText(*c, b.h))
-	return f, errors.Join(svc.ofConsents(tx, c, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, c, f))
+	to := svc.recipient(b.addressee(), b.partner())
+	err = errors.Join(svc.ofConsents(tx, c, to, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, c, f))
+	if b.h != nil && b.h.Summary != nil { // the case does not fill in what the writer of the offer left out
+		f.one["given"] = b.h.Summary.Given
+	}
+	return f, err
 }
 
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}
@@ -181,14 +186,6 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 	f.set("from", svc.cfg.Name(h.From, on))
 	f.set("to", svc.cfg.Name(h.To, on))
 	f.set("deadline", svc.day(h.Deadline))
-	f.set("expected", svc.day(h.Expected))
-	if h.Conditional && f.one["answer"] == "Diterima" {
-		f.one["answer"] = "Diterima bersyarat"
-	}
-	f.set("answerReason", h.Reason)
-	if h.Redirect != "" {
-		f.set("redirect", svc.cfg.Name(h.Redirect, on))
-	}
 	if s := h.Summary; s != nil {
 		for name, v := range map[string]string{
 			"initials": s.Initials,
@@ -218,26 +215,21 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 		}
 	}
 	f.set("form.medicines", "Lihat lembar jalan") // unless a program or an earlier release has listed them
-	for _, r := range slices.Backward(h.Talk) {   // the last word counts
-		if r.By == svc.cfg.Balai && answerWords[r.Act] != "" {
-			f.set("said", r.Text)
-		}
-	}
 }
 
-// ofSaid takes what was said just now, which the handoff may not show yet.
-func (svc *Service) ofSaid(f facts, b draftRequest) {
-	f.set("answer", answerWords[b.answer()])
-	if b.said.Conditional {
+// ofSaid takes what was said with the answer or the handover that a letter is about.
+func (svc *Service) ofSaid(f facts, answer string, said referral.Said) {
+	f.set("answer", answerWords[answer])
+	if said.Conditional {
 		f.one["answer"] = "Diterima bersyarat"
 	}
-	f.set("said", b.said.Text)
-	f.set("answerReason", b.said.Reason)
-	f.set("expected", svc.day(b.said.Expected))
-	if b.said.Redirect != "" {
-		f.set("redirect", svc.cfg.Name(b.said.Redirect, svc.today()))
+	f.set("said", said.Text)
+	f.set("answerReason", said.Reason)
+	f.set("expected", svc.day(said.Expected))
+	if said.Redirect != "" {
+		f.set("redirect", svc.cfg.Name(said.Redirect, svc.today()))
 	}
-	for key, v := range b.said.Form {
+	for key, v := range said.Form {
 		f.set("form."+key, v)
 	}
 }
@@ -250,7 +242,8 @@ func answering(act string) string {
 	return act
 }
 
-func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error {
+// ofConsents takes the legal basis of the case, and the newest consent to share it with the letter's recipient.
+func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, to standing.Recipient, f facts) error {
 	list, err := standing.Consents(tx, *c)
 	if err != nil {
 		return err
@@ -258,8 +251,8 @@ func (svc *Service) ofConsents(tx casework.Tx, c *casework.Case, f facts) error 
 	f.set("basis", caseBasisText(*c, list, svc.cfg.Clock()))
 	slices.SortFunc(list, func(a, b casework.Consent) int { return b.At.Compare(a.At) })
 	for _, v := range list {
-		if v.Valid(svc.cfg.Clock()) && v.Scope == casework.ForSharing {
-			f.set("consent", strings.TrimSpace(giverWords[v.GivenBy]+", "+wayWords[v.How]+", "+svc.day(v.At)))
+		if v.Valid(svc.cfg.Clock()) && v.Scope == casework.ForSharing && to.IsNamedIn(v) {
+			f.set("consent", giverWords[v.GivenBy]+", "+wayWords[copies.ConsentWay(v)]+", "+svc.day(v.At))
 			break
 		}
 	}
@@ -293,6 +286,8 @@ var wayWords = map[string]string{
 	"thumbprint": "cap jempol",
 	"guardian":   "lewat wali",
 	"video":      "video",
+
+	copies.BySigns: "isyarat atau gambar",
 }
 
 var paperWords = map[string]string{

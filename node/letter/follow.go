@@ -25,6 +25,8 @@ type source struct {
 	Outdated []string  `json:"outdated,omitempty"` // keys of the parts that a person must compare with the case
 
 	OmitsHealth bool `json:"omitsHealth,omitempty"` // its referral gave no health data, so the program adds none
+
+	Partner casework.BalaiCode `json:"partner,omitempty"` // the code of the partner that the letter refers the person to
 }
 
 // writer decides which of the person's other cases a letter draws on, so that its text does not depend on who opens it.
@@ -52,8 +54,9 @@ func (f *file) followsCase() bool {
 }
 
 // currentParts returns the letter of f as the case alone would fill it now.
-func (svc *Service) currentParts(f *file, w writer) ([]Part, error) {
-	known, err := svc.gatherFacts(f.tx, casework.Actor{User: w.User, Roles: w.Roles, Unit: w.Unit}, f.c, draftRequest{})
+func (svc *Service) currentParts(f *file, s *source) ([]Part, error) {
+	by := casework.Actor{User: s.Writer.User, Roles: s.Writer.Roles, Unit: s.Writer.Unit}
+	known, err := svc.gatherFacts(f.tx, by, f.c, draftRequest{to: f.l.To, toPartner: s.Partner})
 	if err != nil {
 		return nil, err
 	}
@@ -77,10 +80,10 @@ func (svc *Service) currentParts(f *file, w writer) ([]Part, error) {
 }
 
 // startFollowing records what the case says as a draft is begun.
-func (svc *Service) startFollowing(f *file, by casework.Actor) (err error) {
+func (svc *Service) startFollowing(f *file, by casework.Actor, partner casework.BalaiCode) (err error) {
 	if f.followsCase() {
-		f.source = &source{Writer: writer{by.User, by.Roles, by.Unit}, OmitsHealth: partOf(f.l.Parts, healthKey).Text == ""}
-		f.source.Parts, err = svc.currentParts(f, f.source.Writer)
+		f.source = &source{Writer: writer{by.User, by.Roles, by.Unit}, OmitsHealth: partOf(f.l.Parts, healthKey).Text == "", Partner: partner}
+		f.source.Parts, err = svc.currentParts(f, f.source)
 	}
 	return err
 }
@@ -96,7 +99,7 @@ func (svc *Service) follow(f *file, retracted ...string) (changed bool, err erro
 			return false, err
 		}
 	}
-	now, err := svc.currentParts(f, f.source.Writer)
+	now, err := svc.currentParts(f, f.source)
 	if err != nil {
 		return false, err
 	}
@@ -146,7 +149,7 @@ func (svc *Service) followSecrecy(f *file) error {
 func (svc *Service) guessSource(f *file, l Letter) (*source, error) {
 	account, err1 := stored.Row[casework.User](f.tx, table.Users, casework.NodeOwner, cmp.Or(l.By, "-"))
 	guess := &source{Writer: writer{l.By, account.Roles, account.Unit}, OmitsHealth: partOf(l.Parts, healthKey).Text == ""}
-	now, err2 := svc.currentParts(f, guess.Writer)
+	now, err2 := svc.currentParts(f, guess)
 	person, err3 := casework.PersonOf(f.tx, *f.c)
 	retractions, err4 := copies.RetractedSince(f.tx, f.c.ID, l.Created)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {

@@ -143,7 +143,7 @@ func (x *Index) withoutDone(tx casework.Tx, by casework.Actor, list []candidate)
 	if !slices.ContainsFunc(list, candidate.isHandoffStep) {
 		return list, nil
 	}
-	taken, err := x.stepsUnderWay(tx, by)
+	taken, err := x.stepsUnderWay(tx)
 	if err != nil {
 		return nil, err
 	}
@@ -191,9 +191,9 @@ func (f candidate) isHandoffStep() bool {
 // receipts are the acts that a node sends by itself.
 var receipts = []string{"deliver", "read"}
 
-// stepsUnderWay returns the handoffs whose next step is on its way to the ledger, or to the head if by is
-// somebody else. If a step is stuck in the outbox, its task returns, and its page says why.
-func (x *Index) stepsUnderWay(tx casework.Tx, by casework.Actor) (map[casework.HandoffID]bool, error) {
+// stepsUnderWay returns the handoffs whose next step is on its way to the ledger, or waits for the head, whose
+// one task is then to sign it. If a step is stuck in the outbox, its task returns, and its page says why.
+func (x *Index) stepsUnderWay(tx casework.Tx) (map[casework.HandoffID]bool, error) {
 	queued, err := stored.Rows[referral.Queued](tx, table.Outbox, casework.NodeOwner)
 	if err != nil {
 		return nil, err
@@ -203,9 +203,6 @@ func (x *Index) stepsUnderWay(tx casework.Tx, by casework.Actor) (map[casework.H
 		if !slices.Contains(receipts, step.Act) && step.Created.Add(telephoneAfter).After(x.cfg.Clock()) {
 			taken[step.Handoff] = true
 		}
-	}
-	if slices.Contains(by.Roles, casework.Head) {
-		return taken, nil
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()

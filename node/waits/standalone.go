@@ -103,7 +103,18 @@ func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
 	if c == nil && err == nil && p.What.Handoff != "" {
 		err = r.applyHandoffSecrecy(t, p.What.Handoff)
 	}
-	return append(ofPrepared(p, c, r.staff), ofBlocked(p, c, r.staff)...), err
+	if err != nil {
+		return nil, err
+	}
+	list := append(ofPrepared(p, c, r.staff), ofBlocked(p, c, r.staff)...)
+	if p.What.Handoff == "" || len(list) == 0 {
+		return list, nil
+	}
+	h, _, err := r.handoff(p.What.Handoff)
+	for i := range list {
+		list[i].Errand = aboutProposal(list[i].Errand, h)
+	}
+	return list, err
 }
 
 func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {

@@ -42,6 +42,9 @@ type stamped struct {
 // stepEnded stands for the end of any step that waited in the outbox, whose rows do not name their handoff.
 const stepEnded = "outbox"
 
+// proposalsOf stands for all that is prepared for the head under one owner.
+func proposalsOf(owner string) string { return "prepared " + owner }
+
 // NewChanges returns one whose Wrote must hear of every write.
 func NewChanges() *Changes {
 	return &Changes{written: map[string]uint64{}, stamps: map[string]stamped{}}
@@ -62,6 +65,8 @@ func (c *Changes) Wrote(t table.Name, owner, id string) {
 		key = id
 	case t == table.Outbox && owner != casework.NodeOwner: // the rows of that owner still wait
 		key = stepEnded
+	case t == table.Prepared: // a proposal lies under its handoff at the destination, and under its case at the sender
+		key = proposalsOf(owner)
 	case slices.Contains(chartTables, t):
 		key = owner
 	default:
@@ -103,7 +108,7 @@ func (s Stamper) Stamp(cases []casework.CaseID, until time.Time) string {
 // StampHandoff is Stamp for a part that is also out of date once h changes, or once isTrue says no. That function
 // must be quick, and read nothing that is audited.
 func (s Stamper) StampHandoff(h referral.Handoff, cases []casework.CaseID, until time.Time, isTrue func() bool) string {
-	about := append(sliceutil.Strings(cases), string(h.ID))
+	about := append(sliceutil.Strings(cases), string(h.ID), proposalsOf(string(h.ID)), proposalsOf(string(h.Case)))
 	if h.Pending != "" {
 		about = append(about, stepEnded)
 	}

@@ -1,10 +1,13 @@
 package web
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"serasi/node/casework"
+	"serasi/node/casework/referral"
 	"serasi/node/web/ui"
 )
 
@@ -41,6 +44,8 @@ func (v *Visit) KeepDraft(sent url.Values, page string) error {
 			fields[name] = values
 		}
 	}
+	// The draft of a collective offer lies under no case, so it would outlive an erasure or a new confidentiality.
+	maps.DeleteFunc(fields, func(name string, _ []string) bool { return strings.Contains(name, referral.HealthField("")) })
 	if sent.Get("_draf") == "" {
 		return casework.Invalid.Because("this is no form that keeps drafts")
 	}

@@ -104,7 +104,8 @@ func (v *Visit) HandoffSubject(h referral.Handoff) string {
 	if h.Summary == nil {
 		return v.T("handoff.one")
 	}
-	return format.JoinNonEmpty(h.Summary.Initials, v.BandWords(h.Summary.AgeBand), v.Code("sex", h.Summary.Sex), h.Summary.Number)
+	s := h.Summary
+	return format.JoinNonEmpty(s.Initials, v.OfferedAge(s.AgeBand, s.AgeEstimate), v.Code("sex", s.Sex), s.Number)
 }
 
 // NamedHandoffSubject is HandoffSubject for a page about one handoff. It has the name if the case is here, which at the
@@ -123,6 +124,17 @@ func NamedHandoffSubject(v *Visit, h referral.Handoff) string { return v.NamedHa
 
 func (v *Visit) BandWords(band string) string {
 	return v.TOf("handoff.years", "band", band)
+}
+
+// OfferedAge is the age band of an offer, or what it says of an estimate between two bands.
+func (v *Visit) OfferedAge(band string, estimate referral.AgeEstimate) string {
+	switch {
+	case band != "" || estimate == "":
+		return v.BandWords(band)
+	case estimate == referral.AgeOfChild:
+		return v.T("handoff.age.child")
+	}
+	return v.T("handoff.age.uncertain")
 }
 
 // HasText reports whether the catalogue has a text.

@@ -180,7 +180,11 @@ func (s *Service) dropAll(tx casework.Tx, list []row) (err error) {
 }
 
 // answerHandover lets correction requests and a restriction follow the person. One from afar stops no transfer, and no file carries it.
+// It also asks again about an erasure, because the person is no longer in care here.
 func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
+	if err := s.askAgainAfterCare(tx, h.Case.ID); err != nil {
+		return err
+	}
 	if err := s.forwarder.update(tx, h.Case); err != nil {
 		return err
 	}
@@ -198,12 +202,16 @@ func (s *Service) answerHandover(tx casework.Tx, h room.Handover) error {
 	return cmp.Or(s.spreadFromCase(tx, r, occasion{c: h.Case}), s.save(tx, r))
 }
 
-// answerClosedCase asks again about an erasure that was refused because the person was in care.
 func (s *Service) answerClosedCase(tx casework.Tx, closed room.ClosedCase) error {
 	if closed.Case.Epoch == 0 { // it never travelled
 		return nil
 	}
-	list, err := rowsWhere(tx, func(r row) bool { return r.Case == closed.Case.ID && r.Kind == room.Erasure })
+	return s.askAgainAfterCare(tx, closed.Case.ID)
+}
+
+// askAgainAfterCare asks again about an erasure that was refused because the person was in care.
+func (s *Service) askAgainAfterCare(tx casework.Tx, id casework.CaseID) error {
+	list, err := rowsWhere(tx, func(r row) bool { return r.Case == id && r.Kind == room.Erasure })
 	for _, r := range slices.DeleteFunc(list, func(r row) bool { return r.Ground != InCare }) {
 		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(access.SubjectTime)
 		err = errors.Join(err, s.save(tx, &r))

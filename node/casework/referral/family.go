@@ -68,6 +68,8 @@ type FamilyMember struct {
 	Kinds    []string           `json:"kinds" doc:"What they are to this person, such as child or guardian"`
 	Prospect Prospect           `json:"prospect" enum:"undecided,waitlisted,expected,travelling,there,staying"`
 
+	AgeEstimate AgeEstimate `json:"ageEstimate,omitempty" doc:"If the estimated age spans two bands, so that ageBand is empty: child or uncertain"`
+
 	ChildAndCarer bool         `json:"childAndCarer,omitempty" doc:"One of the two is a child whom the other cares for"`
 	Separations   []Separation `json:"separations,omitempty"`
 }

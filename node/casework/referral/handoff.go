@@ -116,6 +116,8 @@ type Handoff struct {
 	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed at the sender; not in lists
 	Unsettled     bool      `json:"-"` // after the end: the sender still has to learn where the person is; not in lists
 
+	Proposal *Prepared `json:"-"` // the step that somebody of this balai has prepared for the head, or nil; not in lists
+
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`
 }
@@ -179,7 +181,7 @@ type Remark struct {
 	By   casework.BalaiCode `json:"by"`
 	At   time.Time          `json:"at"`
 	Text string             `json:"text,omitempty"`
-	Form map[string]string  `json:"form,omitempty" doc:"With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness. With depart: handedBy, belongings, documents and medicines"`
+	Form map[string]string  `json:"form,omitempty" doc:"With receive: the handover record, with the keys time, place, handedBy, receivedBy, condition, belongings, documents, medicines, notes and witness, and the sender's list in belongingsListed or documentsListed if it differs. With depart: handedBy, belongings, documents and medicines"`
 	Day  casework.Day       `json:"day,omitempty" doc:"When the person set out or came, if it was not the day of At"`
 }
 
@@ -209,6 +211,8 @@ type Summary struct {
 	Secrecy *[]casework.Secrecy `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
 	Dangers []danger.Kind       `json:"dangers,omitempty" doc:"What is feared for the person, as it stands now"`
 
+	AgeEstimate AgeEstimate `json:"ageEstimate,omitempty" doc:"If the estimated age spans two bands, so that ageBand is empty: child or uncertain"`
+
 	Household []AccompanyingMember `json:"household,omitempty" doc:"Who else moves with a family that is one case; each needs a bed"`
 }
 
@@ -233,7 +237,8 @@ func (s Summary) Glance() *Summary {
 		Number:   s.Number,
 		Dangers:  s.Dangers,
 
-		Household: s.Household,
+		AgeEstimate: s.AgeEstimate,
+		Household:   s.Household,
 	}
 }
 

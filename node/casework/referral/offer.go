@@ -36,6 +36,8 @@ type NewOffer struct {
 	Bidang  Bidang `json:"bidang,omitempty" doc:"Field of the ministry: rehabilitasi (if left out), jaminan, pemberdayaan or kemiskinan"`
 	Contact string `json:"contact,omitempty"`
 
+	Healths map[casework.CaseID]string `json:"healths,omitempty" doc:"For a collective offer: each person's own text in place of health, by case"`
+
 	// Basis is what the sending rests on: empty or ByConsent asks each case for
 	// a consent to share with To; anything else needs BasisWhy.
 	Basis    casework.Basis `json:"basis,omitempty"`
@@ -70,10 +72,17 @@ func (o NewOffer) Ground(id casework.CaseID) Ground {
 	return Ground{o.Basis, o.BasisWhy}
 }
 
+// HealthOf returns what the offer says about the health of one of its people.
+func (o NewOffer) HealthOf(id casework.CaseID) string { return cmp.Or(o.Healths[id], o.Health) }
+
+// HealthField names one person's entry of NewOffer.Healths in faults and forms.
+func HealthField(id casework.CaseID) string { return "healths." + string(id) }
+
 // Alone returns o as it is for one of its cases.
 func (o NewOffer) Alone(id casework.CaseID) NewOffer {
 	g := o.Ground(id)
 	o.Cases, o.Basis, o.BasisWhy, o.Grounds = []casework.CaseID{id}, g.Basis, g.Why, nil
+	o.Health, o.Healths = o.HealthOf(id), nil
 	return o
 }
 
@@ -133,6 +142,7 @@ func (o NewOffer) Check(self casework.BalaiCode) []casework.Fault {
 	f.Prose("wanted", o.Wanted, MaxLetter, true)
 	f.Prose("given", o.Given, MaxLetter, false)
 	f.Prose("health", o.Health, MaxLetter, false)
+	o.checkHealths(&f)
 	f.Prose("journey", o.Journey, MaxLetter, false)
 	o.Bidang.Check(&f)
 	f.Prose("contact", o.Contact, MaxLetter, false)
@@ -163,11 +173,21 @@ func (o NewOffer) Check(self casework.BalaiCode) []casework.Fault {
 	return f
 }
 
+func (o NewOffer) checkHealths(f *casework.Checker) {
+	for id, text := range o.Healths {
+		if !slices.Contains(o.Cases, id) {
+			f.Addf("healths", "names a case that is not offered")
+			continue
+		}
+		f.Prose(HealthField(id), text, MaxLetter, false)
+	}
+}
+
 // Said is what a person says with an act of a handoff. Each act uses some of
 // it; the rest must be empty.
 type Said struct {
 	Text        string             `json:"text,omitempty" doc:"Goes sealed to the other side: a question, conditions, advice"`
-	Form        map[string]string  `json:"form,omitempty" doc:"For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown"`
+	Form        map[string]string  `json:"form,omitempty" doc:"For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. If what came differs from the sender's list, put that list into belongingsListed or documentsListed; both heads are then asked to reconcile. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown"`
 	Reason      string             `json:"reason,omitempty" doc:"Code of why: decline, redirect, withdraw, cancel, report"`
 	Redirect    casework.BalaiCode `json:"redirect,omitempty" doc:"Balai that may help instead, for redirect"`
 	Expected    time.Time          `json:"expected,omitzero" doc:"When a place may come free, for wait"`
@@ -180,7 +200,13 @@ type Said struct {
 
 // RecordFields are the fields of the handover record (form F8). The first
 // RecordNeeded must be filled in when the person is handed over.
-var RecordFields = []string{"time", "place", "handedBy", "receivedBy", "condition", "belongings", "documents", "medicines", "notes", "witness"}
+var RecordFields = []string{
+	"time", "place", "handedBy", "receivedBy", "condition", "belongings", "belongingsListed", "documents", "documentsListed",
+	"medicines", "notes", "witness",
+}
+
+// ListedField names the field of the handover record that keeps the sender's list, if the belongings or documents differ from it.
+func ListedField(field string) string { return field + "Listed" }
 
 // DepartureFields are the RecordFields that the sender knows when the person sets out.
 var DepartureFields = []string{"handedBy", "belongings", "documents", "medicines"}

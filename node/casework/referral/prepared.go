@@ -33,6 +33,8 @@ type NewPrepared struct {
 
 	// Complete refuses what lacks a consent, instead of leaving that to the head, who never met the person.
 	Complete bool `json:"-"`
+	// ChangesFirstTry has a repeated offer change the open draft of the same offer. A program may keep several such drafts.
+	ChangesFirstTry bool `json:"-"`
 	// Prefill is what the case said when the text was written. If it is nil, that is taken to be now.
 	Prefill *CaseText `json:"-"`
 }
@@ -66,6 +68,8 @@ type Prepared struct {
 	Sent    []casework.HandoffID `json:"sent,omitempty"` // handoffs, or the letter to the partner
 
 	LacksConsent bool `json:"lacksConsent,omitempty" doc:"It cannot be signed until a consent is recorded, or another basis is named"`
+
+	Passed bool `json:"passed,omitempty" doc:"It was dropped by itself, because the handoff moved on or the head decided otherwise"`
 
 	Obstacles []Obstacle      `json:"-"`                  // against signing it now
 	Blocked   bool            `json:"blocked,omitempty"`  // an obstacle has arisen while it waited for the head

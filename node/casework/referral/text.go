@@ -50,6 +50,8 @@ type PreparedSource struct {
 	People string             `json:"people,omitempty"` // digest of the names, ages and risks
 	Groups []casework.Secrecy `json:"groups,omitempty"`
 
+	Healths map[casework.CaseID]string `json:"healths,omitempty"` // of each person who has an entry in NewOffer.Healths
+
 	Emptied       []string `json:"emptied,omitempty"`       // fields that are empty because the case no longer says anything
 	FillsEmpty    bool     `json:"fillsEmpty,omitempty"`    // a field that is empty because the case said nothing follows it too
 	Saved         uint64   `json:"saved,omitempty"`         // the last version that a person wrote

@@ -113,7 +113,8 @@ func TestAnOpenReferralFormFollowsTheCase(t *testing.T) {
 		id := o.Open("Lestari Contoh", nil).ID
 		wrong := o.prescribe(id, "Haloperidol")
 		head, path := o.browser("head"), "/kasus/"+string(id)+"/rujuk"
-		typed := strings.Split("to,KPG,reason,perlu,wanted,asrama,residential,0,basis,vital interest,basisWhy,darurat,buat,kirim", ",")
+		typed := strings.Split(
+			"to,KPG,kind,transfer,reason,perlu,wanted,asrama,residential,0,basis,vital interest,basisWhy,darurat,buat,kirim", ",")
 		shown := head(path, nil)
 		o.says(shown, "Haloperidol")
 		o.retract(id, wrong, "")

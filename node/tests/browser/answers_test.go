@@ -116,7 +116,7 @@ func (d *day) tenAtOnce() {
 	from.act("refer")
 	from.click("Tulis surat rujukan")
 	from.fill("to", d.there.Code)
-	from.pick("residential", "0")
+	from.pickTransfer("0")
 	from.fill("reason", "asrama kebanjiran")
 	from.fill("wanted", "tempat tinggal sementara")
 	from.fill("basis", "vital interest")

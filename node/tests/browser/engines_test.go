@@ -203,7 +203,7 @@ func (p *tab) visitOffline(t *testing.T) {
 func (p *tab) transfer(from, to *nodetest.Balai, id casework.CaseID) {
 	p.become(from, "head")
 	p.visit("/kasus/" + string(id) + "/rujuk")
-	p.pick("residential", "0")
+	p.pickTransfer("0")
 	p.press("PM sendiri")
 	p.press("Lisan")
 	p.submit()

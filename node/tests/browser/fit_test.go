@@ -22,7 +22,7 @@ func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 	p.signIn("head")
 	p.visit("/kasus/" + string(c.ID) + "/rujuk")
 	p.see("Yang menjawab", "Perlu latihan berjalan")
-	p.endsAbove(1200, "main button.main") // three balai, the bed and the consent
+	p.endsAbove(1240, "main button.main") // three balai, the kind, health and the consent
 
 	const sheetWidth, sheetHeight = 658, 1016 // pixels of A4 inside the margins of a letter
 	p.width(sheetWidth)

@@ -172,7 +172,7 @@ func TestACollectiveReferralNamesWhoCannotGo(t *testing.T) {
 	worker := open(t, tmg)
 	worker.signIn("worker")
 	worker.visit("/rujukan/kolektif?kasus=" + string(gone.ID) + "&kasus=" + string(unasked.ID))
-	worker.pick("residential", "0")
+	worker.pickTransfer("0")
 	worker.fill("to", "KPG")
 	worker.fill("reason", "banjir")
 	worker.fill("wanted", "tempat")

@@ -165,7 +165,7 @@ func (b *pilotBalai) offer(name string, to *pilotBalai, residential string) stri
 	p.pick("to", to.code)
 	p.pick("givenBy", "person")
 	p.pick("how", "written")
-	p.pick("residential", residential)
+	p.pickTransfer(residential)
 	p.submit()
 	b.head.prove()
 	return "/rujukan/" + p.part(2)

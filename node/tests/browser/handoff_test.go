@@ -57,13 +57,13 @@ func handoffInFewClicks(t *testing.T, script bool) {
 	worker.clicks = 0
 	worker.click("Rujuk")
 	worker.endsAbove(900, "main button.main")
-	worker.pick("residential", "0")
+	worker.pickTransfer("0")
 	worker.submit()
 	worker.see("Kepala balai yang akan memutuskan", "kursi roda")
 	from.signIn("head")
 	from.fromToday(2, worker.where(), from.submit)
 	from.see("Ditandatangani")
-	if clicks := worker.clicks + from.clicks; clicks != 5 {
+	if clicks := worker.clicks + from.clicks; clicks != 6 {
 		t.Errorf("handing over took %d clicks", clicks)
 	}
 	id := string(srk.Handoffs("out", "")[0].ID)
@@ -172,13 +172,13 @@ func hospitalAsEasyAsABalai(t *testing.T, script bool) {
 		worker.see("Kepala balai yang akan memutuskan", "pemeriksaan tulang")
 		return worker.clicks
 	}
-	balai := prepare("Ani Contoh", func() { worker.pick("residential", "0") })
+	balai := prepare("Ani Contoh", func() { worker.pickTransfer("0") })
 	head.fromToday(2, worker.where(), head.submit)
 	head.see("Ditandatangani")
 	hospital := prepare("Siti Contoh", func() {
 		worker.click("Rujuk ke mitra dengan surat")
 	})
-	if balai > 6 || hospital > balai { // the only balai and the only partner are chosen already
+	if balai > 7 || hospital > balai { // the only balai and the only partner are chosen already
 		t.Errorf("to a balai with %d clicks, to a hospital with %d", balai, hospital)
 	}
 	worker.see("RSUD Moewardi")
@@ -208,7 +208,7 @@ func TestPreparedForTheHead(t *testing.T) {
 	head.signIn("head")
 	worker.visit("/kasus/" + string(ani.ID) + "/rujuk")
 	worker.pick("to", "MGL")
-	worker.pick("residential", "0")
+	worker.pickTransfer("0")
 	worker.fill("wanted", "kursi roda")
 	worker.submit()
 	worker.see("Belum ada persetujuan untuk balai itu") // who met the person is asked, and not the head

@@ -130,6 +130,8 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.key("Cases")
 	from.key("Rahmat Contoh")
 	from.key("Refer")
+	from.reach("the kind", `e.name === 'kind'`)
+	from.do(chromedp.KeyEvent(" ")) // a transfer
 	from.reach("the bed", `e.name === 'residential'`)
 	from.do(chromedp.KeyEvent(kb.ArrowDown)) // from "yes" to "no"
 	from.reach("the letter", `e.matches('summary') && e.innerText.includes('The letter taken from the case')`)

@@ -32,10 +32,11 @@ func TestRujukHidesNoDecision(t *testing.T) {
 		worker.visit(page)
 		return worker.says("tidak menjawab")
 	})
-	worker.see("1. Sentra Terpadu Pangudi Luhur", "sekitar 450 km", "sekitar 1.000 km", "Perlu tempat tidur di balai tujuan?")
+	worker.see("1. Sentra Terpadu Pangudi Luhur", "sekitar 450 km", "sekitar 1.000 km", "Pindah balai, atau satu layanan saja?")
+	worker.see("Kondisi kesehatan dan obat")
 	worker.shootAs("rujuk")
 	var chosen int
-	if worker.must(`document.querySelectorAll('[name=to]:checked, [name=residential]:checked').length`, &chosen); chosen > 0 {
+	if worker.must(`document.querySelectorAll('[name=to]:checked, [name=kind]:checked, [name=residential]:checked').length`, &chosen); chosen > 0 {
 		t.Errorf("%d answers are chosen in advance", chosen)
 	}
 	c.WaitFor("the admin's first page to turn from green", func() bool {
@@ -49,6 +50,11 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.pick("to", "BKS")
 	worker.pick("givenBy", "person")
 	worker.pick("how", "written")
+	worker.pick("kind", "referral")
+	if worker.says("Perlu tempat tidur di balai tujuan?") {
+		t.Error("a service asks for a bed")
+	}
+	worker.pick("kind", "transfer")
 	worker.submit()
 	worker.see("apakah PM perlu tempat tidur")
 	worker.pick("residential", "1")
@@ -95,6 +101,13 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	if there.must(`document.querySelectorAll('main [name$=".y"], main [name="form.time"]').length`, &dates); dates != 1 {
 		t.Errorf("the arrival asks for %d dates", dates)
 	}
+}
+
+// pickTransfer answers on a referral form that it is a transfer, and whether it needs a bed: "1" or "0".
+func (p *tab) pickTransfer(bed string) {
+	p.t.Helper()
+	p.pick("kind", "transfer")
+	p.pick("residential", bed)
 }
 
 // shootAs takes a picture of a desk's screen and one of a telephone's, if pictures are asked for.

@@ -79,7 +79,7 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 	worker.visit("/kasus/" + string(mother) + "/rujuk")
 	worker.click("Rujuk mereka bersama")
 	worker.fill("to", "KPG")
-	worker.pick("residential", "0")
+	worker.pickTransfer("0")
 	worker.fill("reason", "banjir")
 	worker.fill("wanted", "tempat")
 	worker.axe("light")

@@ -56,7 +56,7 @@ func TestNoFactIsTypedTwiceFromCounterToArrival(t *testing.T) {
 	worker, head, there, typed := signedIn(t, srk, "worker"), signedIn(t, srk, "head"), signedIn(t, mgl, "head"), typedFacts{}
 	registerAndAssess(worker, typed)
 	worker.click("Rujuk")
-	worker.pick("residential", "1")
+	worker.pickTransfer("1")
 	typed.giveSex(worker)
 	typed.give(worker, "reason", factNeed)
 	typed.give(worker, "health", factMedicine)

@@ -112,13 +112,14 @@ func noticesPlantedDefaults(t *testing.T, s *formSweep, check *proposalCheck) {
 	if len(s.unreached()) != unreached+1 {
 		t.Error("a new form that no page shows is not noticed")
 	}
-	aCase := "/kasus/" + s.w.cases[home][0]
+	aCase := "/kasus/" + s.w.cases[home][1] // that of the person who stays, and whose service has ended
 	for action, field := range map[string]string{
 		aCase + "/persetujuan": `<input type="radio" name="answer" value="agrees" checked>`,
 		aCase + "/dokumen":     `<input type="hidden" name="kind" value="ktp">`,
 		aCase + "/ubah":        `<textarea name="need">Baik, tanpa keluhan</textarea>`,
 		"/kasus/baru":          `<input type="radio" name="urgency" value="normal" checked>`,
 		aCase + "/terminasi":   `<select name="outcome"><option value="">Tercapai</option></select>`,
+		aCase + "/terminasi?":  `<input type="radio" name="outcome" value="tercapai" checked>`,
 		aCase + "/obat/alergi": `<input type="radio" name="has" value="" checked>`,
 		"/sesi-kelompok":       `<input type="checkbox" name="present" value="` + s.w.cases[home][0] + `" checked>`,
 		"/baru":                `<select name="result"><option value="lulus"></option></select>`,
@@ -179,7 +180,7 @@ func (s *formSweep) sweepSecondSteps(p *person) {
 type proposalCheck struct {
 	w       *world
 	allowed []allowedProposal
-	stored  map[string]bool // "ID FIELD=VALUE", for each record in an answer of REST
+	stored  map[string]bool // "ID FIELD=VALUE", for each record in an answer of REST, and again for the case in its address
 	staff   map[string]bool // the ids and names of accounts
 	prompts map[string]bool // the texts of prompts
 	sent    map[proposal]bool
@@ -190,6 +191,7 @@ type proposal struct {
 	form, text string // the path of its route, and FIELD=VALUE
 	isHidden   bool
 	stored     string // its key in proposalCheck.stored, if the form edits a record
+	inCase     string // its key there among all records of the case that the form is about
 }
 
 // An allowedProposal is a line of testdata/proposals.txt.
@@ -238,6 +240,7 @@ func (r recordReader) RoundTrip(req *http.Request) (*http.Response, error) {
 	var answer any
 	if json.Unmarshal(body, &answer) == nil {
 		r.check.noteStored(editedID(req), "", answer)
+		r.check.noteInCase(caseKey(req.URL.Path), "", answer)
 	}
 	copied := *resp
 	copied.Body = io.NopCloser(bytes.NewReader(body))
@@ -291,6 +294,25 @@ func (c *proposalCheck) noteStored(id, field string, value any) {
 		}
 	default:
 		c.stored[fmt.Sprintf("%s %s=%v", id, field, value)] = true
+	}
+}
+
+// caseKey begins the keys of all that is stored under the first id of an address.
+func caseKey(address string) string { return "case " + anID.FindString(address) }
+
+// noteInCase files each text of an answer under its case, whatever record it is in.
+func (c *proposalCheck) noteInCase(key, field string, value any) {
+	switch value := value.(type) {
+	case map[string]any:
+		for name, inner := range value {
+			c.noteInCase(key, name, inner)
+		}
+	case []any:
+		for _, item := range value {
+			c.noteInCase(key, field, item)
+		}
+	case string:
+		c.stored[key+" "+field+"="+value] = true
 	}
 }
 
@@ -358,7 +380,7 @@ func (c *proposalCheck) look(route web.Route, action string, form *html.Node) {
 				continue
 			}
 			sent := proposal{form: web.FormPath(route.Path), text: rowNumber.ReplaceAllString(name, "N") + "=" + c.spell(value)}
-			sent.isHidden = control == nil
+			sent.isHidden, sent.inCase = control == nil, caseKey(action)+" "+name+"="+value
 			if record != "" {
 				sent.stored = record + " " + name[strings.LastIndex(name, ".")+1:] + "=" + value
 			}
@@ -387,7 +409,9 @@ func (c *proposalCheck) isAllowed(sent proposal) bool {
 		if !a.forms.match(sent.form) {
 			return false
 		}
-		isListed := a.fields.use(sent.text) || sent.isHidden && a.fields.use("hidden "+sent.text)
+		isListedAsHidden := sent.isHidden && a.fields.use("hidden "+sent.text)
+		isListedAsStored := c.stored[sent.inCase] && a.fields.use("stored "+sent.text)
+		isListed := a.fields.use(sent.text) || isListedAsHidden || isListedAsStored
 		return isListed && a.forms.use(sent.form)
 	})
 }

@@ -34,7 +34,6 @@ func (v *visit) collectivePage() error {
 		return v.Redirect(paths.SelectFor("refer", ""))
 	}
 	f.Set("to", v.Query("untuk"))
-	f.Set("kind", string(referral.Transfer))
 	return v.showCollective(f)
 }
 
@@ -47,9 +46,10 @@ func (v *visit) showCollective(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	options := sliceutil.Map(cards, func(c casework.Card) ui.Option {
-		return ui.Option{Value: string(c.ID), Label: c.Name, Hint: c.Number}
-	})
+	options := sliceutil.Map(cards, personOption)
+	if err := v.fillHealths(f, options); err != nil {
+		return err
+	}
 	risks, err := v.RisksOf(ids...)
 	if err != nil {
 		return err
@@ -71,7 +71,7 @@ type parting struct {
 
 // partingsOf returns whom the handover of a group would part from whom.
 func (v *visit) partingsOf(kind referral.HandoffKind, group []casework.CaseID) (parted []parting) {
-	if kind != referral.Transfer {
+	if kind == referral.Referral {
 		return nil
 	}
 	for _, id := range sliceutil.Take(group, referral.MaxGroup) {
@@ -182,6 +182,12 @@ func (v *visit) collective() error {
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[casework.CaseID](f, "cases")
 	setGrounds(f, &o)
+	if err := v.readHealths(f, &o); err != nil {
+		return err
+	}
+	if f.Bad() {
+		return v.showCollective(f)
+	}
 	if faults := append(v.offerFaults(f, o), halfConsents(f, o)...); v.markGroundFaults(f, casework.Faulty(faults...)) {
 		return v.showCollective(f)
 	}

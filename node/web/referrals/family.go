@@ -29,7 +29,7 @@ func separationName(slug string) string {
 
 func (v *visit) relativeWords(m referral.FamilyMember) string {
 	kinds := sliceutil.Map(m.Kinds, func(kind string) string { return v.T("family.kind." + kind) })
-	return strings.Join(kinds, ", ") + ": " + format.JoinNonEmpty(m.Initials, v.BandWords(m.AgeBand), m.Number)
+	return strings.Join(kinds, ", ") + ": " + format.JoinNonEmpty(m.Initials, v.OfferedAge(m.AgeBand, m.AgeEstimate), m.Number)
 }
 
 // householdWords is empty unless h is about a family that is one case.

@@ -174,6 +174,8 @@ func (v *visit) whyNoRow(phase referral.Phase, row groupRow) string {
 		return words.Sentences(v.T("handoff.stopped"), v.T("handoff.stopped.more"))
 	case row.Pending != "":
 		return v.T("handoff.pending", "balai", v.BalaiName(otherBalai(row.Handoff)))
+	case waitingProposal(row.Handoff) != nil:
+		return v.T("prepared.state.waiting")
 	case row.Awaits(phase):
 		return v.T("group.notyours")
 	}

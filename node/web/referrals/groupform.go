@@ -45,6 +45,9 @@ func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 	g.workers = v.carers(f, g.rows[0].ID)
 	for i, row := range g.rows {
 		g.rows[i].proposed = row.Stage == "offered" && slices.Contains(row.Actions, "accept")
+		if p := waitingProposal(row.Handoff); p != nil && p.What.Act != "accept" { // one press must not overrule a colleague
+			g.rows[i].proposed = false
+		}
 		if !row.ArrivedBefore.IsZero() { // they live here, and keep their lead
 			own := ui.NewForm(nil)
 			v.carers(own, row.ID)
@@ -152,6 +155,8 @@ func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page re
 		}
 		anybodyChosen = true
 		switch {
+		case page == referral.PhaseAnswer && overlooksProposal(h, f.Value(prefix+"act"), f.Value(prefix+seenField)):
+			f.AddFault(prefix+"act", v.T("proposed.unseen"))
 		case page == referral.PhaseDeparture:
 			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
 		case page == referral.PhaseArrival && h.Awaits(page):

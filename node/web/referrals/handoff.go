@@ -12,6 +12,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/web"
 	"serasi/node/web/internal/parts"
+	"serasi/node/web/internal/paths"
 	"serasi/node/web/internal/sliceutil"
 	"serasi/node/web/ui"
 	"serasi/node/web/words"
@@ -66,7 +67,8 @@ func (s stepLink) givesUp() bool {
 func stepsOf(h referral.Handoff) (list []stepLink) {
 	for _, s := range steps {
 		may := slices.Contains(h.Actions, s.act)
-		if !may && !slices.Contains(h.Prepares, s.act) {
+		mayPropose := slices.Contains(h.Prepares, s.act) && waitingProposal(h) == nil
+		if !may && !mayPropose {
 			continue
 		}
 		list = append(list, stepLink{s.slug, s.act, s.plain && may, !may})
@@ -129,7 +131,7 @@ func (v *visit) stepPage() error {
 	s, err := v.findStep(h)
 	if errors.Is(err, casework.Conflict) { // the page of the handoff shows what is possible
 		if h.Pending == "" {
-			v.Flash(v.ErrorText(err))
+			v.Flash(v.whyNotNow(h, err))
 		}
 		return v.Redirect("/rujukan/" + string(h.ID))
 	}
@@ -199,11 +201,15 @@ func (v *visit) step() error {
 	at := "/rujukan/" + string(h.ID)
 	s, err := v.findStep(h)
 	f := v.stepForm(h, s.Slug)
+	if err == nil && overlooksProposal(h, s.Act, f.Value(seenField)) {
+		f.Words = v.T("proposed.unseen")
+		return v.showStep(f, h, s)
+	}
 	if err == nil {
 		err = v.takeStep(f, h, s)
 	}
 	if errors.Is(err, casework.Conflict) { // somebody was quicker: the page shows who
-		return v.Done(at, v.ErrorText(err))
+		return v.Done(at, v.whyNotNow(h, err))
 	}
 	return v.ShowFaults(f, err, func(f *ui.Form) error { return v.showStep(f, h, s) })
 }
@@ -247,7 +253,15 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 	if answer := answerOf[s.Slug]; answer == "terima" || answer == "tolak" {
 		v.dropOtherAnswers(h, answer)
 	}
-	return v.FormDone(f, "/rujukan/"+string(h.ID), v.T("handoff.done."+s.Slug))
+	return v.FormDone(f, v.pageAfter(h, s), v.T("handoff.done."+s.Slug))
+}
+
+// pageAfter is the person's case after a handover, if it has come and the reader may open it. Otherwise it is the handoff.
+func (v *visit) pageAfter(h referral.Handoff, s stepLink) string {
+	if s.Act == "receive" && h.Case != "" && v.nameAndNumber(h.Case) != "" {
+		return paths.Case(h.Case, "")
+	}
+	return "/rujukan/" + string(h.ID)
 }
 
 // dropOtherAnswers ends the drafts that no page would show again.

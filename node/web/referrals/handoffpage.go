@@ -117,7 +117,7 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 	if s.Sex == casework.NotYet {
 		s.Sex = ""
 	}
-	return format.JoinNonEmpty(v.Code("sex", s.Sex), v.BandWords(s.AgeBand))
+	return format.JoinNonEmpty(v.Code("sex", s.Sex), v.OfferedAge(s.AgeBand, s.AgeEstimate))
 }
 
 // handoffLead is the line below the heading of a handoff.
@@ -182,7 +182,7 @@ const answersID = "jawaban"
 
 func (v *visit) referAgainLabel(h handoffView) string {
 	switch {
-	case h.CareContinues():
+	case h.CareContinues(), !h.ArrivedBefore.IsZero(): // the person lives at the destination, so no third balai can be chosen
 		return v.T("today.act.offer again")
 	case h.Redirect != "":
 		return v.T("handoff.again", "balai", v.BalaiName(h.Redirect))
@@ -226,7 +226,9 @@ func (v *visit) noteLinks(h handoffView) (links []ui.NavItem) {
 	for _, kind := range h.MayNote {
 		hasOtherWay := kind == referral.NotePlanned && h.can(departSlug) || string(kind) == string(h.status.Action)
 		isInBox := kind == referral.NoteStillHere && h.status.State == journey.AskStillHere
-		if slug := noteSlugs[kind]; slug != "" && !hasOtherWay && !isInBox {
+		isInDetails := kind == referral.NoteDiffers
+		standsElsewhere := hasOtherWay || isInBox || isInDetails
+		if slug := noteSlugs[kind]; slug != "" && !standsElsewhere {
 			links = append(links, ui.NavItem{Href: h.path() + "/" + slug, Label: v.stepTitle(h.Handoff, slug)})
 		}
 	}

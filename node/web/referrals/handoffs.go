@@ -24,7 +24,7 @@ type Handoffs interface {
 func handoffRoutes(r router) {
 	groupRoutes(r)
 	r.Page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", casework.PrepareAnswer)
-	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory", casework.Find)
+	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory advice", casework.Find)
 	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", casework.PrepareOffer, casework.Offer)
 	r.Page("GET /rujukan/cetak", (*visit).handoffsPrint, "getHandoff", casework.ReadCase, casework.FollowUp, casework.PrepareAnswer)
 	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", casework.PrepareAnswer)

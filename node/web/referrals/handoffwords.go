@@ -153,13 +153,19 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		}
 	default:
 		f.Link(v.T("handoff.one"), v.T("handoff.open"), "/rujukan/"+string(w.Handoff))
-		f.Add(v.T("handoff.why"), words.Reason(v.Ctx, w.Said.Reason))
-		f.Prose(v.T("handoff.text"), w.Said.Text)
-		f.Prose(v.T("group.separation"), w.Said.Separation)
-		f.Add(v.T("handoff.fact.redirect"), v.BalaiName(w.Said.Redirect))
-		f.At(v.T("handoff.fact.expected"), w.Said.Expected)
-		f = append(f, v.recordFacts(w.Said.Form)...)
+		f = append(f, v.saidFacts(w.Said)...)
 	}
 	f.Prose(v.T("prepared.note"), p.What.Note)
 	return f
+}
+
+// saidFacts are the words of a prepared step.
+func (v *visit) saidFacts(said referral.Said) []ui.Fact {
+	var f parts.Facts
+	f.Add(v.T("handoff.why"), words.Reason(v.Ctx, said.Reason))
+	f.Prose(cmp.Or(v.WordsIf(said.Conditional, "handoff.fact.conditional"), v.T("handoff.text")), said.Text)
+	f.Prose(v.T("group.separation"), said.Separation)
+	f.Add(v.T("handoff.fact.redirect"), v.BalaiName(said.Redirect))
+	f.At(v.T("handoff.fact.expected"), said.Expected)
+	return append(f, v.recordFacts(said.Form)...)
 }

@@ -130,6 +130,7 @@ func (v *visit) resolveReceipt(f *ui.Form, prefix string, h referral.Handoff) {
 		f.AddFault(condition, v.T("handover.condition.missing"))
 	}
 	for _, key := range luggageFields {
+		f.Values.Del(prefix + "form." + referral.ListedField(key))
 		if list := listed(h, key); list != "" {
 			v.resolveCheck(f, prefix, key, list)
 		} else {
@@ -156,6 +157,9 @@ func (v *visit) resolveCheck(f *ui.Form, prefix, key, list string) {
 		}
 	default:
 		f.AddFault(check, v.T("ui.chooseone"))
+	}
+	if f.Value(text) != list {
+		f.Values.Set(prefix+"form."+referral.ListedField(key), list)
 	}
 }
 

@@ -278,7 +278,7 @@ func luggageChecks(v *visit, f *ui.Form, prefix string, h referral.Handoff) temp
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = ui.TextArea(f, prefix+"form."+key, v.T("f8."+key), ui.FieldProps{Rows: 2, Max: casework.MaxValue}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.TextArea(f, prefix+"form."+key, v.T("f8."+key), ui.FieldProps{Rows: 2, Max: casework.MaxValue, Hint: v.T("handover.differs.told")}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -25,12 +25,16 @@ func (v *visit) showPrepared(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
+	h, isOfHandoff := v.handoffOf(p)
+	if isOfHandoff && h.Proposal != nil && h.Proposal.ID == p.ID {
+		return v.showProposal(f, h)
+	}
 	if f == nil {
 		f = v.DraftForm("siapan-"+p.ID, p.Case)
 	}
 	f.Case = p.Case
 	lacks := p.LacksConsent && len(p.Obstacles) <= 1 && len(p.What.About()) == 1 && v.May(casework.Offer)
-	if h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff); p.What.Handoff != "" && err == nil {
+	if isOfHandoff {
 		v.Subject = v.NamedHandoffSubject(h)
 	} else if p.Case != "" {
 		v.AboutCase(p.Case)
@@ -43,6 +47,15 @@ func (v *visit) showPrepared(f *ui.Form) error {
 	}
 	page := ui.PageProps{Title: v.T("prepared.title"), Head: preparedName(v, p), Form: f}
 	return v.Show(page, preparedBody(v, f, p, people, lacks))
+}
+
+// handoffOf returns the handoff of a prepared step. found is false for an offer, and if the handoff cannot be read.
+func (v *visit) handoffOf(p referral.Prepared) (h referral.Handoff, found bool) {
+	if p.What.Handoff == "" {
+		return h, false
+	}
+	h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff)
+	return h, err == nil
 }
 
 // isBlocked reports whether p cannot be signed on its page, which can record one missing consent.
@@ -76,6 +89,7 @@ func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, e
 	}
 	o := p.What.Offer
 	o.Cases = sendableCases(p)
+	maps.DeleteFunc(o.Healths, func(id casework.CaseID, _ string) bool { return !slices.Contains(o.Cases, id) })
 	maps.DeleteFunc(o.Grounds, func(id casework.CaseID, _ referral.Ground) bool { return !slices.Contains(o.Cases, id) })
 	return v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
 }
@@ -152,10 +166,12 @@ func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
 		return v.FormDone(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
 	case len(p.Sent) > 0:
 		return v.FormDone(f, sentPath(p, p.Sent[0]), v.T("prepared.done."+p.State))
-	case p.State == referral.PreparedReturned || p.State == referral.PreparedDropped:
-		return v.FormDone(f, paths.SentList, v.T("prepared.done."+p.State))
+	case p.State != referral.PreparedReturned && p.State != referral.PreparedDropped:
+		return v.FormDone(f, taskPath(p), v.preparedNotice(p))
+	case p.What.Handoff != "":
+		return v.FormDone(f, taskPath(p), v.T("prepared.done."+p.State))
 	}
-	return v.FormDone(f, preparedPath(p), v.preparedNotice(p))
+	return v.FormDone(f, paths.SentList, v.T("prepared.done."+p.State))
 }
 
 // sentPath is the page of what became of a preparation.
@@ -176,5 +192,5 @@ func (v *visit) awaitedWords(kind, page string) string {
 func preparedPath(p referral.Prepared) string { return "/rujukan/disiapkan/" + p.ID }
 
 func (v *visit) preparedNotice(p referral.Prepared) string {
-	return taskparts.SavedFor(v.Visit, v.waits, v.T("prepared.asked"), waits.ToSign, preparedPath(p))
+	return taskparts.SavedFor(v.Visit, v.waits, v.T("prepared.asked"), waits.ToSign, taskPath(p))
 }

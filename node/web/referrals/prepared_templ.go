@@ -45,6 +45,10 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.C
 				return templ_7745c5c3_Err
 			}
 		}
+		templ_7745c5c3_Err = ui.Caution(v.WordsIf(p.Passed, "proposed.passed")).Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
 		if p.Open() {
 			if !p.Updated.IsZero() && len(p.Outdated) == 0 {
 				templ_7745c5c3_Err = ui.Hint(v.T("prefill.followed", "time", words.Time(ctx, p.Updated))).Render(ctx, templ_7745c5c3_Buffer)
@@ -77,7 +81,7 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []casework.C
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.FactList(v.preparedFacts(p, lacks)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.FactList(append(v.preparedFacts(p, lacks), v.healthFacts(p, people)...)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

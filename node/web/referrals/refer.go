@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -91,7 +92,6 @@ func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
 // fillLetter puts what the file says into the fields that are still empty.
 func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 	v.followCase(f, a)
-	f.Set("kind", string(referral.Transfer))
 	if a.Proposed != "" {
 		f.Set("to", string(a.Proposed))
 	}
@@ -129,7 +129,9 @@ func (v *visit) restorePrepared(f *ui.Form, p referral.Prepared, a directory.Adv
 	}
 	current := adviceText(a)
 	for _, name := range p.Outdated {
-		v.askToCompare(f, name, *current.Field(name))
+		if slices.Contains(referral.CaseTextFields, name) {
+			v.askToCompare(f, name, *current.Field(name))
+		}
 	}
 }
 
@@ -191,12 +193,15 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	if f.Bad() {
-		return v.showReferAgain(f)
-	}
 	o := v.offerOf(f)
 	if err := v.keepPreparedTerms(f, &o); err != nil {
 		return err
+	}
+	if err := v.readHealths(f, &o); err != nil {
+		return err
+	}
+	if f.Bad() {
+		return v.showReferAgain(f)
 	}
 	err = casework.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
 	if err == nil {
@@ -248,7 +253,7 @@ func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
 func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared, error) {
-	in.Note, in.Ask = f.Trim("catatan"), true
+	in.Note, in.Ask, in.ChangesFirstTry = f.Trim("catatan"), true, true
 	if id := f.Value("siapan"); id != "" {
 		version, err := strconv.ParseUint(f.Value("siapanVersi"), 10, 64)
 		if err != nil {

@@ -135,13 +135,14 @@ func TestReferringIsOnePage(t *testing.T) {
 	}
 	first := w.Get(at)
 	w.See(first, "1. Sentra Antasena", "sekitar 70 km", "2. Sentra Abadi", "sekitar 450 km", "<b>2</b> tempat kosong", "lebih dari 24 jam")
-	for _, value := range []string{"MGL", "BKS", "1", "0"} {
+	for _, value := range []string{"MGL", "BKS", "1", "0", "transfer", "referral"} {
 		if first.Has(`value="` + value + `" checked`) {
 			t.Errorf("%s is chosen for no reason", value)
 		}
 	}
 	w.See(send("buat", "kirim", "residential", ""), "apakah PM perlu tempat tidur")
-	w.See(send("buat", "kirim", "kind", "referral"), "hanya untuk pindah tanggung jawab")
+	w.See(send("buat", "kirim", "kind", ""), `href="#f-kind"`)
+	w.SeeNone(send("buat", "kirim", "kind", "referral", "residential", ""), `href="#f-residential"`)
 	w.See(send("buat", "kirim"), "Belum ada persetujuan untuk balai itu")
 	if a := send("buat", "kirim", "givenBy", "person", "how", "spoken", "reason", ""); a.Has("persetujuan sudah ada") {
 		t.Error("a letter with a fault has recorded a consent")

@@ -14,6 +14,12 @@ import (
 // decides whether a bed is held there, and whether somebody plans a journey.
 const bedField = "residential"
 
+// The numbers that tie a question to the answer that calls for it: see ui.OnlyIf.
+const (
+	showsIfBed      = 1
+	showsIfTransfer = 2
+)
+
 func bedAnswer(needed bool) string {
 	if needed {
 		return "1"
@@ -31,10 +37,8 @@ func (v *visit) bedHint(a directory.Advice) string {
 
 func bedFaults(f *ui.Form) []casework.Fault {
 	var faults casework.Checker
-	switch answer, stays := f.Value(bedField), f.Value("kind") == string(referral.Referral); {
-	case stays && answer == bedAnswer(true):
-		faults.Addf(bedField, "a bed there goes with a transfer: for one service the person stays in the care of this balai")
-	case !stays && answer != bedAnswer(true) && answer != bedAnswer(false):
+	switch answer := f.Value(bedField); {
+	case answer != bedAnswer(true) && answer != bedAnswer(false):
 		faults.Addf(bedField, "say whether the person needs a bed there")
 	case answer == bedAnswer(true):
 		return caseparts.SexFaults(f)
@@ -44,9 +48,14 @@ func bedFaults(f *ui.Form) []casework.Fault {
 
 // offerFaults returns what is wrong with the offer that stands in f.
 func (v *visit) offerFaults(f *ui.Form, o referral.NewOffer) []casework.Fault {
-	faults := slices.Concat(bedFaults(f), o.WithDefaults().Check(v.Balai))
-	if i := slices.IndexFunc(faults, func(x casework.Fault) bool { return x.Field == "to" }); i >= 0 && o.To == "" {
-		faults[i].Words = "is missing"
+	faults := o.WithDefaults().Check(v.Balai)
+	for i, x := range faults {
+		if (x.Field == "to" || x.Field == "kind") && f.Value(x.Field) == "" {
+			faults[i].Words = "is missing"
+		}
 	}
-	return faults
+	if o.Kind != referral.Transfer { // the page hides the question, and so an answer that was chosen before
+		return faults
+	}
+	return slices.Concat(bedFaults(f), faults)
 }

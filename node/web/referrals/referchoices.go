@@ -27,6 +27,7 @@ type referView struct {
 	chosen    int                // index in connected, or -1
 	marks     []ui.Mark
 	lacksSex  bool
+	group     []ui.Option // the people of a prepared collective offer that the form changes
 }
 
 func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
@@ -39,6 +40,9 @@ func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
 		return err
 	}
 	r := referView{Advice: a, lacksSex: caseparts.LacksSex(file)}
+	if r.group, err = v.preparedGroup(f); err != nil {
+		return err
+	}
 	r.connected = slices.DeleteFunc(slices.Clone(a.Choices), func(c directory.Choice) bool { return !c.Connected })
 	r.chosen = slices.IndexFunc(r.connected, func(c directory.Choice) bool { return f.Has("to", string(c.Code)) })
 	for i, c := range r.best() {
@@ -147,13 +151,13 @@ func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
 	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
 	}
-	return ui.FoldProps{Note: words.Dotted(v.T("refer.letter.filled"), v.Code("handoff.kind", f.Value("kind")))}
+	return ui.FoldProps{Note: v.T("refer.letter.filled")}
 }
 
 // faultsInLetter reports whether something is wrong beside the choices that stand above the letter.
 func faultsInLetter(f *ui.Form) bool {
-	unanswered := func(x casework.Fault) bool { return x.Field == "to" || x.Field == bedField && f.Value(bedField) == "" }
-	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.Faults), unanswered)) > 0
+	isOfChoice := func(x casework.Fault) bool { return slices.Contains([]string{"to", "kind", bedField}, x.Field) }
+	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.Faults), isOfChoice)) > 0
 }
 
 // sendLabel is the label with an id for whoever signs.

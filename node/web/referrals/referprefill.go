@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 
 	"serasi/node/caseload"
 	"serasi/node/casework"
@@ -86,6 +87,7 @@ func (v *visit) keepPreparedTerms(f *ui.Form, o *referral.NewOffer) error {
 	p, err := v.handoffs.Prepared(v.Ctx, v.By, f.Value("siapan"))
 	if before := p.What.Offer; before != nil && slices.Contains(before.Cases, v.CaseID()) {
 		o.Cases, o.Grounds, o.Follows = before.Cases, before.Grounds, before.Follows
+		o.Healths = before.Healths
 	}
 	return err
 }
@@ -99,6 +101,8 @@ func (v *visit) obstacleFacts(list []referral.Obstacle, people []casework.Card) 
 		case o.Field == "to" || o.Field == "partner":
 			fact.Label = v.T("obstacle.destination")
 			fact.Value = words.Sentences(fact.Value, v.T("obstacle.destination.remedy"))
+		case strings.HasPrefix(o.Field, referral.HealthField("")):
+			fact.Label = v.T("f7.health")
 		case slices.Contains(referral.CaseTextFields, o.Field):
 			fact.Label = v.T("f7." + o.Field)
 		}

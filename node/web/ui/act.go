@@ -48,6 +48,12 @@ func (a Act) Filled() Act {
 	return a
 }
 
+// Unfilled takes that mark away, for a panel in which another act comes first.
+func (a Act) Unfilled() Act {
+	a.filled = false
+	return a
+}
+
 // Dangerous marks an act that cannot be taken back.
 func (a Act) Dangerous() Act {
 	a.danger = true

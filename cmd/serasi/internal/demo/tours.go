@@ -72,9 +72,11 @@ var transferSteps = []tourStep{
 		"Rujuk Nursiah ke asrama di Gowa, dengan persetujuannya.",
 		"Refer Nursiah for a bed at Gowa, with her consent.",
 	}, Do: [2]string{
-		"Buka [Nursiah] dan tekan {casefile.refer}. Balai di Gowa, Sentra Gau Mabaji, sudah terpilih. Pilih {refer.residential.yes}. " +
+		"Buka [Nursiah] dan tekan {casefile.refer}. Balai di Gowa, Sentra Gau Mabaji, sudah terpilih. " +
+			"Pilih {refer.kind.transfer} dan {refer.residential.yes}. " +
 			"Nursiah setuju: pilih {consent.givenby.person} dan {consent.how.spoken}. Lalu tekan {prepared.ask}.",
-		"Open [Nursiah] and press {casefile.refer}. Gowa's balai, Sentra Gau Mabaji, is already chosen. Choose {refer.residential.yes}. " +
+		"Open [Nursiah] and press {casefile.refer}. Gowa's balai, Sentra Gau Mabaji, is already chosen. " +
+			"Choose {refer.kind.transfer} and {refer.residential.yes}. " +
 			"She agrees: choose {consent.givenby.person} and {consent.how.spoken}. Then press {prepared.ask}.",
 	}},
 	{As: "MGL kepala /", Act: "offer", Who: [2]string{

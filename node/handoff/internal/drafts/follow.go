@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -24,7 +25,7 @@ import (
 var errCaseChanged = casework.Conflict.Because("the case has changed since you read this; read it again before you sign")
 
 // currentSource returns the source of p as its cases are now. The text of a group is shared by all its
-// people, so nothing of one person's case is copied into it.
+// people, so nothing of one person's case is copied into it. Only their own health text follows their case.
 func (svc *Service) currentSource(tx casework.Tx, p referral.Prepared) (referral.PreparedSource, error) {
 	source := *cmp.Or(p.Source, &referral.PreparedSource{Saved: p.Version})
 	source.Text, source.Groups, source.Emptied = referral.CaseText{}, nil, nil
@@ -47,7 +48,9 @@ func (svc *Service) currentSource(tx casework.Tx, p referral.Prepared) (referral
 			person.Value(casework.ClaimRegion), danger.KindsOf(risks.Travelling()))
 	}
 	source.People = fmt.Sprintf("%.4x", sha256.Sum256(people)) // too short to identify anybody
-	return source, nil
+	var err error
+	source.Healths, err = svc.currentHealths(tx, p.What)
+	return source, err
 }
 
 // followed returns p as it reads now, with a new version if that differs. retracted are the phrases of an
@@ -81,14 +84,17 @@ func (svc *Service) followed(tx casework.Tx, p referral.Prepared, retracted ...s
 			outdated = append(outdated, name)
 		}
 	}
-	if text != p.What.Text() || before.People != now.People || !slices.Equal(outdated, p.Outdated) {
+	healths, outdatedHealths := followedHealths(p, before, now, retracted)
+	outdated = append(outdated, outdatedHealths...)
+	readsDifferently := text != p.What.Text() || !maps.Equal(healths, healthsOf(p.What)) || before.People != now.People
+	if readsDifferently || !slices.Equal(outdated, p.Outdated) {
 		p.Version++
 		p.Updated = svc.cfg.Records.Now()
 	}
 	if len(outdated) > 0 && p.State == referral.PreparedWaiting {
 		p.State, p.Changed = referral.PreparedReturned, svc.cfg.Records.Now()
 	}
-	p.What, p.Source, p.Outdated = p.What.WithText(text), &now, outdated
+	p.What, p.Source, p.Outdated = withHealths(p.What.WithText(text), healths), &now, outdated
 	return p, nil
 }
 
@@ -173,14 +179,20 @@ func (svc *Service) FollowRetraction(tx casework.Tx, fact room.Retracted) error 
 }
 
 // openReferrals returns the prepared offers and letters to partners that are not decided yet.
-func openReferrals(tx casework.Tx) (list []referral.Prepared, _ error) {
+func openReferrals(tx casework.Tx) ([]referral.Prepared, error) {
+	list, err := allOpen(tx)
+	return slices.DeleteFunc(list, func(p referral.Prepared) bool { return len(p.What.About()) == 0 }), err
+}
+
+// allOpen returns all that is prepared and not decided yet.
+func allOpen(tx casework.Tx) (list []referral.Prepared, _ error) {
 	ids, err := openPreparedIDs(tx)
 	for _, id := range ids {
 		switch p, err := loadPrepared(tx, id); {
 		case errors.Is(err, casework.NotFound): // erased
 		case err != nil:
 			return nil, err
-		case len(p.What.About()) > 0:
+		default:
 			list = append(list, p)
 		}
 	}

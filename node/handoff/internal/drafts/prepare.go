@@ -51,6 +51,10 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []casework.Cas
 				To:    o.To,
 				Cases: slices.DeleteFunc(o.Cases, gone),
 			}}
+			if p.Source != nil {
+				p.Source.Healths = nil
+			}
+			p.Outdated = slices.DeleteFunc(p.Outdated, func(field string) bool { return !slices.Contains(referral.CaseTextFields, field) })
 			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.cfg.Records.Now(); p.Open() {
 				p.State = referral.PreparedReturned
 			}
@@ -76,10 +80,10 @@ type preparedPlace struct {
 
 // Prepare keeps an offer, a letter to a partner or an answer for the head of the balai
 // to decide.
-// Nothing leaves the balai by it, and a case stays editable.
+// Nothing leaves the balai by it, and a case stays editable. A second try of a step changes the first draft.
 //
 // The error is Invalid with the fields, Forbidden, NotFound, or Conflict if the
-// step is not possible now.
+// step is not possible now, or a colleague's proposal for it waits for the head.
 func (svc *Service) Prepare(ctx context.Context, by casework.Actor, in referral.NewPrepared) (referral.Prepared, error) {
 	var waiting []string
 	var before int
@@ -159,6 +163,9 @@ func (svc *Service) keepPrepared(
 		if err := svc.cfg.Obstacles.OpenPrevious(r, by, in.Offer); err != nil {
 			return err
 		}
+		if p, err = svc.orFirstTry(r, by, p, in); err != nil {
+			return err
+		}
 		owner, err := svc.locatePrepared(r, &p, in)
 		if err != nil {
 			return err
@@ -174,6 +181,21 @@ func (svc *Service) keepPrepared(
 		return err
 	})
 	return stored.UnlessFailed(p, err)
+}
+
+// orFirstTry returns target, unless that is new and in repeats an open preparation.
+func (svc *Service) orFirstTry(
+	r *casework.Reader, by casework.Actor, target referral.Prepared, in referral.NewPrepared,
+) (referral.Prepared, error) {
+	if isNew := target.Version == 0; !isNew {
+		return target, nil
+	}
+	first, found, err := svc.firstTry(r, by, in)
+	if err != nil || !found {
+		return target, err
+	}
+	first.By, first.Name = by.User, by.Name
+	return first, nil
 }
 
 // storeContent writes in as the next version of p, unless the head could not sign that.
@@ -385,6 +407,9 @@ func (svc *Service) DecidePrepared(
 	}
 	if now.Source != nil && !now.Open() {
 		now.Source = &referral.PreparedSource{Groups: now.Source.Groups}
+	}
+	if !now.Open() {
+		now.What = withHealths(now.What, nil)
 	}
 	now.Blocked = false
 	if *p, err = svc.showPrepared(r, by, now); err != nil {

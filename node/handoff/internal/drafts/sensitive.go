@@ -31,6 +31,10 @@ func (svc *Service) visiblePrepared(tx casework.Tx, by casework.Actor, p referra
 		p = viewer.Prepared(p)
 	}
 	p.Source = nil
+	var err error
+	if p.What, err = svc.visibleHealths(tx, by, p.What); err != nil {
+		return p, err
+	}
 	return svc.hideHandedOver(tx, by, p)
 }
 

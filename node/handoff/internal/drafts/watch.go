@@ -15,6 +15,7 @@ import (
 
 // Run marks the prepared referrals that can no longer be sent, which gives their writers a task. It checks
 // one when its case is written to, and all of them now and then, because consents expire and members leave.
+// It also ends the proposals whose step has passed.
 func (svc *Service) Run(ctx context.Context) {
 	var seen follow.Moment
 	checkedAll := time.Now()
@@ -26,8 +27,10 @@ func (svc *Service) Run(ctx context.Context) {
 		if time.Since(checkedAll) >= svc.cfg.KeepHouse {
 			seen, checkedAll = 0, time.Now()
 		}
+		since := seen
 		var err error
-		seen, err = svc.markBlocked(ctx, seen)
+		seen, err = svc.markBlocked(ctx, since)
+		err = errors.Join(err, svc.endPassed(ctx, since)) // second, so that it has seen all that the next turn skips
 		if err != nil && ctx.Err() == nil {
 			svc.cfg.Log.Warn("the prepared referrals could not be checked", "err", err)
 		}

@@ -131,7 +131,7 @@ func (svc *Service) describeRelative(tx casework.Tx, by casework.Actor, r relati
 	if r.caseID == "" {
 		p, err := record.LoadCorrespondence(tx, r.transfer)
 		sum := cmp.Or(p.Summary, &referral.Summary{})
-		m.Number, m.Initials, m.AgeBand = sum.Number, sum.Initials, sum.AgeBand
+		m.Number, m.Initials, m.AgeBand, m.AgeEstimate = sum.Number, sum.Initials, sum.AgeBand, sum.AgeEstimate
 		return m, err
 	}
 	c, err := casework.CaseOf(tx, r.caseID)
@@ -141,7 +141,8 @@ func (svc *Service) describeRelative(tx casework.Tx, by casework.Actor, r relati
 	person, err := casework.PersonOf(tx, c)
 	m.Number, m.Initials = c.Number, person.Initials()
 	if seen == permission.Whole {
-		m.AgeBand = person.AgeBand(svc.cfg.Records.Now().In(svc.cfg.Zone))
+		now := svc.cfg.Records.Now().In(svc.cfg.Zone)
+		m.AgeBand, m.AgeEstimate = person.AgeBand(now), referral.AgeEstimateOf(person, now)
 	}
 	return m, err
 }

@@ -236,6 +236,12 @@ func (s groupStep) take(r *casework.Reader, rec record.Record, a ledger.Act, sai
 	if err := s.cfg.Steps.QueueActWith(r, s.by, rec, a, said, s.acts); err != nil {
 		return err
 	}
+	if err := s.cfg.Drafts.EndOverruled(r, rec, a); err != nil {
+		return err
+	}
+	if err := s.cfg.Notes.TellDifferences(r, rec.ID, said.Form); err != nil {
+		return err
+	}
 	h, err := s.cfg.Views.View(r, s.by, rec.ID)
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ package groups
 import (
 	"serasi/node/casework"
 	"serasi/node/handoff/internal/disclosure"
+	"serasi/node/handoff/internal/drafts"
 	"serasi/node/handoff/internal/families"
 	"serasi/node/handoff/internal/notes"
 	"serasi/node/handoff/internal/permission"
@@ -28,6 +29,7 @@ type Config struct {
 	Families    *families.Service
 	Steps       *steps.Service
 	Views       *views.Service
+	Drafts      *drafts.Service
 }
 
 // A Service may be used concurrently.

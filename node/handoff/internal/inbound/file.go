@@ -89,10 +89,22 @@ func (svc *Service) fetchPacket(ctx context.Context, rec record.Record) error {
 // noteTrouble shows people why the file of a handoff cannot be taken in.
 func (svc *Service) noteTrouble(ctx context.Context, id casework.HandoffID, why error) error {
 	return svc.cfg.Records.Update(ctx, id, func(tx casework.Tx, rec record.Record) error {
+		isReceived := rec.Stage == ledger.Received.String()
+		if isReceived && rec.Erased {
+			return nil
+		}
+		if isReceived && errors.Is(why, casework.NotFound) {
+			why = errLostInRestore
+		}
 		rec.Trouble = record.InWords(why)
 		return record.Put(tx, rec)
 	})
 }
+
+// errLostInRestore is about somebody who came back after their old copy was erased here. A backup from before
+// their return knows only of the erasure, and refuses their file.
+var errLostInRestore = casework.Conflict.Because(
+	"this person was handed over to this balai, but a restore has lost their case; ask the IT admin to restore from the backup peers")
 
 // arrivesAs is the case here that a packet belongs to: one that comes back, or a
 // new id that stays the same however often the packet is unpacked.

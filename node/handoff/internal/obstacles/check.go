@@ -250,7 +250,7 @@ func (svc *Checker) checkSummarySize(tx casework.Tx, o referral.NewOffer, c case
 		return err
 	}
 	s := caseload.Bundle{Case: c, Person: person}.Summary(svc.cfg.Now())
-	s.Reason, s.Wanted, s.Given, s.Health = o.Reason, o.Wanted, o.Given, o.Health
+	s.Reason, s.Wanted, s.Given, s.Health = o.Reason, o.Wanted, o.Given, o.HealthOf(c.ID)
 	s.Journey, s.Contact, s.Basis, s.Bidang = o.Journey, o.Contact, o.Ground(c.ID).Basis, o.Bidang
 	s.Dangers = danger.KindsOf(risks.Travelling())
 	s.Pages, s.Bytes, s.Secrecy = math.MaxInt32, math.MaxInt64, &casework.Secrecies

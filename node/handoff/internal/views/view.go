@@ -198,6 +198,9 @@ func (svc *Service) View(tx casework.Tx, by casework.Actor, id casework.HandoffI
 		if h.Carers, err = svc.cfg.Families.CarersOf(tx, rec, p); err != nil {
 			return h, err
 		}
+		if h.Proposal, err = svc.cfg.Drafts.ProposalFor(tx, by, rec); err != nil {
+			return h, err
+		}
 		if err := svc.addCaseFacts(tx, rec, &h); err != nil {
 			return h, err
 		}

@@ -7,6 +7,7 @@ import (
 	"serasi/node/casework/referral"
 	"serasi/node/handoff/internal/changes"
 	"serasi/node/handoff/internal/disclosure"
+	"serasi/node/handoff/internal/drafts"
 	"serasi/node/handoff/internal/families"
 	"serasi/node/handoff/internal/fetch"
 	"serasi/node/handoff/internal/notes"
@@ -30,6 +31,7 @@ type Config struct {
 	Notes       *notes.Service
 	Families    *families.Service
 	Changes     *changes.Service
+	Drafts      *drafts.Service
 }
 
 // A Service may be used concurrently.

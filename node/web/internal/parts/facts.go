@@ -30,7 +30,7 @@ func (f *Facts) Link(label, value, href string) {
 
 func (f *Facts) Prose(label, value string) {
 	if strings.TrimSpace(value) != "" {
-		*f = append(*f, ui.Fact{Label: label, Body: ui.Text(value)})
+		*f = append(*f, ui.Fact{Label: label, Value: value, Body: ui.Text(value)}) // Value lets two facts be compared
 	}
 }
 

@@ -1,0 +1,136 @@
+package tasks_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"serasi/node/casework"
+	"serasi/node/casework/referral"
+	"serasi/node/nodetest/dom"
+	"serasi/node/nodetest/virtual"
+	"serasi/node/waits"
+)
+
+const (
+	waitsForHead    = "Menunggu keputusan kepala balai"
+	proposesDecline = "worker@MGL: page /rujukan/$handoff/tolak reason=penuh catatan-tolak=Tidak+ada+perawat+luka"
+)
+
+// newOffer is a person whom SRK has offered to MGL.
+func newOffer(t *testing.T) journey {
+	j := journey{newWorld(t)}
+	j.newRound(firstTime)
+	j.meetPerson(firstTime)
+	j.must(`head: POST /cases/$case/transfers {"to":"MGL","reason":"perlu asrama","wanted":"asrama",`+
+		`"basis":"vital interest","basisWhy":"darurat"} -> handoff=id`,
+		`head@MGL: GET /handoffs/$handoff -> stage==offered`)
+	return j
+}
+
+func (j journey) wantPrepared(code string, want int) (open []referral.Prepared) {
+	j.T.Helper()
+	j.WaitFor(fmt.Sprint(want, " open drafts at ", code), func() bool {
+		var list casework.Page[referral.Prepared]
+		j.Of(code).Must("head", http.MethodGet, "/prepared", nil, &list)
+		open = list.Items
+		return len(open) == want
+	})
+	return open
+}
+
+// press opens a page, and sends the form of the button with a label.
+func (j journey) press(login, path, label string, typed url.Values) {
+	j.T.Helper()
+	u := j.user(login)
+	if err := u.get(j.expand(path)); err != nil {
+		j.T.Fatal(err)
+	}
+	for _, button := range dom.Elements(u.page, "button") {
+		if dom.Text(button) != label {
+			continue
+		}
+		if err := u.press(button, typed); err != nil {
+			j.T.Fatal(err)
+		}
+		return
+	}
+	j.T.Fatal(u.explain(fmt.Errorf("there is no button %q", label)))
+}
+
+func TestAProposalIsAStateOfTheTransfersPage(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		j.must(proposesDecline)
+		j.wantPage("worker@MGL", "/rujukan/$handoff", waitsForHead, "Tidak ada perawat luka")
+		j.must("worker@MGL: page /rujukan/$handoff/terima")
+		if first := j.wantPrepared("MGL", 1)[0]; first.What.Act != "decline" {
+			t.Errorf("a second try has changed the proposal to %s", first.What.Act)
+		}
+		j.wantPage("head@MGL", "/rujukan/$handoff", "Menolak rujukan", "Tidak ada perawat luka", "perlu asrama")
+		j.wantTasks("head@MGL", waits.ToSign, 1)
+		j.wantTasks("head@MGL", waits.ToAnswer, 0)
+		j.wantPage("head", "/rujukan/$handoff", "perlu asrama")
+		if page := dom.Text(j.user("head").page); strings.Contains(page, "perawat luka") || strings.Contains(page, waitsForHead) {
+			t.Errorf("the sender sees the proposal: %s", page)
+		}
+
+		j.press("head@MGL", "/rujukan/$handoff", "Kembalikan", url.Values{"text": {"Tanya puskesmas dahulu"}})
+		j.wantPage("worker@MGL", "/rujukan/$handoff", "Usulan ini dikembalikan", "Tanya puskesmas dahulu")
+		j.wantTasks("head@MGL", waits.ToAnswer, 1)
+		j.must(proposesDecline)
+		j.vars["draft"] = j.wantPrepared("MGL", 1)[0].ID
+		j.press("head@MGL", "/rujukan/disiapkan/$draft", "Tanda tangani dan kirim", nil)
+		j.must("head: GET /handoffs/$handoff -> stage==declined")
+		j.wantTasks("head@MGL", waits.ToSign, 0)
+		j.Check()
+	})
+}
+
+func TestNoPageLetsTheHeadOverruleAProposalUnseen(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		j.must(proposesDecline)
+		head, person := j.user("head@MGL"), referral.PersonField(j.handoffID())
+		for path, fields := range map[string]url.Values{ // as sent from pages that were opened before the proposal
+			"/rujukan/$handoff":                {"langkah": {"terima"}},
+			"/rujukan/$handoff/terima":         {},
+			"/rujukan/$handoff/tanya":          {"pertanyaan": {"Bisa berjalan?"}},
+			"/rujukan/kelompok/$handoff/jawab": {person + ".act": {"accept"}},
+		} {
+			err := head.post(j.expand(path), fields)
+			page := dom.Text(head.page)
+			if !strings.Contains(page, "Belum ada yang disimpan") || !strings.Contains(page, "Tidak ada perawat luka") {
+				t.Errorf("%s does not show the proposal first: %v: %.600s", path, err, page)
+			}
+		}
+		j.must("head@MGL: GET /handoffs/$handoff -> stage==offered pending==")
+
+		j.press("head@MGL", "/rujukan/$handoff", "Terima", nil)
+		j.must("head: GET /handoffs/$handoff -> stage==accepted")
+		j.wantPrepared("MGL", 0)
+		j.wantTasks("head@MGL", waits.ToSign, 0)
+	})
+}
+
+func TestASendersProposalEndsWhenItsStepHasPassed(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		const withdraw = `POST /prepared {"handoff":"$handoff","act":"withdraw","said":{"reason":"rencana berubah"},"ask":true,"note":`
+		j.must(`worker: `+withdraw+`"Keluarga datang"} -> draft=id`, `worker: `+withdraw+`"Keluarga menjemput"} -> id==$draft`)
+		_, err := j.user("supervisor").call("POST", "/prepared", j.expand(strings.TrimPrefix(withdraw, "POST /prepared ")+`"Lain"}`), "", new(any))
+		if !strings.Contains(fmt.Sprint(err), "409") {
+			t.Errorf("a colleague's second try gives %v, want a conflict", err)
+		}
+		j.wantPage("worker", "/rujukan/$handoff", waitsForHead)
+		j.wantPage("head", "/rujukan/$handoff/tarik", "Keluarga menjemput")
+		j.wantTasks("head", waits.ToSign, 1)
+
+		j.must(`head@MGL: POST /handoffs/$handoff/accept {}`)
+		j.wantPrepared("SRK", 0)
+		j.wantTasks("head", waits.ToSign, 0)
+		j.wantPage("worker", "/rujukan/disiapkan/$draft", "Usulan ini berakhir")
+	})
+}
