@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/stored"
 	"serasi/node/casework/table"
@@ -65,6 +66,8 @@ func hasIntakeDay(c casework.Case, p casework.Person) bool {
 type cardFinder interface {
 	FindCard(tx casework.Tx, by casework.Actor, id casework.CaseID) (casework.Card, error)
 }
+
+var _ cardFinder = (*caseload.Cases)(nil)
 
 // A shownCase is what one reader may see of a case: nothing, its card, or its card and its person.
 type shownCase struct {

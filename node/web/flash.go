@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 	"strings"
+
+	"serasi/node/access"
 )
 
 const flashKey = "flash"
@@ -19,6 +21,8 @@ func (v *Visit) Flash(told string) {
 type storedSessions interface {
 	PutInBatch(ctx context.Context, cookie, key, value string) error
 }
+
+var _ storedSessions = (*access.Sessions)(nil)
 
 // flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
 func (v *Visit) flashWithOutcome(told string) {
