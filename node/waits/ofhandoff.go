@@ -2,7 +2,6 @@ package waits
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"serasi/node/casework"
@@ -54,7 +53,7 @@ func ordinaryKind(h referral.Handoff, j journey.Journey) string {
 			return kind
 		}
 	}
-	awaitsDeparture := slices.ContainsFunc(j.Steps, func(s journey.Step) bool { return s.State == journey.Departure })
+	awaitsDeparture := j.Has(journey.Departure)
 	switch {
 	case awaitsDeparture && isPlanned:
 		return JourneyIn
@@ -80,7 +79,7 @@ func ofHandoff(h referral.Handoff, here *casework.Case, staff Staff) (list []Wai
 			list = append(list, Wait{Errand: task, For: For{Roles: []casework.Role{casework.Head}, May: who.May}})
 		}
 	}
-	if e.Urgency == casework.Within24h && j.Next().State == journey.Undelivered {
+	if e.Urgency == casework.Within24h && j.Has(journey.Undelivered) {
 		call := e
 		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
 		list = append(list, Wait{Errand: call, For: who, From: call.Due})

@@ -101,6 +101,11 @@ func (j Journey) OurSteps() []Step {
 	return slices.DeleteFunc(slices.Clone(j.Steps), func(s Step) bool { return s.Party != j.here })
 }
 
+// Has reports whether a step in that state is due at either balai.
+func (j Journey) Has(state State) bool {
+	return slices.ContainsFunc(j.Steps, func(s Step) bool { return s.State == state })
+}
+
 // Next returns this balai's most urgent step, or else the step for which it waits.
 func (j Journey) Next() Step {
 	if ours := j.OurSteps(); len(ours) > 0 {

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/journey"
 	"serasi/node/nodetest"
 )
 
@@ -251,7 +252,7 @@ func (w *world) recordReturn(p *person, b *balai) {
 }
 
 func (w *world) comeHome(p *person) {
-	if away := p.responsible.chart(p).Journey; away != nil {
+	if away := p.responsible.chart(p).Journey; away != nil && away.Place != journey.Disputed {
 		p.responsible.Must(lead, http.MethodPost, "/handoffs/"+string(away.Handoff)+"/notes", object{"kind": "returned"}, nil)
 	}
 	p.sleepsAt, p.isRecorded, p.transfer = p.responsible, true, nil
