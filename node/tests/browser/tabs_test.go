@@ -235,7 +235,6 @@ func (d *sharedDesk) changeOfShift() {
 	a.signOut()
 	b.awaitNobody(residentName)
 	b.awaitWords("Halaman ini sudah ditutup")
-	b.shootBoth("tabs-closed")
 	b.wantQuestions(0)
 
 	// A tab without script still has its form.
