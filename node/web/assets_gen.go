@@ -17,7 +17,7 @@ var PartFiles = map[string]string{
 	"charts.css":        "/aset/app-charts.bd98785087ca.css",
 	"circle.css":        "/aset/app-circle.8f78eb81985e.css",
 	"consent.css":       "/aset/app-consent.aed0ead01675.css",
-	"copy.js":           "/aset/app-copy.e35098876d99.js",
+	"copy.js":           "/aset/app-copy.b314563940bb.js",
 	"country.css":       "/aset/app-country.2298fc7e1eaf.css",
 	"counts.css":        "/aset/app-counts.c8f08be50d53.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",

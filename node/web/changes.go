@@ -45,6 +45,9 @@ const stepEnded = "outbox"
 // proposalsOf stands for all that is prepared for the head under one owner.
 func proposalsOf(owner string) string { return "prepared " + owner }
 
+// anyReferral stands for a write to any handoff, or the end of any step.
+const anyReferral = "referrals"
+
 // NewChanges returns one whose Wrote must hear of every write.
 func NewChanges() *Changes {
 	return &Changes{written: map[string]uint64{}, stamps: map[string]stamped{}}
@@ -76,6 +79,9 @@ func (c *Changes) Wrote(t table.Name, owner, id string) {
 	defer c.mu.Unlock()
 	c.writes++
 	c.written[key] = c.writes
+	if t == table.Handoffs || key == stepEnded {
+		c.written[anyReferral] = c.writes
+	}
 	if c.wake != nil {
 		close(c.wake)
 		c.wake = nil
@@ -115,17 +121,18 @@ func (s Stamper) StampHandoff(h referral.Handoff, cases []casework.CaseID, until
 	return s.stamp(about, until, isTrue)
 }
 
-// StampWhile returns the stamp of a part that shows no stored case. The part is out of date once isTrue says no.
-// Other requests call that function every second, so it must be quick and read nothing that is audited.
-func (s Stamper) StampWhile(isTrue func() bool) string { return s.stamp(nil, time.Time{}, isTrue) }
+// StampWhile returns the stamp of a part that shows no stored case. The part is out of date once isTrue says no, or any
+// referral changes. Other requests call that function every second, so it must be quick and read nothing that is audited.
+func (s Stamper) StampWhile(isTrue func() bool) string {
+	return s.stamp([]string{anyReferral}, time.Time{}, isTrue)
+}
 
 // IsRefresh reports whether a page asks by itself, to renew a part. Nobody may be looking at it.
 func (v *Visit) IsRefresh() bool { return v.Request.Header.Get(refreshHeader) != "" }
 
 func (s Stamper) stamp(about []string, until time.Time, isTrue func() bool) string {
 	c := s.changes
-	canEnd := len(about) > 0 || isTrue != nil
-	if c == nil || !canEnd {
+	if c == nil || len(about) == 0 {
 		return ""
 	}
 	if last := s.now.Add(stampLife); until.IsZero() || until.After(last) {

@@ -21,10 +21,24 @@ func TestTheConsoleIsLive(t *testing.T) {
 	p.visit("/pantau")
 	p.must("(window.stays = 1)", nil)
 	p.must(seemVisible, nil)
+	const fold = "document.querySelector('#kesiapan')"
+	p.must("(f => { f.open = true; f.querySelector('summary').focus(); })("+fold+")", nil)
 	mgl.Stop()
-	p.waitFor("the outage to be shown", "window.stays === 1 && document.body.innerText.includes('Tidak tersambung')")
+	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
+	known := time.Now()
+	p.waitFor("the outage to be shown", "window.stays === 1 && document.querySelector('h1').innerText.includes('tertunda')")
+	t.Logf("the page showed the outage %v after its node knew", time.Since(known))
+	p.see("Tidak tersambung")
+	var isKept bool
+	p.must(fold+".open && "+fold+".contains(document.activeElement) && !document.querySelector('[data-copy]').hidden", &isKept)
+	if !isKept {
+		t.Error("the open fold, the focus or the button that copies the report is lost")
+	}
 	mgl.Start()
+	p.waitFor("the return to be shown", "!document.querySelector('.watch').innerText.includes('Tidak tersambung')")
 	p.quiet()
+	srk.Stop()
+	p.waitFor("the page to say that it is out of date", "document.getElementById('terputus').checkVisibility()")
 }
 
 // networkPages are the pages about the node and the network. That the first

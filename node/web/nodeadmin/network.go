@@ -2,8 +2,6 @@ package nodeadmin
 
 import (
 	"cmp"
-	"fmt"
-	"hash/crc32"
 	"net/url"
 	"slices"
 	"strconv"
@@ -41,7 +39,6 @@ func watchRoutes(r router) {
 			return v.Redirect(paths.ClusterHealth + below + url.PathEscape(v.Part("balai")))
 		}, "watch", access.Watch)
 	}
-	r.LiveState((*visit).tellState)
 }
 
 // watch is how all balai are, in the visitor's language.
@@ -50,45 +47,18 @@ func (v *visit) watch() (health.Watch, error) {
 	return healthparts.WatchFor(v.Visit, w), err
 }
 
-// watchProps make a page follow the federation: it says when it is outdated, and reloads itself for a reader who asked.
+// watchProps are those of a page that follows the federation. With ?tiap=30 it also loads itself anew, which keeps
+// the session of a screen on the wall alive.
 func (v *visit) watchProps(w health.Watch) ui.PageProps {
-	p := ui.PageProps{Title: v.T("watch.title"), State: stateOf(w)}
+	p := ui.PageProps{Title: v.T("watch.title"), State: stateOf(w), OwnHead: true}
 	if v.Query("tiap") == "30" {
 		p.Again = 30
 	}
 	return p
 }
 
-// stateOf names all that is wrong. An open page is told when that changes, and does not move under its reader.
-func stateOf(w health.Watch) string {
-	sum := crc32.NewIEEE()
-	fmt.Fprint(sum, len(w.Federation))
-	if g := w.Group; g != nil {
-		fmt.Fprint(sum, g.Leader, g.Reachable)
-	}
-	for _, item := range w.Readiness {
-		fmt.Fprint(sum, item.Holds())
-	}
-	for _, b := range w.Balais {
-		fmt.Fprint(sum, b.Balai, b.Condition, b.IsReady())
-		for _, a := range b.Ailments {
-			fmt.Fprint(sum, a.Code)
-		}
-	}
-	return fmt.Sprintf("%x", sum.Sum32())
-}
-
-// tellState writes the state if it differs from what was told, and returns it. Whoever may not watch is told nothing.
-func (v *visit) tellState(told string) (string, error) {
-	w, err := v.watch()
-	if err != nil || stateOf(w) == told {
-		return told, nil
-	}
-	_, err = fmt.Fprintf(v.Response, "event: state\ndata: %s\n\n", stateOf(w))
-	return stateOf(w), err
-}
-
 func (v *visit) watchPage() error {
+	stamper := web.NewStamper(v.Visit)
 	w, err := v.watch()
 	if err != nil {
 		return err
@@ -97,13 +67,12 @@ func (v *visit) watchPage() error {
 	if err != nil {
 		return err
 	}
-	p := v.watchProps(w)
-	p.OwnHead = true
-	return v.Show(p, v.whileUnchanged(w, watchBody(v, v.overviewOf(w), timeline)))
+	return v.Show(v.watchProps(w), v.keptCurrent(stamper, w, watchBody(v, v.overviewOf(w), timeline)))
 }
 
 // watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
 func (v *visit) watchedPage() error {
+	stamper := web.NewStamper(v.Visit)
 	w, err := v.watch()
 	b, found := w.Of(casework.BalaiCode(v.Part("balai")))
 	if err == nil && !found {
@@ -120,9 +89,8 @@ func (v *visit) watchedPage() error {
 		return err
 	}
 	p := v.watchProps(w)
-	p.Title, p.Head = p.Title+": "+b.Name, v.conditionHeading(b)
-	p.Lead = words.Dotted(b.Town, string(b.Balai))
-	return v.Show(p, v.whileUnchanged(w, watchedBody(v, v.overviewOf(w), b, own)))
+	p.Title += ": " + b.Name
+	return v.Show(p, v.keptCurrent(stamper, w, watchedBody(v, v.overviewOf(w), b, own)))
 }
 
 type ownNode struct {

@@ -1,1 +1,0 @@
-(()=>{for(let t of document.querySelectorAll("[data-copy]"))t.hidden=!navigator.clipboard,t.addEventListener("click",()=>navigator.clipboard.writeText(document.getElementById(t.dataset.copy).innerText).then(()=>{document.getElementById("kabar").textContent=t.dataset.done}));})();
