@@ -225,3 +225,6 @@ func CauseWords(l Language, cause, balai, since string) string {
 	}
 	return words.Cause(words.With(context.Background(), books[l.Base()]), referral.Cause(cause), balai, since)
 }
+
+// LoginFaults says what is wrong with a new login as it was typed.
+func LoginFaults(typed string) []casework.Fault { return access.LoginFaults(typed) }

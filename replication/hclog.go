@@ -30,9 +30,19 @@ var levels = map[hclog.Level]slog.Level{
 	hclog.Warn: slog.LevelWarn, hclog.Error: slog.LevelError,
 }
 
+// ofOneFollower is what Raft says about a follower that lacks entries or is away. Every admission and restart causes it,
+// so it is logged as information. The node's health checks warn once a member stays away.
+var ofOneFollower = []string{
+	"appendEntries rejected, sending older logs", "failed to get previous log",
+	"failed to appendEntries to", "failed to heartbeat to", "failed to start pipeline replication to", "failed to pipeline appendEntries",
+}
+
 // Accept implements hclog.SinkAdapter.
 func (b hclogSink) Accept(name string, level hclog.Level, msg string, args ...any) {
 	to := levels[level]
+	if slices.Contains(ofOneFollower, msg) {
+		to = min(to, slog.LevelInfo)
+	}
 	if !b.Enabled(context.Background(), to) {
 		return
 	}
@@ -41,7 +51,7 @@ func (b hclogSink) Accept(name string, level hclog.Level, msg string, args ...an
 			args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
 		}
 	}
-	if to >= slog.LevelWarn {
+	if levels[level] >= slog.LevelWarn {
 		missed, again := b.limiter.again(msg, args)
 		if again {
 			return

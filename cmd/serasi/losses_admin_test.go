@@ -307,6 +307,9 @@ func (k *desk) answer(question, screen string) string {
 	if d.members == 1 && asks("those servers are lost") {
 		d.t.Errorf("a lone balai is asked about others")
 	}
+	if asks("Go on?") && strings.Contains(screen, "The former folder is") && strings.Contains(screen, "the backup peers give all back") {
+		d.t.Errorf("the admin has agreed to fetch the copy, and is asked again")
+	}
 	if asks("Go on?") && strings.Contains(screen, "The damaged records come") {
 		d.t.Errorf("the question does not say that the whole database goes back")
 	}

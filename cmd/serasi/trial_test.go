@@ -66,6 +66,8 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 		t.Fatalf("%d blocks of commands on the page", len(blocks))
 	}
 	srk.first, mgl.first = blocks[0][1], blocks[0][1]
+	var last string
+	nodes := map[string]*hosts.Terminal{}
 	for _, block := range blocks[1:] {
 		for line := range strings.Lines(block[1]) {
 			who := srk
@@ -79,6 +81,7 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 			case strings.Contains(line, "--run"):
 				n := who.open(line)
 				n.Until("/awal#") // a new node shows the link to its first account
+				nodes[line] = n
 				t.Cleanup(func() {
 					n.Type("\x03")
 					n.Ends(exit.OK)
@@ -86,11 +89,35 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 				continue
 			case strings.Contains(line, "handoff offer"): // a person types it later than this test
 				who.until("SRK .*active", "serasi --dir mgl member list")
+			case strings.Contains(line, "handoff list"): // likewise
+				who.until("received", "serasi --dir srk handoff list --state received")
 			}
-			who.run(line)
+			last = who.open(line).Ends(exit.OK)
+			expectNoAlarm(t, line, last)
 		}
 	}
+	if !regexp.MustCompile(`(?s)SRK-\d{4}-00001.*Paimin`).MatchString(last) {
+		t.Errorf("the trial does not end with the case that was handed over:\n%s", last)
+	}
 	srk.until(`"owner": "SRK"`, "serasi --dir srk case custody Paimin -o json")
+	for line, n := range nodes {
+		expectNoAlarm(t, line, n.Screen())
+	}
+}
+
+// alarming leaves out the findings about the machine, which are true if the tests keep it busy.
+var (
+	alarming   = regexp.MustCompile(`(?m)^.*(Warning:|level=(WARN|ERROR)).*$`)
+	ofABusyBox = regexp.MustCompile(`code=(disk|memory|process)\.|slow`)
+)
+
+func expectNoAlarm(t *testing.T, line, screen string) {
+	t.Helper()
+	for _, found := range alarming.FindAllString(screen, -1) {
+		if !ofABusyBox.MatchString(found) {
+			t.Errorf("%s prints: %s", strings.TrimSpace(line), found)
+		}
+	}
 }
 
 // typist is somebody with terminals in one folder.
@@ -114,6 +141,16 @@ var answers = []struct{ question, answer string }{
 	{"officer key", "tiga perahu di teluk"}, {"Passphrase of the root key:", "empat pohon di tepi"}, {"New password", "sebelas ikan di kolam"}, {"Once more", "again"},
 	{"full name", "Somebody"}, {"Full name", "Somebody"}, {"Login", "sari"}, {"Six digits", "code"}, {"Type same", "same"},
 	{"Why the person", "no bed"}, {"What is asked for", "a bed"},
+}
+
+// A login that cannot be one is refused before the password is asked for.
+func TestFirstAdminChecksTheLoginAtOnce(t *testing.T) {
+	t.Parallel()
+	var said screen
+	args := []string{"--lang", "en", "--dir", t.TempDir(), "first-admin", "--code", "ABCD", "--login", "Pak Agus"}
+	if code := run(t.Context(), args, strings.NewReader(""), &said, &said); code != exit.Usage || !strings.Contains(said.String(), "3 to 32") {
+		t.Errorf("code %d: %s", code, &said)
+	}
 }
 
 var secretLine = regexp.MustCompile(`(?m)^([A-Z2-7]{32})\r?$`)

@@ -11,10 +11,7 @@ import (
 )
 
 func newUserFaults(n NewUser) []casework.Fault {
-	var faults []casework.Fault
-	if !loginForm.MatchString(n.Login) {
-		faults = append(faults, casework.Fault{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"})
-	}
+	faults := loginFaults(n.Login)
 	if n.Name == "" {
 		faults = append(faults, casework.Fault{Field: "name", Words: "is empty"})
 	}
@@ -348,4 +345,14 @@ func (a *Accounts) SetPassword(ctx context.Context, by casework.Actor, id casewo
 
 func (a *Accounts) account(id casework.UserID) (account, error) {
 	return stored.In(a.guard.Plain, func(tx casework.Tx) (account, error) { return getAccount(tx, id) })
+}
+
+// LoginFaults says what is wrong with a login as it was typed, so that a command can refuse it before it asks for more.
+func LoginFaults(typed string) []casework.Fault { return loginFaults(foldLogin(typed)) }
+
+func loginFaults(login string) []casework.Fault {
+	if loginForm.MatchString(login) {
+		return nil
+	}
+	return []casework.Fault{{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"}}
 }

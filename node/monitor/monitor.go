@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -165,7 +166,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		codes := c.Codes()
 		for _, a := range c.Ailments {
 			if !slices.Contains(known, a.Code) {
-				m.Folder.Log.Warn("health", "code", a.Code, "severity", a.Severity, "about", a.Balai, "title", a.Title)
+				m.Folder.Log.Log(ctx, logLevelOf(a), "health", "code", a.Code, "severity", a.Severity, "about", a.Balai, "title", a.Title)
 			}
 		}
 		for _, code := range known {
@@ -182,6 +183,16 @@ func (m *Monitor) Run(ctx context.Context) {
 			loop.Pause(ctx, watchEvery*time.Duration(1+slower), nil)
 		}
 	}
+}
+
+// stepsOfJoining are the findings that each admission of a member causes while it goes well.
+var stepsOfJoining = []string{"node.waiting", "approvals.pending"}
+
+func logLevelOf(a health.Ailment) slog.Level {
+	if slices.Contains(stepsOfJoining, a.Code) {
+		return slog.LevelInfo
+	}
+	return slog.LevelWarn
 }
 
 // toldHealth is what was stated so far, and the connection over which it went.

@@ -89,7 +89,7 @@ func (a Commands) askForAccount(body *client.ClaimLinkInput, l client.LinkedAcco
 		if err := a.Need(&in.Name, "name", a.T("Nama lengkap Anda", "Your full name")); err != nil {
 			return err
 		}
-		if err := a.Need(&in.Login, "login", a.T("Nama akun untuk masuk, mis. agus", "Login, such as agus")); err != nil {
+		if err := a.needNewLogin(&in.Login, a.T("Nama akun untuk masuk, mis. agus", "Login, such as agus")); err != nil {
 			return err
 		}
 		body.Name, body.Login = in.Name, in.Login
@@ -107,6 +107,26 @@ func (a Commands) askForAccount(body *client.ClaimLinkInput, l client.LinkedAcco
 	secret, err := a.NewSecret(in.PasswordFile, "password-file", a.T("Sandi baru (minimal 12 karakter)", "New password (at least 12 characters)"))
 	body.Password = string(secret)
 	return err
+}
+
+// needNewLogin asks until the login has a valid form. One that came from the flag is refused instead.
+func (a Commands) needNewLogin(login *string, question string) error {
+	isFromFlag := *login != ""
+	for {
+		if err := a.Need(login, "login", question); err != nil {
+			return err
+		}
+		faults := node.LoginFaults(*login)
+		if len(faults) == 0 {
+			return nil
+		}
+		words := a.Language().Words(faults[0].Words)
+		if isFromFlag {
+			return exit.Usagef("--login", "%s", words)
+		}
+		a.Tell("%s: %s", a.questionOf("login"), words)
+		*login = ""
+	}
 }
 
 // showFactor shows the secret of a second factor, for the camera and for the keyboard.

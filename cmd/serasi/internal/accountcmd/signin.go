@@ -171,7 +171,7 @@ func (a Commands) FirstAdminCommand() *cobra.Command {
 
 // firstByCode makes the first account with the code that init or join showed.
 func (a Commands) firstByCode(cmd *cobra.Command, code string, in NewAccount) error {
-	if err := a.Need(&in.Login, "login", a.T("Nama akun", "Login")); err != nil {
+	if err := a.needNewLogin(&in.Login, a.T("Nama akun", "Login")); err != nil {
 		return err
 	}
 	c, err := a.GuestClient()

@@ -113,6 +113,13 @@ func (a Commands) warnOfUnprovenAddress(ctx context.Context, c *client.Client) {
 		if node.ItemID(item.ID) != node.ItemAddress || !strings.HasPrefix(item.Command, "serasi address") {
 			continue
 		}
+		if len(checkup.Balais) == 0 { // the first invitation may well be for a balai in this network, as in a trial
+			a.Tell(a.T("Undangan ini dapat dipakai di jaringan ini. "+
+				"Untuk balai di tempat lain, teruskan port di router, jalankan %s, lalu undang lagi.",
+				"This invitation works within this network. For a balai elsewhere, forward the port at the router, run %s, then invite again."),
+				a.CommandLine("address", "HOST:PORT"))
+			continue
+		}
 		a.Tell("%s %s.", a.Paint(terminal.Amber, a.T("Perhatian:", "Warning:")), format.Plain(item.Evidence))
 		a.Tell("%s", format.Plain(item.Step))
 		a.Tell(a.T("Jalankan %s, lalu undang lagi.", "Run %s, then invite again."), a.CommandLine("address", "HOST:PORT"))

@@ -46,6 +46,8 @@ type guide struct {
 	checkup    node.Checkup
 	federation string // of the backup or the running node
 
+	hasAgreed bool // to go on with this run
+
 	since   time.Time // of the last step
 	awaited string    // what was last said to be awaited
 }

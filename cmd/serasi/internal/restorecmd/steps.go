@@ -33,6 +33,9 @@ var dispensable = []restoreplan.Action{restoreplan.Start, restoreplan.Repair, re
 // invited are the steps that use an invitation.
 var invited = []restoreplan.Action{restoreplan.Fetch, restoreplan.RejoinInvited, restoreplan.Move}
 
+// alwaysAsked are the steps that are confirmed even after an earlier one was. Each takes work from staff that no other step announces.
+var alwaysAsked = []restoreplan.Action{restoreplan.Repair, restoreplan.SetAside}
+
 // step says what it will do and what would be lost, asks, and does it. A failure that leaves another way is only noted.
 func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
 	if err := g.announce(p); err != nil {
@@ -89,7 +92,7 @@ func (g *guide) withResumeHint(failed restoreplan.Action, err error) error {
 	return failure
 }
 
-// announce leaves the question to rejoin and recover, which first list the handoffs concerned.
+// announce asks "Go on?" once in a run. It leaves the question to rejoin and recover, which first list the handoffs concerned.
 func (g *guide) announce(p restoreplan.Plan) error {
 	words := g.stepWords(p.Action)
 	if words == "" {
@@ -102,7 +105,14 @@ func (g *guide) announce(p restoreplan.Plan) error {
 	if slices.Contains(needsNoQuestion, p.Action) {
 		return nil
 	}
-	return confirm(g.App)
+	if g.hasAgreed && !slices.Contains(alwaysAsked, p.Action) {
+		return nil
+	}
+	if err := confirm(g.App); err != nil {
+		return err
+	}
+	g.hasAgreed = true
+	return nil
 }
 
 // stopNode leaves the package's node to each step, which also starts it again.
