@@ -18,8 +18,18 @@ import (
 // savedSeparator divides the words of a notice from what savedMark adds.
 const savedSeparator = "\x1f"
 
+// withoutUndo stands in a mark for the time of an entry, if the notice names the person but offers no way back.
+const withoutUndo = -1
+
+// NameInNotice makes the notice after this form begin with the person of a case, although the form's address is of no case.
+// The visitor must be allowed to read that case.
+func (v *Visit) NameInNotice(id casework.CaseID) { v.noticeCase = id }
+
 // savedMark is "" unless the visitor has sent a form about one case.
 func (v *Visit) savedMark() string {
+	if v.noticeCase != "" {
+		return fmt.Sprint(savedSeparator, v.noticeCase, " ", withoutUndo)
+	}
 	method, route, _ := strings.Cut(v.route, " ")
 	isOfCase := strings.HasPrefix(route, "/kasus/{id}") || strings.HasPrefix(route, "/dampingan/{id}") || route == "/wisma/{row}/obat/{id}"
 	if method != http.MethodPost || !isOfCase || !casework.IsID(string(v.CaseID())) {
@@ -53,7 +63,7 @@ func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 	if name, _, _ := strings.Cut(subject, " · "); name != "" {
 		person = []ui.NavItem{{Href: href, Label: name}}
 	}
-	if since != 0 {
+	if since > 0 {
 		undo = ui.NavItem{Href: fmt.Sprint(paths.Case(id, "salah-input"), "?sejak=", since), Label: v.T("undo.do")}
 	}
 	return person, undo

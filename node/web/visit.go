@@ -68,6 +68,8 @@ type Visit struct {
 	// NameCase sets these for AgeWords.
 	subjectBorn      casework.Born
 	subjectAgedUntil time.Time
+
+	noticeCase casework.CaseID // see NameInNotice
 }
 
 func (s *Site) newVisit() *Visit {

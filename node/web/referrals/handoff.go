@@ -253,7 +253,7 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 	if answer := answerOf[s.Slug]; answer == "terima" || answer == "tolak" {
 		v.dropOtherAnswers(h, answer)
 	}
-	return v.FormDone(f, v.pageAfter(h, s), v.T("handoff.done."+s.Slug))
+	return v.FormDone(f, v.pageAfter(h, s), v.stepNotice(h, s))
 }
 
 // pageAfter is the person's case after a handover, if it has come and the reader may open it. Otherwise it is the handoff.

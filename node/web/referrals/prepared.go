@@ -165,7 +165,7 @@ func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
 	case len(p.Sent) > 0 && p.What.Outside != nil:
 		return v.FormDone(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
 	case len(p.Sent) > 0:
-		return v.FormDone(f, sentPath(p, p.Sent[0]), v.T("prepared.done."+p.State))
+		return v.FormDone(f, sentPath(p, p.Sent[0]), v.signedNotice(p))
 	case p.State != referral.PreparedReturned && p.State != referral.PreparedDropped:
 		return v.FormDone(f, taskPath(p), v.preparedNotice(p))
 	case p.What.Handoff != "":
