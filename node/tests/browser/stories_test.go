@@ -180,7 +180,7 @@ func (v *visitor) seeFinished(story int) {
 
 func (v *visitor) pressInThisTab(button string) {
 	v.t.Helper()
-	v.must("void setTimeout(b => { b.form.target = ''; b.click(); }, 0, "+button+")", nil)
+	v.must("void setTimeout(b => { b.formTarget = '_self'; b.click(); }, 0, "+button+")", nil)
 	v.waitFor("the first page at the balai", loaded+" && location.origin !== "+quote(v.origin))
 }
 
@@ -225,6 +225,7 @@ func (v *visitor) play(story, step int) {
 		v.t.Fatalf("step %d does not show what to press", step+1)
 	}
 	v.pressInThisTab(button)
+	v.must(seemVisible, nil)
 	v.near = ""
 	for len(marks) > 0 {
 		v.waitFor("the mark of the demo", "document.querySelector('.demo')?.checkVisibility() && document.documentElement.lang === "+quote(v.lang))
@@ -233,6 +234,7 @@ func (v *visitor) play(story, step int) {
 			v.t.Fatalf("step %d meets a refusal:\n%s", step+1, v.text())
 		}
 	}
+	v.must("void (document.querySelector('.demo a').target = '_self')", nil)
 	v.hit("document.querySelector('.demo a')", "the link to the start page")
 	v.waitFor("the start page", loaded+" && location.origin === "+quote(v.origin)+" && document.documentElement.lang === "+quote(v.lang))
 }
@@ -260,7 +262,7 @@ func (v *visitor) follow(marks []mark) int {
 	switch {
 	case first.Tag == "Q":
 		v.near = first.Text
-		v.reloadUntil(first.Text, "document.querySelector('main').innerText.includes("+quote(first.Text)+")")
+		v.awaitShown(first.Text, "document.querySelector('main').innerText.includes("+quote(first.Text)+")")
 	case second.Tag == "KBD":
 		v.typeInto(first.Text, second.Text)
 		return 2
@@ -270,8 +272,8 @@ func (v *visitor) follow(marks []mark) int {
 	return 1
 }
 
-// reloadUntil does as the start page advises. It leaves a page alone that a script draws, or that has the answer to a form.
-func (v *visitor) reloadUntil(what, expr string) {
+// awaitShown never reloads, because no story asks for that.
+func (v *visitor) awaitShown(what, expr string) {
 	v.t.Helper()
 	for left := wait.Patience(time.Minute); ; {
 		if found := false; v.js(expr, &found) == nil && found {
@@ -279,9 +281,6 @@ func (v *visitor) reloadUntil(what, expr string) {
 		}
 		if !left.Rest(0, 300*time.Millisecond) {
 			v.t.Fatalf("%s never shows %q; it shows:\n%s", v.where(), what, v.text())
-		}
-		if !v.has("[data-field], .summary[role=alert]") {
-			v.leave(func() { v.must("void setTimeout(() => location.reload())", nil) })
 		}
 	}
 }
@@ -291,12 +290,13 @@ func (v *visitor) reloadUntil(what, expr string) {
 func (v *visitor) printed(words, selector string) string {
 	return `(() => {
 		const words = ` + quote(words) + `, near = ` + quote(v.near) + `;
-		const said = e => { const c = e.cloneNode(true); c.querySelectorAll('.vh, .count').forEach(h => h.remove());
+		const unsaid = e => e.closest('nav') ? '.vh, .count, .soft' : '.vh, .count';
+		const said = e => { const c = e.cloneNode(true); c.querySelectorAll(unsaid(e)).forEach(h => h.remove());
 			return c.textContent.trim().replace(/\s+/g, ' '); };
 		const fits = e => words === '☐' ? e.type === 'checkbox' : said(e) === words || e.matches('label, summary') && said(e).startsWith(words) ||
 			e.firstElementChild && said(e.firstElementChild) === words;
 		const all = [...document.querySelectorAll('main :is(` + selector + `)')].filter(e => e.checkVisibility() && fits(e));
-		const isElsewhere = e => near && e.closest('li, tr') && !e.closest('li, tr').textContent.includes(near) &&
+		const isElsewhere = e => near && !e.closest('nav') && e.closest('li, tr') && !e.closest('li, tr').textContent.includes(near) &&
 			[...document.querySelectorAll('main :is(li, tr)')].some(row => row.textContent.includes(near) && row.querySelector('a, button'));
 		return all.find(e => !isElsewhere(e));
 	})()`
@@ -331,7 +331,7 @@ func (v *visitor) hitUnlessMoved(control, words string) {
 func (v *visitor) pressPrinted(words string) {
 	v.t.Helper()
 	control := v.printed(words, "a, button, summary, label, input[type=checkbox]")
-	v.reloadUntil(words, "!!"+control)
+	v.awaitShown(words, "!!"+control)
 	var leaves bool
 	v.must("(e => e.matches('a, button') && !e.closest('[data-field]'))("+control+")", &leaves)
 	switch {

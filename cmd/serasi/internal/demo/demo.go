@@ -263,7 +263,10 @@ func (d *Cluster) keepUp(ctx context.Context) error {
 	if err := d.fillQueue(ctx); err != nil {
 		return err
 	}
-	return d.keepUpDormitories(ctx)
+	if err := d.keepUpDormitories(ctx); err != nil {
+		return err
+	}
+	return d.recordNursiahsDoses(ctx)
 }
 
 // listNodes prints the balai and their addresses, for scripts.

@@ -20,44 +20,66 @@ import (
 	"serasi/node/settings"
 )
 
-// backUp leaves a backup and its recovery key beside the folder of a node. From then on other balai keep it.
-func (d *Cluster) backUp(ctx context.Context, n *Node) error {
+// backUpEarly keeps a node from being seen without a backup, which would stay in its history as a fault.
+// Nodes of an earlier release wait for backUpAll, because they may not back up before they are members.
+func (d *Cluster) backUpEarly(ctx context.Context, n *Node) error {
+	if d.program != nil {
+		return nil
+	}
+	_, err := d.beginBackups(ctx, n)
+	return err
+}
+
+// beginBackups gives a node its recovery key, which it leaves beside the folder. From then on other balai keep a copy.
+func (d *Cluster) beginBackups(ctx context.Context, n *Node) (backup []byte, err error) {
 	recovery, backup, err := d.FirstBackup(ctx, n)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := d.typeKeyBack(ctx, n, recovery); err != nil {
-		return fmt.Errorf("type the recovery key back: %w", err)
+		return nil, fmt.Errorf("type the recovery key back: %w", err)
 	}
-	return errors.Join(
-		files.Write(d.Folder(n.Code)+".backup", backup, 0o600), files.Write(d.Folder(n.Code)+".recovery", []byte(recovery+"\n"), 0o600))
+	return backup, files.Write(d.Folder(n.Code)+".recovery", []byte(recovery+"\n"), 0o600)
 }
 
 func (d *Cluster) FirstBackup(ctx context.Context, n *Node) (recovery string, backup []byte, err error) {
-	recipient, recovery, err := node.NewRecoveryKey()
-	if err != nil {
+	if n.recipient, recovery, err = node.NewRecoveryKey(); err != nil {
 		return "", nil, err
 	}
-	err = d.withSecondPerson(ctx, n, func() error {
-		backup, err = client.ReadAll(d.As(n.Code, Admin).Backup(ctx, client.BackupInput{Recipient: recipient}))
-		return err
-	})
+	backup, err = d.backUp(ctx, n)
 	return recovery, backup, err
 }
 
-// keepEachOther gives the other balai their recovery keys. Each finds its keepers by itself. The last has
-// made no backup yet, so that /pantau has something to mend.
-func (d *Cluster) keepEachOther(ctx context.Context) error {
-	last := len(d.State.Nodes) - 1
-	for _, n := range d.State.Nodes[1:last] {
-		if err := d.backUp(ctx, n); err != nil {
-			return fmt.Errorf("%s: %w", n.Code, err)
-		}
-	}
+func (d *Cluster) backUp(ctx context.Context, n *Node) (backup []byte, err error) {
+	err = d.withSecondPerson(ctx, n, func() error {
+		backup, err = client.ReadAll(d.As(n.Code, Admin).Backup(ctx, client.BackupInput{Recipient: n.recipient}))
+		return err
+	})
+	return backup, err
+}
+
+// backUpAll leaves a backup with all its people beside the folder of each node.
+func (d *Cluster) backUpAll(ctx context.Context) error {
 	d.scene(d.State.Nodes[0].Code, Head, "%s",
 		d.T("menyimpan cadangan terenkripsi pada dua balai lain: /titipan", "has two other balai keep an encrypted copy: /titipan"))
-	d.scene(d.State.Nodes[0].Code, Admin, d.T("melihat bahwa %s belum punya cadangan: /pantau", "sees that %s has no backup yet: /pantau"), d.State.Nodes[last].Code)
-	return nil
+	return poll.InParallel(d.State.Nodes, func(n *Node) error {
+		backup, err := d.finishBackups(ctx, n)
+		if err != nil {
+			return fmt.Errorf("%s: %w", n.Code, err)
+		}
+		return files.Write(d.Folder(n.Code)+".backup", backup, 0o600)
+	})
+}
+
+// finishBackups also has the head confirm a recovery key that was given before there was a head.
+func (d *Cluster) finishBackups(ctx context.Context, n *Node) (backup []byte, err error) {
+	if n.recipient == "" {
+		return d.beginBackups(ctx, n)
+	}
+	if err := d.confirmAsHead(ctx, n); err != nil {
+		return nil, err
+	}
+	return d.backUp(ctx, n)
 }
 
 // withSecondPerson does what an admin IT may not do alone: the head confirms it.
@@ -65,6 +87,14 @@ func (d *Cluster) withSecondPerson(ctx context.Context, n *Node, do func() error
 	if err := do(); !client.IsStatus(err, http.StatusForbidden) {
 		return err
 	}
+	if err := d.confirmAsHead(ctx, n); err != nil {
+		return err
+	}
+	return do()
+}
+
+// confirmAsHead confirms all that waits for a second person.
+func (d *Cluster) confirmAsHead(ctx context.Context, n *Node) error {
 	c := d.As(n.Code, Head)
 	all, err := c.ListSeconds(ctx)
 	for _, s := range all.Items {
@@ -72,10 +102,7 @@ func (d *Cluster) withSecondPerson(ctx context.Context, n *Node, do func() error
 			_, err = c.ConfirmSecond(ctx, s.ID)
 		}
 	}
-	if err != nil {
-		return err
-	}
-	return do()
+	return err
 }
 
 // longAgo is before everything that the diary tells.

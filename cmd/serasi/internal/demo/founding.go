@@ -59,7 +59,7 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	if err := d.finishBigBalai(ctx, big, year); err != nil {
 		return fmt.Errorf("%s: %w", big.Code, err)
 	}
-	if err := errors.Join(d.keepEachOther(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
+	if err := errors.Join(d.backUpAll(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
 		return err
 	}
 	if err := d.playTogether(ctx); err != nil {
@@ -100,6 +100,9 @@ func (d *Cluster) liveThePast(ctx context.Context, n *Node, request node.Made) (
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", n.Code, err)
 	}
+	if err := d.backUpEarly(ctx, n); err != nil {
+		return nil, fmt.Errorf("%s: %w", n.Code, err)
+	}
 	d.scene(n.Code, Worker, "%s",
 		d.T("sebelas pekan kerja: orang di asrama, surat, laporan", "eleven weeks of work: people in the beds, letters, reports"))
 	return year, nil
@@ -118,7 +121,6 @@ func (d *Cluster) finishBigBalai(ctx context.Context, n *Node, year *pastYear) e
 	}
 	return poll.InParallel([]func(context.Context) error{
 		d.showDanger, d.reportTheCountry,
-		func(ctx context.Context) error { return d.backUp(ctx, n) },
 		func(ctx context.Context) error { return d.furnish(ctx, n) },
 	}, func(do func(context.Context) error) error { return do(ctx) })
 }
@@ -196,6 +198,9 @@ func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []nod
 				return fmt.Errorf("%s: %w", code, err)
 			}
 		}
+		if err := d.backUpEarly(ctx, n); err != nil {
+			return fmt.Errorf("%s: %w", code, err)
+		}
 		if err := d.CreateAllAccounts(ctx, n); err != nil {
 			return err
 		}
@@ -206,6 +211,9 @@ func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []nod
 	}
 	if err := poll.InParallel([]string{founder, neighbour}, open); err != nil {
 		return err
+	}
+	if err := d.fillNursiahsFile(ctx); err != nil {
+		return fmt.Errorf("%s: %w", nursiah, err)
 	}
 	if err := d.awaitEachOther(ctx, founder, neighbour); err != nil {
 		return err

@@ -63,15 +63,15 @@ func (d *Cluster) hireNurse(ctx context.Context, user string) error {
 	n.Tokens[nurse] = issued.Token
 	d.mu.Unlock()
 	for _, list := range medicineLists {
-		if err := d.listMedicines(ctx, list); err != nil {
+		if err := d.listMedicines(ctx, n.Code, list); err != nil {
 			return fmt.Errorf("the medicines of %s: %w", list.person, err)
 		}
 	}
 	return d.joinHouse(ctx, nurse, user)
 }
 
-func (d *Cluster) listMedicines(ctx context.Context, list medicineList) error {
-	lead, id := d.As(d.State.Nodes[0].Code, Worker), d.State.Cases[list.person]
+func (d *Cluster) listMedicines(ctx context.Context, balai string, list medicineList) error {
+	lead, id := d.As(balai, Worker), d.caseOf(list.person)
 	if _, err := lead.SetAllergies(ctx, id, 0, client.AllergyInput{To: list.allergy}); err != nil {
 		return err
 	}

@@ -49,6 +49,7 @@ type lobby struct {
 
 	marks   atomic.Pointer[bookmarks] // replaced, never changed
 	marksMu sync.Mutex                // lets one press at a time replace them
+	arrived sync.Map                  // has the stepKey of each step whose work has arrived
 }
 
 // openLobby serves the first page on the port below the first balai's, or on any. It returns its address.
@@ -146,6 +147,8 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	}
 	p := l.progress.Load()
 	now := l.observer.look(ctx)
+	now.Arrived = l.arrivedSteps(ctx, now)
+	tours := toursAt(p.Reached, now, l.marks.Load())
 	serverMap := ui.ServerMap(words.T(ctx, "watch.map"), "", web.MapOutline, now.mapped(p.Reached == checked))
 	var body, drawing bytes.Buffer
 	page, err := l.page.Clone()
@@ -156,7 +159,8 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 		err = page.Funcs(l.helpers(ctx)).Execute(&body, map[string]any{
 			"Now": now, "Map": template.HTML(drawing.String()), "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
 			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
-			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": toursAt(p.Reached, now, l.marks.Load()),
+			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": tours,
+			"IsWaiting": slices.ContainsFunc(tours, shownTour.isWaiting), "StartTab": ui.DemoStartTab,
 			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin, "Folder": l.typed,
 			"Relayed": p.Relayed, "Token": p.AppToken, "Command": l.sampleCommand(), "File": filepath.Join(l.typed, "demo.json"),
 		})
@@ -173,7 +177,7 @@ func (l *lobby) sampleCommand() string {
 	return fmt.Sprintf("%s --dir %s --token-file %s case list", program(), quoted(dir), quoted(filepath.Join(dir, "tokens", "worker")))
 }
 
-// SignIn takes "BALAI LOGIN /path". The login "-" is a visitor of the public pages.
+// SignIn takes "BALAI LOGIN /path". The login "-" is a visitor of the public pages, and stayAsIs signs nobody in.
 func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 	as, balai := strings.Fields(r.PostFormValue("as")), l.progress.Load().Balai
 	at := slices.IndexFunc(balai, func(n *Node) bool { return len(as) == 3 && n.Code == as[0] })
@@ -181,12 +185,12 @@ func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "no such balai or page", http.StatusBadRequest)
 		return
 	}
-	n, login, path := balai[at], as[1], as[2]
+	n, login, path := balai[at], as[1], l.fillPath(r.Context(), as[0], as[2])
 	origin, form := "http://"+n.People, "/masuk"
 	if login == PartnerLogin || login == "-" {
 		origin, form = n.Public, "/meja/masuk"
 	}
-	if login != "-" {
+	if login != "-" && login != stayAsIs {
 		cookies, err := l.sendPassword(r.Context(), origin+form, login)
 		if err != nil {
 			http.Error(w, fmt.Sprintf(l.T("%s tidak dapat masuk di %s: %v. Coba sendiri di %s", "%s cannot sign in at %s: %v. Try by hand at %s"),

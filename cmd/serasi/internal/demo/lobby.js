@@ -2,6 +2,9 @@
 const refreshEvery = 700;
 const lost = document.getElementById('lost'), failure = document.getElementById('failure');
 
+// The banner of the balai's pages leads back to the tab of this name. A tab that has a name already keeps it.
+window.name ||= document.body.dataset.tab;
+
 // patch changes only what differs, so that the focus, open folds and a screen reader's place stay.
 const patch = (/** @type {Node} */ old, /** @type {Node} */ fresh) => {
   if (old.isEqualNode(fresh)) return;

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os/exec"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -36,7 +38,7 @@ func TestTheStartPageOffersOnlyAddressesThatExist(t *testing.T) {
 
 func TestTheStartPageOpensEachStoryWhenItIsReady(t *testing.T) {
 	state := &State{Nodes: []*Node{{Code: "SRK", People: "127.0.0.1:8441"}}}
-	for reached, open := range map[milestone]int{begun: 0, twoBalai: 2, fiveBalai: len(demoTours) - 1, checked: len(demoTours)} {
+	for reached, open := range map[milestone]int{begun: 0, twoBalai: 1, fiveBalai: len(demoTours) - 2, checked: len(demoTours)} {
 		page := startPageOf(t, state, reached)
 		if got := strings.Count(page, `class="main"`); got != open {
 			t.Errorf("at milestone %d, %d stories can be begun, want %d", reached, got, open)
@@ -58,11 +60,11 @@ func TestTheStartPageOffersTheNextStepOfAStory(t *testing.T) {
 		"not begun":                          {nil, nil, 0},
 		"the first step was opened":          {nil, []int{0}, 1},
 		"the head looked, and did not sign":  {nil, []int{0, 1}, 1},
-		"a look at the last step":            {nil, []int{5}, 0},
+		"a look at the last step":            {nil, []int{7}, 0},
 		"accepted":                           {transferred[:2], []int{0, 1, 2}, 3},
 		"transferred without the start page": {transferred, nil, 5},
-		"finished":                           {transferred, []int{5}, 6},
-		"finished, and back at the first":    {transferred, []int{5, 0}, 6},
+		"finished":                           {transferred, []int{5, 6, 7}, 8},
+		"finished, and back at the first":    {transferred, []int{7, 0}, 8},
 	} {
 		d := &Cluster{App: cli.Silent(), Dir: t.TempDir(), State: &State{}}
 		d.reach(checked)
@@ -76,7 +78,7 @@ func TestTheStartPageOffersTheNextStepOfAStory(t *testing.T) {
 			l.marks.Store(marks)
 		}
 		restart()
-		for _, step := range append(c.presses, -1, 6) { // the last two are no steps
+		for _, step := range append(c.presses, -1, 8) { // the last two are no steps
 			press := httptest.NewRequestWithContext(t.Context(), http.MethodPost, fmt.Sprint("/masuk?story=transfer&step=", step), nil)
 			if err := l.notePress(press); err != nil {
 				t.Fatal(err)
@@ -84,9 +86,51 @@ func TestTheStartPageOffersTheNextStepOfAStory(t *testing.T) {
 			restart()
 		}
 		shown := toursAt(checked, l.observer.look(t.Context()), l.marks.Load())[0]
-		if shown.Next != c.next || shown.IsFinished() != (c.next == 6) {
+		if shown.Next != c.next || shown.IsFinished() != (c.next == 8) {
 			t.Errorf("%s: the next step is %d, want %d", name, shown.Next, c.next)
 		}
+	}
+}
+
+func TestAStepOpensOnceItsWorkHasArrived(t *testing.T) {
+	const sign, accept = 1, 2
+	marks := &bookmarks{Passed: map[string]int{transferTour.ID: sign}}
+	for _, hasArrived := range []bool{false, true} {
+		now := overview{Arrived: map[stepKey]bool{{transferTour.ID, sign}: hasArrived}}
+		steps := toursAt(checked, now, marks)[0].Steps
+		if steps[0].IsClosed || steps[sign].IsClosed == hasArrived || !steps[accept].IsClosed {
+			t.Errorf("with the work arrived (%t), the steps are %+v", hasArrived, steps[:accept+1])
+		}
+	}
+}
+
+func TestThePhoneStoryGoesOnWhileItsServerIsOff(t *testing.T) {
+	const visit = 2
+	now := overview{Servers: []*server{{Node: &Node{Code: "GWA"}}}}
+	tours := toursAt(checked, now, &bookmarks{Passed: map[string]int{fieldTour.ID: visit}})
+	field := tours[slices.IndexFunc(tours, func(t shownTour) bool { return t.ID == fieldTour.ID })]
+	for i, step := range field.Steps {
+		isPlayable := i >= visit-1 && i <= visit+1 // the two power buttons, and the visit between them
+		if step.IsReplaced == isPlayable {
+			t.Errorf("step %d offers to switch Gowa on first: %t", i+1, step.IsReplaced)
+		}
+	}
+}
+
+func TestTheStartPageNeedsNoReloadAndFewTabs(t *testing.T) {
+	page := startPageOf(t, &State{Nodes: []*Node{{Code: "SRK", People: "127.0.0.1:8441"}}}, checked)
+	for _, button := range regexp.MustCompile(`<button name="as"[^>]*>`).FindAllString(page, -1) {
+		if !regexp.MustCompile(`formtarget="(SRK|MGL|GWA|phone)"`).MatchString(button) {
+			t.Errorf("%s has no tab of its balai", button)
+		}
+	}
+	for _, tour := range demoTours {
+		for _, step := range tour.Steps {
+			page += fmt.Sprint(step.Story, step.Do)
+		}
+	}
+	if found := regexp.MustCompile(`(?i)reload|muat ulang|_blank`).FindString(page); found != "" {
+		t.Errorf("the start page has %q", found)
 	}
 }
 

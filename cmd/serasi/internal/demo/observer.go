@@ -75,9 +75,7 @@ func (o *observer) findHandles(ctx context.Context) {
 		if o.handles[tour.ID] != "" || d.progress.Load().Reached < tour.Needs {
 			continue
 		}
-		d.stateMu.Lock()
-		id := d.State.Cases[tour.Person]
-		d.stateMu.Unlock()
+		id := d.caseOf(tour.Person)
 		if id == "" {
 			continue
 		}

@@ -44,6 +44,7 @@ type overview struct {
 	Servers []*server
 	Events  []event
 	Acts    map[string][]string // by story: what the ledger says has happened to its case
+	Arrived map[stepKey]bool    // the next steps whose work has arrived
 }
 
 // Voters is how many nodes vote, as the node with the newest ledger knows it.

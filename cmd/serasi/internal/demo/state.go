@@ -40,8 +40,9 @@ type Node struct {
 	Users  map[string]string `json:"users"`            // id of an account by role
 	Closed bool              `json:"closed,omitempty"` // it hangs up on whoever dials it, as behind a router
 
-	clock string // file that moves its clock while it is founded
-	Peers string `json:"-"` // file that says where to dial the others, if not where they are
+	clock     string // file that moves its clock while it is founded
+	recipient string // the public half of its recovery key, while it is being founded
+	Peers     string `json:"-"` // file that says where to dial the others, if not where they are
 
 	NoRelay bool `json:"-"` // it does not relay for others
 	Nice    int  `json:"-"` // by how much its process gives way to the others

@@ -6,7 +6,10 @@ import (
 )
 
 // toursVersion rises when the stories need people or settings that earlier folders lack.
-const toursVersion = 1
+const toursVersion = 2
+
+// stayAsIs stands for the login of a step that only opens a page, and so works while the server is off.
+const stayAsIs = "="
 
 // A demoTour is a story that a visitor plays in the browser. Texts are Indonesian, then English, with the marks of tourtext.go.
 type demoTour struct {
@@ -26,7 +29,21 @@ type tourStep struct {
 	Do    [2]string // what to press and type
 	Act   string    // the ledger's act that completes the step; without one, pressing its button does
 
+	Awaits    arrival // without which its button stays closed; nil if it needs nothing from an earlier step
+	IsOnPhone bool
+
 	IsReplaced bool // its server is off, so the button switches that on instead
+	IsClosed   bool // its work has not arrived yet
+}
+
+func (s tourStep) balai() string { return strings.Fields(s.As)[0] }
+
+// Tab names the browser's tab for the step. All roles of a balai share one, because they share its cookie.
+func (s tourStep) Tab() string {
+	if s.IsOnPhone {
+		return "phone"
+	}
+	return s.balai()
 }
 
 var demoTours = []demoTour{transferTour, outageTour, fieldTour, dormitoryTour, familyTour, countryTour}
@@ -41,29 +58,39 @@ type shownTour struct {
 
 func (t shownTour) IsFinished() bool { return t.Next == len(t.Steps) }
 
-// toursAt has each step at a server that is off offer to switch it on.
+// isWaiting reports whether the visitor is in this story, and its next step is still closed.
+func (t shownTour) isWaiting() bool {
+	return t.IsCurrent && !t.IsFinished() && t.Steps[t.Next].IsClosed
+}
+
+// toursAt closes the steps whose work has not arrived. A step that needs a server which is off offers to switch it on.
 func toursAt(reached milestone, now overview, marks *bookmarks) (tours []shownTour) {
 	for _, tour := range demoTours {
+		next := tour.nextStep(marks, now.Acts[tour.ID])
 		tour.Steps = slices.Clone(tour.Steps)
 		for i := range tour.Steps {
 			step := &tour.Steps[i]
-			s := now.ServerOf(strings.Fields(step.As)[0])
-			isOff := reached == checked && s != nil && s.IsOff()
-			if isOff && step.Power == "" {
-				step.As, step.Power, step.IsReplaced = s.Code, "on", true
+			step.IsClosed = step.Awaits != nil && i >= next && !now.Arrived[stepKey{tour.ID, i}]
+			s := now.ServerOf(step.balai())
+			if reached == checked && s != nil && s.IsOff() && step.needsServer() {
+				step.As, step.Power, step.IsReplaced, step.IsClosed = s.Code, "on", true, false
 				step.Who = bilingual("Nyalakan %s dahulu", "Switch %s on first", s.Town())
 			}
 		}
-		tours = append(tours, shownTour{
-			demoTour: tour, Waits: reached < tour.Needs, Next: tour.nextStep(marks, now.Acts[tour.ID]), IsCurrent: tour.ID == marks.Current,
-		})
+		tours = append(tours, shownTour{demoTour: tour, Waits: reached < tour.Needs, Next: next, IsCurrent: tour.ID == marks.Current})
 	}
 	return tours
 }
 
+// needsServer is also true of a closed step, because only its server can say that the work has arrived.
+func (s tourStep) needsServer() bool {
+	signsIn := s.Power == "" && strings.Fields(s.As)[1] != stayAsIs
+	return signsIn || s.IsClosed
+}
+
 var transferTour = demoTour{
 	ID: "transfer", Title: [2]string{"Nursiah pindah ke dekat adiknya", "Nursiah moves to be near her sister"}, Needs: twoBalai,
-	Person: "mgl-nursiah", Home: "MGL",
+	Person: nursiah, Home: "MGL",
 	Steps: transferSteps,
 }
 
@@ -79,16 +106,19 @@ var transferSteps = []tourStep{
 			"Choose {refer.kind.transfer} and {refer.residential.yes}. " +
 			"She agrees: choose {consent.givenby.person} and {consent.how.spoken}. Then press {prepared.ask}.",
 	}},
-	{As: "MGL kepala /", Act: "offer", Who: [2]string{
+	{As: "MGL kepala /", Act: "offer", Awaits: taskFor(Head, "sign", ""), Who: [2]string{
 		"Masuk sebagai kepala balai di Magelang", "Be the head at Magelang",
 	}, Story: [2]string{
 		"Rujukan baru dikirim setelah kepala balai menandatanganinya.",
 		"The referral is sent only when the head has signed it.",
 	}, Do: [2]string{
-		"Di baris ‹Nursiah› tekan {today.act.sign}, lalu {prepared.sign}.",
-		"In the row of ‹Nursiah› press {today.act.sign}, and then {prepared.sign}.",
+		"Di baris ‹Nursiah› tekan {today.act.sign}, lalu {prepared.sign}. Muncul ‹{prepared.done.sent|balai=Sentra Gau Mabaji}›",
+		"In the row of ‹Nursiah› press {today.act.sign}, and then {prepared.sign}. " +
+			"The page says ‹{prepared.done.sent|balai=Sentra Gau Mabaji}›",
 	}},
-	{As: "GWA kepala /", Act: "accept", Who: [2]string{"Masuk sebagai kepala balai di Gowa", "Be the head at Gowa"}, Story: [2]string{
+	{As: "GWA kepala /", Act: "accept", Awaits: taskFor(Head, "answer", founder), Who: [2]string{
+		"Masuk sebagai kepala balai di Gowa", "Be the head at Gowa",
+	}, Story: [2]string{
 		"Terima rujukannya, agar berkas Nursiah dikirim ke Gowa.",
 		"Accept the referral, so that her file is sent to Gowa.",
 	}, Do: [2]string{
@@ -97,7 +127,7 @@ var transferSteps = []tourStep{
 		"Gowa sees only her initial so far. Beside ‹{today.what.answer|balai=Sentra Antasena}› press {today.act.answer}, " +
 			"and then {handoff.step.terima} further down the page.",
 	}},
-	{As: "MGL kepala /", Act: "depart", Who: [2]string{
+	{As: "MGL kepala /", Act: "depart", Awaits: taskFor(Head, "journey", neighbour), Who: [2]string{
 		"Kembali ke kepala balai di Magelang", "Be the head at Magelang again",
 	}, Story: [2]string{
 		"Catat keberangkatannya, agar Gowa bersiap.",
@@ -108,7 +138,9 @@ var transferSteps = []tourStep{
 		"In the row of ‹Nursiah› press {today.act.journey}. Fill in {departure.escort} with «Endah Pratiwi» and {f8.belongings} with " +
 			"«One bag». Leave the other fields as they are, and press {handoff.step.berangkat}.",
 	}},
-	{As: "GWA peksos /", Act: "receive", Who: [2]string{"Masuk sebagai peksos di Gowa", "Be the social worker at Gowa"}, Story: [2]string{
+	{As: "GWA peksos /", Act: "receive", Awaits: taskFor(Worker, "travels", founder), Who: [2]string{
+		"Masuk sebagai peksos di Gowa", "Be the social worker at Gowa",
+	}, Story: [2]string{
 		"Nursiah sudah tiba. Setelah serah terima dicatat, Gowa yang bertanggung jawab.",
 		"She has arrived. Record the handover, which makes Gowa responsible.",
 	}, Do: [2]string{
@@ -117,12 +149,33 @@ var transferSteps = []tourStep{
 		"In the row of ‹Nursiah› press {today.act.travels}. Tick {handover.none.condition}, " +
 			"choose {handover.same.belongings}, and press {handoff.step.serah-terima}.",
 	}},
-	{As: "GWA peksos /kasus", Who: [2]string{"Buka daftar kasus di Gowa", "Open the cases at Gowa"}, Story: [2]string{
-		"Kasusnya kini ada di Gowa, lengkap dengan catatan dari Magelang.",
-		"Her case is at Gowa now, with the notes from Magelang.",
+	{As: "GWA peksos /kasus/{case}", Awaits: transferDone, Who: [2]string{
+		"Buka berkasnya di Gowa", "Open her file at Gowa",
+	}, Story: [2]string{
+		"Seluruh berkasnya ikut pindah: alergi, catatan, asesmen, rencana layanan, dan dokumen.",
+		"Her whole file has come along: the allergy, the note, the assessment, the plan and the document.",
 	}, Do: [2]string{
-		"Buka [Nursiah], lalu cari catatan ‹Tinggal sendiri di Muntilan›.",
-		"Open [Nursiah], and find the note ‹Tinggal sendiri di Muntilan› (lives alone in Muntilan).",
+		"Cari alergi ‹Sulfa› dan catatan ‹Tinggal sendiri di Muntilan›. Di {tab.plan} ada ‹Asesmen komprehensif› dan tujuan " +
+			"‹Dikunjungi adiknya setiap pekan›. Di {tab.papers} ada ‹Surat layak jalan›.",
+		"Find the allergy ‹Sulfa› and the note ‹Tinggal sendiri di Muntilan› (lives alone in Muntilan). " +
+			"Under {tab.plan} are the ‹Comprehensive assessment› and the goal " +
+			"‹Dikunjungi adiknya setiap pekan› (her sister visits weekly). " +
+			"Under {tab.papers} is the ‹Surat layak jalan› (fit to travel).",
+	}},
+	{As: "GWA peksos /kasus/{case}/obat", Awaits: transferDone, Who: [2]string{"Buka daftar obatnya", "Open her medicines"}, Story: [2]string{
+		"Gowa tahu kapan Magelang terakhir memberikan obatnya, jadi tidak ada dosis yang terlewat atau ganda.",
+		"Gowa knows when Magelang last gave her medicine, so that no dose is missed or given twice.",
+	}, Do: [2]string{
+		"Obat ‹Kandesartan 8 mg› bertanda ‹{medicine.came|balai=Sentra Antasena}›. " +
+			"Dosis terakhirnya tertulis setelah kata ‹Terakhir›.",
+		"The medicine ‹Kandesartan 8 mg› is marked ‹{medicine.came|balai=Sentra Antasena}›. Its line says when it was ‹Last given›.",
+	}},
+	{As: "GWA peksos /rujukan/{transfer}", Awaits: transferDone, Who: [2]string{"Buka rujukannya", "Open the transfer"}, Story: [2]string{
+		"Pindah balai selesai. Kedua balai menyimpan catatan setiap langkahnya.",
+		"The transfer is finished. Both balai keep the record of each step.",
+	}, Do: [2]string{
+		"Semua langkah sudah dicentang, dan halaman menyebut ‹{status.place.handed-over|balai=Sentra Gau Mabaji}›.",
+		"All steps are ticked, and the page says ‹{status.place.handed-over|balai=Sentra Gau Mabaji}›.",
 	}},
 }
 
@@ -141,14 +194,14 @@ var outageSteps = []tourStep{
 		"Server saling memantau, jadi balai lain segera tahu siapa yang harus ditelepon.",
 		"The servers watch each other, so the other balai soon know whom to phone.",
 	}, Do: [2]string{
-		"Balai di Surakarta bernama Soeharso. Muat ulang sampai barisnya menyebut ‹{watch.silent}›.",
-		"The balai at Surakarta is called Soeharso. Reload until its row says ‹{watch.silent}›.",
+		"Balai di Surakarta bernama Soeharso. Dalam beberapa detik barisnya menyebut ‹{watch.silent}›, dan peta menandainya.",
+		"The balai at Surakarta is called Soeharso. Within seconds its row says ‹{watch.silent}›, and the map marks it.",
 	}},
 	{As: "SRK", Power: "on", Who: [2]string{"Nyalakan Surakarta", "Switch Surakarta on"}, Story: [2]string{
 		"Listrik menyala lagi, dan server mengejar ketinggalannya sendiri.",
 		"The power returns, and the server catches up by itself.",
 	}},
-	{As: "SRK peksos /", Act: "receive", Who: [2]string{
+	{As: "SRK peksos /", Act: "receive", Awaits: taskFor(Worker, "travels", neighbour), Who: [2]string{
 		"Masuk sebagai peksos di Surakarta", "Be the social worker at Surakarta",
 	}, Story: [2]string{
 		"Tidak ada data yang hilang. Catat serah terima Sangkala untuk menyelesaikan pindah balai.",
@@ -162,27 +215,58 @@ var outageSteps = []tourStep{
 }
 
 var fieldTour = demoTour{
-	ID: "field", Title: [2]string{"Kunjungan rumah dengan telepon", "A home visit with a phone"}, Needs: twoBalai,
+	ID: "field", Title: [2]string{"Kunjungan rumah dengan telepon", "A home visit with a phone"}, Needs: checked,
 	Steps: fieldSteps,
 }
 
+// phonePage opens without a connection, once the browser has stored it.
+const phonePage = "GWA " + stayAsIs + " /lapangan/bawa"
+
 var fieldSteps = []tourStep{
-	{As: "GWA peksos /kasus", Who: [2]string{"Masuk sebagai peksos di Gowa", "Be the social worker at Gowa"}, Story: [2]string{
-		"Bawa data Basse ke lapangan, lalu catat kunjungan tanpa perlu sinyal.",
-		"Take Basse's case along on a phone, and record a visit without a connection.",
+	{As: "GWA peksos /kasus", IsOnPhone: true, Who: [2]string{
+		"Masuk sebagai peksos di Gowa", "Be the social worker at Gowa",
+	}, Story: [2]string{
+		"Tab ini menjadi telepon Anda. Simpan data Basse di sana sebelum berangkat.",
+		"This tab will be your phone. Store Basse's case on it before you leave.",
 	}, Do: [2]string{
 		"Di baris ‹Basse› centang [☐], lalu tekan {fieldwork.take}. Isi {fieldapp.label} dengan «Samsung biru», {fieldapp.passphrase} dengan " +
 			"«kerbau jingga menari di sawah», dan {fieldapp.passphrase.again} dengan «kerbau jingga menari di sawah». Tekan {fieldapp.take}. " +
-			"Kini halaman itu dapat dipakai tanpa koneksi. Buka [Basse], tekan {fieldwork.kind.visit}, dan isi {offline.text} dengan " +
-			"«Berat badan naik». Tekan {fieldapp.finish}, lalu tunggu ‹{fieldapp.sent.all}›",
+			"Tunggu ‹{fieldapp.take.done}›",
 		"In the row of ‹Basse› tick [☐], and press {fieldwork.take}. Fill in {fieldapp.label} with «Blue Samsung», {fieldapp.passphrase} with " +
 			"«orange buffalo dancing in rice», and {fieldapp.passphrase.again} with «orange buffalo dancing in rice». Press {fieldapp.take}. " +
-			"The page now works without a connection. Open [Basse], press {fieldwork.kind.visit}, and fill in {offline.text} with " +
-			"«Has gained weight». Press {fieldapp.finish}, and wait for ‹{fieldapp.sent.all}›",
+			"Wait for ‹{fieldapp.take.done}›",
 	}},
-	{As: "GWA supervisor /kasus", Who: [2]string{"Masuk sebagai supervisor", "Be the supervisor"}, Story: [2]string{
-		"Telepon sudah mengirim kunjungan itu ke kasus Basse secara otomatis.",
-		"The phone has sent the visit to Basse's case by itself.",
+	{As: "GWA", Power: "off", Awaits: phoneIsReady, Who: [2]string{"Putus listrik di Gowa", "Cut the power at Gowa"}, Story: [2]string{
+		"Telepon kehilangan sambungan ke balai, seperti di desa tanpa sinyal.",
+		"The phone loses its connection to the balai, as in a village without a signal.",
+	}},
+	{As: phonePage, IsOnPhone: true, Who: [2]string{"Buka telepon", "Take out the phone"}, Story: [2]string{
+		"Catat kunjungan itu. Telepon menyimpannya sampai tersambung lagi.",
+		"Record the visit. The phone keeps it until it is connected again.",
+	}, Do: [2]string{
+		"Isi {fieldapp.passphrase} dengan «kerbau jingga menari di sawah», lalu tekan {fieldapp.unlock}. Buka [Basse], " +
+			"tekan {fieldwork.kind.visit}, dan isi {offline.text} dengan «Berat badan naik». Tekan {fieldapp.finish}. " +
+			"Muncul ‹{fieldapp.unsent|n=1}›",
+		"Fill in {fieldapp.passphrase} with «orange buffalo dancing in rice», and press {fieldapp.unlock}. Open [Basse], " +
+			"press {fieldwork.kind.visit}, and fill in {offline.text} with «Has gained weight». Press {fieldapp.finish}. " +
+			"The phone says ‹{fieldapp.unsent|n=1}›",
+	}},
+	{As: "GWA", Power: "on", Who: [2]string{"Nyalakan Gowa", "Switch Gowa on"}, Story: [2]string{
+		"Sambungannya pulih.",
+		"The connection returns.",
+	}},
+	{As: phonePage, IsOnPhone: true, Awaits: isBack, Who: [2]string{"Lihat telepon lagi", "Look at the phone again"}, Story: [2]string{
+		"Telepon mengirim kunjungan itu secara otomatis, juga saat terkunci.",
+		"The phone sends the visit by itself, even while it is locked.",
+	}, Do: [2]string{
+		"Muncul ‹{fieldapp.sent.all}›",
+		"It says ‹{fieldapp.sent.all}›",
+	}},
+	{As: "GWA supervisor /kasus", Awaits: visitIsFiled("gwa-basse"), Who: [2]string{
+		"Masuk sebagai supervisor", "Be the supervisor",
+	}, Story: [2]string{
+		"Kunjungan itu kini ada di kasus Basse.",
+		"The visit is in Basse's case now.",
 	}, Do: [2]string{
 		"Buka [Basse], lalu cari catatan ‹Berat badan naik›.",
 		"Open [Basse], and find the note ‹Has gained weight›.",
@@ -263,7 +347,9 @@ var countrySteps = []tourStep{
 		"Beside ‹Sign the report› press {today.act.month}, and then {report.sign.go}. " +
 			"On the next page press {report.sign.do}.",
 	}},
-	{As: "GWA kepala /nasional", Who: [2]string{"Masuk sebagai kepala balai di Gowa", "Be the head at Gowa"}, Story: [2]string{
+	{As: "GWA kepala /nasional", Awaits: monthOf("SRK"), Who: [2]string{
+		"Masuk sebagai kepala balai di Gowa", "Be the head at Gowa",
+	}, Story: [2]string{
 		"Angka Surakarta kini ikut dijumlah, tanpa mengirim data kasus.",
 		"Surakarta is now in the totals. It sent only figures, and no case.",
 	}, Do: [2]string{

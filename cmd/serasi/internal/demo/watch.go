@@ -14,16 +14,17 @@ import (
 
 const pastDays = 31
 
-// pastEvents are the invented health events of the last month. balai is an index into the demo's nodes.
+// pastEvents are the invented health events of the last month. No fault touches today, which is left to the visitor.
+// balai is an index into the demo's nodes.
 var pastEvents = []struct {
 	balai               int
 	hoursAgo, minutes   int
 	kind, cause, detail string
 }{
-	{2, 11, 95, "outage", "power", ""},
-	{0, 11, 0, "leader", "election", ""},
+	{2, 35, 95, "outage", "power", ""},
+	{0, 35, 0, "leader", "election", ""},
 	{1, 19, 180, "planned", "maintenance", ""},
-	{4, 7, 60, "backup-failed", "backup.failed", "The last backup failed"},
+	{4, 31, 60, "backup-failed", "backup.failed", "The last backup failed"},
 	{3, 70, 240, "fault", "disk.full", "The disk is full: nothing is written"},
 	{3, 142, 72 * 60, "warning", "disk.low", "The disk is getting full"},
 	{2, 290, 310, "partition", "network", ""},
