@@ -82,7 +82,8 @@ func (svc *Service) currentParts(f *file, s *source) ([]Part, error) {
 // startFollowing records what the case says as a draft is begun.
 func (svc *Service) startFollowing(f *file, by casework.Actor, partner casework.BalaiCode) (err error) {
 	if f.followsCase() {
-		f.source = &source{Writer: writer{by.User, by.Roles, by.Unit}, OmitsHealth: partOf(f.l.Parts, healthKey).Text == "", Partner: partner}
+		f.source = &source{Writer: writer{by.User, by.Roles, by.Unit}, Partner: partner}
+		f.source.OmitsHealth = partOf(f.l.Parts, healthKey).Text == ""
 		f.source.Parts, err = svc.currentParts(f, f.source)
 	}
 	return err

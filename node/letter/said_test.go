@@ -12,13 +12,14 @@ import (
 
 func TestALetterBegunAfterItsAnswerPrintsOnlyThatAnswer(t *testing.T) {
 	earlier := []referral.Remark{{Act: "ask", By: "MGL", Text: "Qxquestion"}, {Act: "wait", By: "MGL", Text: "Qxwait"}}
+	advice := []referral.Remark{{Act: "accept", By: "MGL", Text: "Qxadvice"}}
 	for name, tt := range map[string]struct {
 		stage, pending string
 		last           []referral.Remark
 		want           string
 	}{
 		"accepted without a word": {stage: "accepted"},
-		"accepted with advice":    {stage: "departed", last: []referral.Remark{{Act: "accept", By: "MGL", Text: "Qxadvice"}}, want: "Qxadvice"},
+		"accepted with advice":    {stage: "departed", last: advice, want: "Qxadvice"},
 		"on its way":              {stage: "waitlisted", pending: "accept"},
 	} {
 		w := newWorld(t)
@@ -42,9 +43,12 @@ func TestTheConsentOfADraftFollowsItsAddressee(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Sari Contoh")
 	consent := casework.Consent{
-		ID: casework.ConsentID(w.newID()), Case: c.ID, Scope: casework.ForSharing, Recipient: "SRK", GivenBy: "guardian", How: "video", At: w.now,
+		ID: casework.ConsentID(w.newID()), Case: c.ID, Scope: casework.ForSharing, Recipient: "SRK",
+		GivenBy: "guardian", How: "video", At: w.now,
 	}
-	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error { return tx.Put(table.Consents, string(c.ID), string(consent.ID), consent) }))
+	w.ok(w.store.Update(t.Context(), func(tx casework.Tx) error {
+		return tx.Put(table.Consents, string(c.ID), string(consent.ID), consent)
+	}))
 	v := w.begin(letter.NewLetter{Kind: letter.ReferralLetter, Case: c.ID})
 	for _, to := range []casework.BalaiCode{"", "SRK", "GWA"} {
 		_, err := w.Edit(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Patch{To: &letter.Addressee{Name: "Kepala", Balai: to}})

@@ -1,6 +1,7 @@
 package copies_test
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -18,7 +19,7 @@ func (o office) family() (mother, boy casework.CaseID) {
 	o.prescribe(mother, "Insulin")
 	o.Must("worker", http.MethodPut, at(mother)+"/allergies", nodetest.At{Body: body{"to": "amoksisilin"}}, nil)
 	year := time.Now().Year()
-	born := time.Date(year-8, 1, 1, 0, 0, 0, 0, time.UTC).Format("2006") + ".." + time.Date(year-4, 1, 1, 0, 0, 0, 0, time.UTC).Format("2006")
+	born := fmt.Sprintf("%d..%d", year-8, year-4)
 	boy = o.Open("", body{"claims": []body{
 		{"kind": "name", "value": "Adi Kecil", "standing": "stated"}, {"kind": "born", "value": born, "standing": "estimated"},
 	}}).ID

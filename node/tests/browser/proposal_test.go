@@ -3,6 +3,7 @@ package browser_test
 import (
 	"testing"
 
+	"serasi/node/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -10,12 +11,14 @@ func TestTheHeadsOpenPageShowsAProposalAsItComes(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
-	c := startChecked(t, "SRK", "MGL")
+	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	h := srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", map[string]any{"residential": true, "health": "luka tekan di tumit"})
 	mgl.WaitStage(h.ID, "offered")
-	worker, head := signedIn(t, mgl, "worker"), signedIn(t, mgl, "head")
+	worker, head := signedIn(t, mgl, "worker"), open(t, mgl)
+	head.signIn("head")
 	head.visit("/rujukan/" + string(h.ID))
+	head.must(seemVisible, nil)
 	worker.visit("/rujukan/" + string(h.ID) + "/tolak")
 	worker.fill("reason", "tidak sesuai kapabilitas")
 	worker.fill("catatan-tolak", "Tidak ada perawat luka")
@@ -23,7 +26,7 @@ func TestTheHeadsOpenPageShowsAProposalAsItComes(t *testing.T) {
 	worker.see("Menunggu keputusan kepala balai")
 	worker.shootAs("usulan-peksos")
 
-	c.WaitFor("the head's page to show the proposal", func() bool { return head.says("Tidak ada perawat luka") })
+	head.waitFor("the proposal", "document.querySelector('.step').innerText.includes('Tidak ada perawat luka')")
 	head.visit("/rujukan/" + string(h.ID))
 	head.axe("light")
 	head.shootAs("usulan-kepala")

@@ -36,7 +36,8 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	worker.see("Kondisi kesehatan dan obat")
 	worker.shootAs("rujuk")
 	var chosen int
-	if worker.must(`document.querySelectorAll('[name=to]:checked, [name=kind]:checked, [name=residential]:checked').length`, &chosen); chosen > 0 {
+	worker.must(`document.querySelectorAll(':is([name=to], [name=kind], [name=residential]):checked').length`, &chosen)
+	if chosen > 0 {
 		t.Errorf("%d answers are chosen in advance", chosen)
 	}
 	c.WaitFor("the admin's first page to turn from green", func() bool {

@@ -120,7 +120,8 @@ func TestASendersProposalEndsWhenItsStepHasPassed(t *testing.T) {
 		j := newOffer(t)
 		const withdraw = `POST /prepared {"handoff":"$handoff","act":"withdraw","said":{"reason":"rencana berubah"},"ask":true,"note":`
 		j.must(`worker: `+withdraw+`"Keluarga datang"} -> draft=id`, `worker: `+withdraw+`"Keluarga menjemput"} -> id==$draft`)
-		_, err := j.user("supervisor").call("POST", "/prepared", j.expand(strings.TrimPrefix(withdraw, "POST /prepared ")+`"Lain"}`), "", new(any))
+		another := j.expand(strings.TrimPrefix(withdraw, "POST /prepared ") + `"Lain"}`)
+		_, err := j.user("supervisor").call("POST", "/prepared", another, "", new(any))
 		if !strings.Contains(fmt.Sprint(err), "409") {
 			t.Errorf("a colleague's second try gives %v, want a conflict", err)
 		}
