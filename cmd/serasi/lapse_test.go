@@ -65,7 +65,7 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 
 func arrive(from, to neighbour, name string, term time.Duration) lapsingTransfer {
 	ctx := from.t.Context()
-	house, err := to.head.AddHouse(ctx, client.HousePlan{Name: "Wisma Tenggat", Beds: []client.Bed{{Name: "1"}}})
+	house, err := to.head.AddHouse(ctx, client.HousePlan{Name: "Wisma " + name, Beds: []client.Bed{{Name: "1"}}})
 	to.ok(nil, err)
 	x := lapsingTransfer{from: from, to: to, here: from.opens(name), house: house.ID}
 	from.prescribes(x.here, "Insulin")

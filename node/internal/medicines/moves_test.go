@@ -30,7 +30,7 @@ func TestANurseSaysWithoutAConnectionThatSomebodyHasTurnedBack(t *testing.T) {
 		x.Cut("TMG")
 		x.morning(3)
 		x.sender.same(x.sender.isOfferedADose(), "false")
-		x.sender.browser("nurse").open("/dampingan/"+string(x.sender.id)+"/obat").says("Apakah PM ini sudah kembali?").
+		x.sender.browser("nurse").open("/dampingan/" + string(x.sender.id) + "/obat").says("Apakah PM ini sudah kembali?").
 			follow("Catat PM kembali").press("Simpan dan kirim").says("Obat apa yang diberikan")
 		x.sender.post("/doses/return", object{"changed": "no"}, nil)
 		x.sender.same(x.sender.isOfferedADose(), "true")

@@ -118,8 +118,8 @@ func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 	}
 	for i, n := range p.Notes {
 		release, refused := svc.releaseNote(tx, rec, n.Kind)
-		if standing.ObstacleIn(refused) == 0 {
-			err = errors.Join(err, refused)
+		if refused != nil && standing.ObstacleIn(refused) == 0 {
+			return refused
 		}
 		if refused != nil || n.By != svc.cfg.Balai {
 			continue
@@ -133,12 +133,15 @@ func (svc openNotes) Repeat(tx casework.Tx, t courier.Thing) error {
 		m := noteLetter(rec, i, again.NoteMessage)
 		m.Kind, m.ID, m.Body = kindNoteAgain, "", again
 		if isEarlyReturn(rec, n) {
-			err = errors.Join(err, svc.sendEarlyReturn(tx, release, m, again))
-			continue
+			err = svc.sendEarlyReturn(tx, release, m, again)
+		} else {
+			err = svc.post.Send(tx, release, m)
 		}
-		err = errors.Join(err, svc.post.Send(tx, release, m))
+		if err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // End has nothing to do: the courier ends the notes that are on their way, and nobody waits for the others.
