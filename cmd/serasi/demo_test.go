@@ -59,7 +59,7 @@ func TestDemoIsABalaiAtWork(t *testing.T) {
 	}
 	lookAround(t, at)
 	readStories(t, at)
-	findTheOneFault(t, dir)
+	findAllHealthy(t, dir)
 	seeTheExchange(t, at)
 	meetNoHolidayTask(t, at)
 	openPrintedAddresses(t, startPage, at.Password)
@@ -121,13 +121,13 @@ func meetNoHolidayTask(t *testing.T, f demoFile) {
 	}
 }
 
-// findTheOneFault waits until every balai has heard that the others are ready.
-func findTheOneFault(t *testing.T, dir string) {
+// findAllHealthy waits until every balai has heard that the others are ready.
+func findAllHealthy(t *testing.T, dir string) {
 	t.Helper()
-	wait.For(t, "four healthy balai, and one to fix", func() bool {
+	wait.For(t, "five healthy balai", func() bool {
 		var said screen
 		run(t.Context(), []string{"--dir", filepath.Join(dir, "SRK"), "--lang", "en", "watch"}, strings.NewReader(""), &said, &said)
-		return strings.Count(said.String(), " healthy ") == 4 && strings.Count(said.String(), " needs fixing ") == 1
+		return strings.Count(said.String(), " healthy ") == 5
 	})
 }
 
