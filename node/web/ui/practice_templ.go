@@ -12,6 +12,8 @@ import templruntime "github.com/a-h/templ/runtime"
 import "serasi/node/web/words"
 
 // PracticeBanner says that all on a page is invented. On paper it stands across every sheet.
+//
+//go:noinline
 func PracticeBanner() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -97,6 +99,8 @@ func PracticeBanner() templ.Component {
 const DemoStartTab = "start"
 
 // inventedBanner is PracticeBanner, or in the demo a thinner one that says who one is, and prints alike.
+//
+//go:noinline
 func inventedBanner(p PageProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
