@@ -80,6 +80,8 @@ func (r Router[V]) Setting(href string, state func(V) (ui.Setting, error)) {
 
 // LiveState supplies the events for open pages that follow the cluster. The function writes the
 // state to the stream if it differs from told, and returns it. Only one area may call LiveState.
+//
+// Deprecated: Wrap the part of the page in ui.Live, which the browser reads again by itself.
 func (r Router[V]) LiveState(tell func(v V, told string) (string, error)) {
 	r.section.adds = append(r.section.adds, func(s *Site) {
 		s.tellLive = func(v *Visit, told string) (string, error) { return tell(r.wrap(v), told) }
