@@ -2,7 +2,6 @@ package letter
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -51,11 +50,22 @@ func (svc *Service) gatherFacts(tx casework.Tx, by casework.Actor, c *casework.C
 	svc.ofCase(f, *c, p)
 	f.set("request", requestText(*c, b.h))
 	to := svc.recipient(b.addressee(), b.partner())
-	err = errors.Join(svc.ofConsents(tx, c, to, f), svc.ofPapers(tx, c, f), svc.ofCare(tx, c, f), svc.ofReport(tx, c, f))
+	if err := svc.ofConsents(tx, c, to, f); err != nil {
+		return f, err
+	}
+	if err := svc.ofPapers(tx, c, f); err != nil {
+		return f, err
+	}
+	if err := svc.ofCare(tx, c, f); err != nil {
+		return f, err
+	}
+	if err := svc.ofReport(tx, c, f); err != nil {
+		return f, err
+	}
 	if b.h != nil && b.h.Summary != nil { // the case does not fill in what the writer of the offer left out
 		f.one["given"] = b.h.Summary.Given
 	}
-	return f, err
+	return f, nil
 }
 
 var sexWords = map[string]string{"L": "Laki-laki", "P": "Perempuan"}

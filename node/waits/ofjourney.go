@@ -225,7 +225,8 @@ func (r *reader) ofOverruledReturn(t *entry, h notedHandoff) ([]Wait, error) {
 	if c == nil {
 		return nil, err
 	}
-	forLead := traveller{notedHandoff: h}.task(ReturnOverruled, For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.FollowUp}, h.Ended)
+	leadAndChiefs := For{Users: r.staff.active(c.Lead), Roles: chiefs, May: casework.FollowUp}
+	forLead := traveller{notedHandoff: h}.task(ReturnOverruled, leadAndChiefs, h.Ended)
 	forLead.Number, forLead.Until = c.Number, h.Ended.Add(week)
 	forNurses := forLead
 	forNurses.Path, forNurses.For = "/", For{Users: r.staff.active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}

@@ -139,7 +139,9 @@ var examples = []example{
 	ex("turned back on the road", departed, back),
 	ex("has left the destination again", departed, leftAgain, mayReturn(referral.Out)),
 	ex("back at the sender, while the arrival stands", departed, arrived, back, mayReturn(referral.In)),
-	ex("asked to cancel", accepted, atStage("cancelling"), func(h *referral.Handoff) { h.Reason, h.CancelAsked = "rencana berubah", hoursAgo(1) }),
+	ex("asked to cancel", accepted, atStage("cancelling"), func(h *referral.Handoff) {
+		h.Reason, h.CancelAsked = "rencana berubah", hoursAgo(1)
+	}),
 	ex("asked to cancel, because the consent is withdrawn", accepted, stopped, atStage("cancelling")),
 	ex("the consent is withdrawn on the way", departed, stopped),
 	ex("the consent is withdrawn", accepted, stopped),

@@ -59,7 +59,13 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	if err := d.finishBigBalai(ctx, big, year); err != nil {
 		return fmt.Errorf("%s: %w", big.Code, err)
 	}
-	if err := errors.Join(d.backUpAll(ctx), d.publishCircular(ctx, officers[:2]), d.writeTokens()); err != nil {
+	if err := d.backUpAll(ctx); err != nil {
+		return err
+	}
+	if err := d.publishCircular(ctx, officers[:2]); err != nil {
+		return err
+	}
+	if err := d.writeTokens(); err != nil {
 		return err
 	}
 	if err := d.playTogether(ctx); err != nil {

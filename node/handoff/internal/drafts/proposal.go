@@ -130,12 +130,17 @@ func (svc *Service) endPassed(ctx context.Context, since follow.Moment) error {
 		due, err = svc.handoffsWithPassedProposal(tx, since)
 		return err
 	})
-	for _, id := range due {
-		err = errors.Join(err, svc.cfg.Records.Update(ctx, id, func(tx casework.Tx, rec record.Record) error {
-			return svc.endProposals(tx, rec, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
-		}))
+	if err != nil {
+		return err
 	}
-	return err
+	var failures []error // one handoff that cannot be written does not hold up the others
+	for _, id := range due {
+		err := svc.cfg.Records.Update(ctx, id, func(tx casework.Tx, rec record.Record) error {
+			return svc.endProposals(tx, rec, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
+		})
+		failures = append(failures, err)
+	}
+	return errors.Join(failures...)
 }
 
 func (svc *Service) handoffsWithPassedProposal(tx casework.Tx, since follow.Moment) (due []casework.HandoffID, _ error) {

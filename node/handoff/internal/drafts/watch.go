@@ -28,10 +28,10 @@ func (svc *Service) Run(ctx context.Context) {
 			seen, checkedAll = 0, time.Now()
 		}
 		since := seen
-		var err error
-		seen, err = svc.markBlocked(ctx, since)
-		err = errors.Join(err, svc.endPassed(ctx, since)) // second, so that it has seen all that the next turn skips
-		if err != nil && ctx.Err() == nil {
+		var errMarking error
+		seen, errMarking = svc.markBlocked(ctx, since)
+		errEnding := svc.endPassed(ctx, since) // second, so that it has seen all that the next turn skips
+		if err := errors.Join(errMarking, errEnding); err != nil && ctx.Err() == nil {
 			svc.cfg.Log.Warn("the prepared referrals could not be checked", "err", err)
 		}
 	}
