@@ -23,6 +23,7 @@ var colleaguePages = []pageRow{
 	{name: "dose", as: "worker", path: "/kasus/{served}/obat/{medicine}/dosis?jam=00:00", says: "Apa yang terjadi?"},
 	{name: "single dose", as: "worker", path: "/kasus/{served}/obat/sekali", says: "tidak dijadwalkan lagi"},
 	{name: "return", as: "worker", path: "/kasus/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
+	{name: "back, never away", as: "worker", path: "/kasus/{served}/obat/sudah-kembali", says: "Tidak ada yang perlu Anda jawab"},
 	{name: "open doses", as: "worker", path: "/kasus/{served}/obat/tertunda", says: "Satu per satu"},
 	{name: "return of a nurse", as: "nurse", path: "/dampingan/{served}/obat/kembali", says: "Tidak ada yang perlu Anda jawab"},
 	{name: "open doses of a nurse", as: "nurse", path: "/dampingan/{served}/obat/tertunda", says: "Satu per satu"},
