@@ -50,7 +50,7 @@ func withOrdinaryTransfer(t *testing.T, test func(*transfer, *walk)) {
 		x.sender.Claim(x.sender.id, casework.ClaimSex, "P", casework.Stated, "")
 		x.sender.Claim(x.sender.id, casework.ClaimBorn, "1960-03-04", casework.Stated, "")
 		w.do(x.sender, "worker", "/kasus/"+string(x.sender.id), following("Rujuk"),
-			pressing("Ajukan ke kepala", "to", "GWA", "residential", "1", "givenBy", "person", "how", "spoken",
+			pressing("Ajukan ke kepala", "to", "GWA", "kind", "transfer", "residential", "1", "givenBy", "person", "how", "spoken",
 				"reason", "Dekat dengan keluarga", "wanted", "Asrama"))
 		w.do(x.sender, "head", "/", following("Baca dan tanda"), pressing("Tanda tangani"))
 		x.WaitFor("the offer", func() bool { return len(x.next.Handoffs(referral.In, "offered")) == 1 })
@@ -62,7 +62,7 @@ func withOrdinaryTransfer(t *testing.T, test func(*transfer, *walk)) {
 	})
 }
 
-func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyTwoClicks(t *testing.T) {
+func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyThreeClicks(t *testing.T) {
 	withOrdinaryTransfer(t, func(x *transfer, w *walk) {
 		w.do(x.sender, "worker", "/", following("Atur keberangkatan"),
 			pressing("Catat keberangkatan", "form.handedBy", "Endah Pratiwi", "form.belongings", "Satu tas"))
@@ -80,7 +80,7 @@ func TestAnOrdinaryTransferTakesTwelvePagesAndTwentyTwoClicks(t *testing.T) {
 		chart := x.next.chart("")
 		x.next.same([]any{x.next.takenBeds(), chart.Status.Sheet, chart.Status.Lines[0].Holds}, "[1  []]")
 		x.T.Log(len(w.pages), "pages,", w.clicks, "clicks")
-		if len(w.pages) > 12 || w.clicks > 22 {
+		if len(w.pages) > 12 || w.clicks > 23 {
 			x.T.Errorf("%d clicks, and the pages %v", w.clicks, w.pages)
 		}
 	})
