@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/access"
 	"serasi/node/casework"
 	"serasi/node/room"
 )
@@ -36,12 +37,23 @@ func TestDraftsAreOnesOwn(t *testing.T) {
 	}
 }
 
+func isOffTheCase(_ casework.Actor, act casework.Action, _ *casework.Case) bool {
+	return act != casework.ReadCase && act != access.Assist
+}
+
+func TestANurseBeginsADraftWithoutReadingTheCase(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	c := opened(t, d)
+	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
+	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"Demam sejak pagi"}}))
+}
+
 // Whoever is taken off a case keeps the words they were writing, and begins no new ones.
 func TestADraftOutlastsTheRightToTheCase(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang"}}))
-	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
+	d.allow(isOffTheCase)
 	ok(t, d.Drafts().Save(ctx, worker, "note", c.ID, map[string][]string{"text": {"Ibu datang pagi"}}))
 	got, err := d.Drafts().Get(ctx, worker, "note", c.ID)
 	ok(t, err)
@@ -65,7 +77,7 @@ func TestDraftsHaveLimits(t *testing.T) {
 			t.Errorf("%s: kept", name)
 		}
 	}
-	d.allow(func(_ casework.Actor, act casework.Action, _ *casework.Case) bool { return act != casework.ReadCase })
+	d.allow(isOffTheCase)
 	kind(t, d.Drafts().Save(ctx, worker, "note", c.ID, nil), casework.Forbidden)
 	if lines := d.trail.lines(); lines[len(lines)-1].Outcome != "denied" {
 		t.Error("a refusal leaves no line")

@@ -74,6 +74,7 @@ var dropped = map[string]string{
 	"case.died":       "never taken over: a death travels only in succession",
 	"case.arrived":    "never sent: the step of the handover has it",
 	"case.lapsed":     "never sent",
+	"case.unsettled":  "never sent",
 	"case.lostGroups": "never sent",
 	"case.clock":      "never taken over: each balai opens the case on its own day",
 
