@@ -30,7 +30,7 @@ func medicineRoutes(r router, under string) {
 	r.Page("POST "+at+"/alergi", (*visit).setAllergies, "setAllergies", access.Assist)
 	r.Page("GET "+at+"/kembali", web.Unfilled((*visit).showReturn), "getMedicines", access.Assist, casework.ReadCase)
 	r.Page("POST "+at+"/kembali", (*visit).checkReturn, "checkReturn", access.Assist)
-	r.Page("GET "+at+doseparts.BackPage, web.Unfilled((*visit).showBack), "getMedicines", access.Assist)
+	r.Page("GET "+at+doseparts.BackPage, web.Unfilled((*visit).showBack), "getMedicines", access.Assist, casework.ReadCase)
 	r.Page("POST "+at+doseparts.BackPage, (*visit).sayBack, "addHandoffNote", access.Assist)
 	r.Page("GET "+at+"/lembar-jalan", (*visit).travelSheetPage, "getTravelSheet", access.Assist, casework.ReadCase)
 	r.Page("GET "+at+"/tertunda", web.Unfilled((*visit).showBacklog), "getMedicines", access.Assist, casework.ReadCase)
