@@ -197,7 +197,8 @@ func (b *pilotBalai) submitStep(handoff, step string, fields map[string]string, 
 	}
 	p.submit()
 	b.head.prove()
-	if p.where() != handoff {
+	isOnThePerson := step == "/serah-terima" && p.part(1) == "kasus" // if the case has come by then
+	if p.where() != handoff && !isOnThePerson {
 		b.t.Fatalf("%s has led to %s:\n%s", step, p.where(), p.text())
 	}
 }
