@@ -59,7 +59,7 @@ func testBothEndsAreTold(t *testing.T) {
 			from.WaitStage(h, "accepted")
 			from.Act(h, "cancel", map[string]any{"reason": "rencana berubah"})
 			to.WaitStage(h, "cancelling")
-			told("cancelling", to, "head", "answer", string(h))
+			told("cancelling", to, "head", waits.ToAgreeToCancel, string(h))
 			to.Act(h, "confirm-cancel", nil)
 		},
 	}
