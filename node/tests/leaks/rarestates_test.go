@@ -41,6 +41,7 @@ var rareStates = []struct {
 	{"a month later", scene.sweepNextMonth},
 	{"a restore from a file", scene.sweepRestore},
 	{"a reverted disk", scene.sweepRevert},
+	{"somebody on the road", scene.sweepJourney},
 	{"a merger", scene.sweepMerger},
 }
 
@@ -322,6 +323,18 @@ func (x scene) sweepRevert() {
 	x.Start()
 	x.WaitLevel()
 	x.open("worker", "/server-lama")
+}
+
+func (x scene) sweepJourney() {
+	x.start(nil, away, home)
+	destination, id := x.cluster.Of(away), x.Open("Paimin", nil).ID
+	transfer := x.Offer(id, away, nil).ID
+	destination.WaitStage(transfer, "offered")
+	destination.Act(transfer, "accept", nil)
+	x.WaitStage(transfer, "accepted")
+	x.Act(transfer, "depart", nil)
+	x.WaitStage(transfer, "departed")
+	x.open("worker", "/kasus/"+string(id)+"/obat/sudah-kembali", "/dampingan/"+string(id)+"/obat/sudah-kembali")
 }
 
 func (x scene) sweepMerger() {
