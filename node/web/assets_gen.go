@@ -5,8 +5,8 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile    = "/aset/app.aa480d23538f.css"
-	scriptFile   = "/aset/app.1ef917a4bffc.js"
-	onDemandFile = "/aset/app-more.64c13ad2344a.js"
+	scriptFile   = "/aset/app.f3b09b59dfab.js"
+	onDemandFile = "/aset/app-more.698d2b7a09df.js"
 )
 
 // PartFiles are the addresses of what only some pages load.

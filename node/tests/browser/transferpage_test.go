@@ -78,6 +78,10 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 	worker.signIn("worker")
 	worker.visit("/kasus/" + string(mother) + "/rujuk")
 	worker.click("Rujuk mereka bersama")
+	worker.fill("healths."+string(child), "Batuk sejak kemarin.")
+	worker.visit("/kasus/" + string(mother) + "/rujuk") // the form keeps a draft, but not of that text
+	worker.wantQuestions(1)
+	worker.click("Rujuk mereka bersama")
 	worker.fill("to", "KPG")
 	worker.pickTransfer("0")
 	worker.fill("reason", "banjir")

@@ -49,7 +49,7 @@ func (c *proseCheck) look(s *formSweep, by *account, link string, page *html.Nod
 			continue
 		}
 		c.tried[key] = true
-		switch hasDraft := dom.HasAttr(form, "data-draft"); {
+		switch hasDraft := dom.HasAttr(form, "data-draft") && !dom.HasAttr(box, "data-nodraft"); {
 		case !hasDraft && mustKeepDraft.match(web.FormPath(route.Path)):
 			c.addFault(link, name, "keeps no draft for "+by.login)
 		case !hasDraft:

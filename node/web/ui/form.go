@@ -192,6 +192,7 @@ type FieldProps struct {
 	Beside       Act    // a button at the end of a line of text
 	Required     bool   // of a Select in a Multipart form
 	ProposeFirst bool   // a Select starts at its first option; only for what a form may propose
+	NoDraft      bool   // the form's draft leaves this text area out, so the page asks before it is left
 }
 
 func (p FieldProps) kind() string {

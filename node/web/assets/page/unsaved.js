@@ -21,7 +21,7 @@ const holdsProse = box => box.type === 'textarea' ? /\S/.test(box.value) : box.t
 function isUnsaved(box) {
   const form = box.form, isChanged = isAnswer || box.value !== box.defaultValue;
   if (form?.getAttribute('method') !== 'post' || form === sending) return false;
-  return isChanged && holdsProse(box) && !onDemand?.keepsDraft(form);
+  return isChanged && holdsProse(box) && !onDemand?.keepsDraft(box);
 }
 
 /** Loads the drafts, and tells them what was typed meanwhile. Until that succeeds, every typed box asks. @param {Event} e */

@@ -10,8 +10,11 @@ const drafts = new Map();
 
 export const saveDrafts = () => Promise.all([...drafts.values()].map(draft => draft.save()));
 
-/** Reports whether the node has, or is about to get, all that stands in a form. @param {HTMLFormElement} form */
-export const keepsDraft = form => drafts.get(form)?.isAtRisk() === false;
+/** Reports whether the node has, or is about to get, what stands in a box. @param {HTMLTextAreaElement | HTMLInputElement} box */
+export function keepsDraft(box) {
+  if (!box.form || box.hasAttribute('data-nodraft')) return false;
+  return drafts.get(box.form)?.isAtRisk() === false;
+}
 
 /** @param {HTMLFormElement} form */
 function keepDraft(form) {
