@@ -71,6 +71,9 @@ func (w *world) giveCasesToDestination() {
 	w.cluster.Kill(w.sender.Code)
 	w.goToDay(w.today + 17) // the sender must have been silent for 15 days
 	for _, p := range w.people {
+		if p.isOpen() { // its term has passed by now, and a motion from before the lapse would be refused
+			w.destination.WaitStage(p.transfer, "lapsed")
+		}
 		terms := membership.MotionTerms{To: casework.BalaiCode(w.destination.Code), Case: handles[p]}
 		w.cluster.DecideMatter(w.cluster.Balai[0], membership.Matter{Act: "reassign", Terms: &terms})
 	}
