@@ -141,6 +141,10 @@ func (t *Transport) refuse(peer string, call raft.RPC, err error) {
 		call.Respond(nil, fsm.ErrStopped)
 		return
 	}
-	t.conf.Logger.Warn("call refused", "peer", peer, "error", err)
+	log := t.conf.Logger.Warn
+	if errors.Is(err, errNotAddedYet) {
+		log = t.conf.Logger.Info
+	}
+	log("call refused", "peer", peer, "error", err)
 	call.Respond(nil, fmt.Errorf(refused+"%w", err))
 }

@@ -15,6 +15,9 @@ import (
 // it dial again and find a machine that has replaced this one.
 var errRaftStopped = errors.New("raft does not run")
 
+// errNotAddedYet refuses the calls that reach a new node before it has heard of its admission. The leader repeats them.
+var errNotAddedYet = fmt.Errorf("this node takes no part: %s", participation.NewInstance)
+
 // require returns an error unless the decision gives a permission.
 func require(d participation.Decision, p participation.Permissions) error {
 	switch {
@@ -22,6 +25,8 @@ func require(d participation.Decision, p participation.Permissions) error {
 		return nil
 	case d.Permissions == participation.Nothing && d.Abstention == "":
 		return errRaftStopped
+	case d.Reason == participation.NewInstance:
+		return errNotAddedYet
 	}
 	return fmt.Errorf("this node takes no part: %s", d.Reason)
 }
