@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -59,8 +60,9 @@ func TestReturnsAndCancellationsBesideRelease09(t *testing.T) {
 	if away := older.chartOf(fromOlder.here).Journey; away != nil {
 		t.Errorf("after the upgrade she is %s", away.Place)
 	}
-	if older.chartOf(toOlder.there).Gives {
-		t.Error("the upgrade has reopened a chart")
+	_, err = older.worker.GetMedicines(ctx, toOlder.there, client.GetMedicinesQuery{})
+	if err == nil || !strings.Contains(err.Error(), "handed over to another balai") {
+		t.Errorf("the chart that the earlier release has closed answers %v", err)
 	}
 }
 
