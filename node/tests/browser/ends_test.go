@@ -32,7 +32,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		steps             []step
 	}{
 		{"expired", "Ani", "Sentra Antasena tidak menjawab sampai tenggat", body{"answerIn": 3}, nil},
-		{"lapsed", "Budi", "PM tidak tiba di balai tujuan", body{"arriveIn": 1}, []step{accept}},
+		{"lapsed", "Budi", "Tenggat lewat tanpa serah terima", body{"arriveIn": 1}, []step{accept}},
 		{"declined", "Citra", "Sentra Antasena menolak rujukannya", nil, []step{{"offered", mgl, "decline", body{"reason": "penuh"}}}},
 		{"cancelled", "Dewi", "Rujukan dibatalkan", nil, []step{
 			accept, {"accepted", srk, "cancel", changed}, {"cancelling", mgl, "confirm-cancel", nil},

@@ -115,8 +115,9 @@ func TestAPhoneMarksDangerAndListsItsEntries(t *testing.T) {
 	p.tap("Tukiyem", "Alergi")
 	p.lacks("Risiko tinggi", "Isian Anda")
 	p.begin("Catat kejadian")
-	p.see("ada kejadian serius")
+	p.lacks("ada kejadian serius") // nothing is known of the incident yet
 	p.tick("incident-kekerasan")
+	p.see("ada kejadian serius")
 	p.fill("text", "Dipukul tetangga")
 	p.finish()
 	p.home()
