@@ -17,6 +17,7 @@ import (
 )
 
 func TestHandoffPages(t *testing.T) {
+	inDirectory := []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum memakai SERASI"}
 	for name, tt := range map[string]struct {
 		path     string
 		id, en   []string
@@ -26,16 +27,15 @@ func TestHandoffPages(t *testing.T) {
 			[]string{"1 is waiting for an answer", "Tomorrow"}, "kursi"},
 		"sent": {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu keputusan kepala"},
 			[]string{"Not sent yet"}, "S. R."},
-		"ended":   {"/kotak?lihat=ended", []string{"Daftar ini kosong"}, []string{"This list is empty"}, "S. R."},
-		"one":     {"/rujukan/" + webtest.HandoffID, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Tolak, dengan saran"}, []string{"Accept", "Decline, with a suggestion", "Reason for the referral"}, "<roda>"},
-		"balai":   {"/rujukan/" + webtest.HandoffID, []string{"Sentra Antasena"}, []string{"Sentra Antasena"}, "Disarankan ke balai"},
-		"group":   {"/rujukan/kelompok/" + webtest.GroupID, []string{"Rujukan kolektif untuk 1 orang", "S. R."}, []string{"Collective referral for 1 person"}, "<roda>"},
-		"decline": {"/rujukan/" + webtest.HandoffID + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
-		"print":   {"/rujukan/cetak?h=" + webtest.HandoffID, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
-		"outbox":  {"/antrean", []string{"sedang dicatat"}, []string{"it is being recorded"}, ""},
-		"directory": {"/direktori", []string{"2 dari 5 tempat kosong", "lebih dari 24 jam", "Belum memakai SERASI"},
-			[]string{"2 of 5 places free", "do not use SERASI yet"}, ""},
-		"old name": {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
+		"ended":     {"/kotak?lihat=ended", []string{"Daftar ini kosong"}, []string{"This list is empty"}, "S. R."},
+		"one":       {"/rujukan/" + webtest.HandoffID, []string{"S. R.", "kursi &lt;roda&gt;", "Terima", "Tolak, dengan saran"}, []string{"Accept", "Decline, with a suggestion", "Reason for the referral"}, "<roda>"},
+		"balai":     {"/rujukan/" + webtest.HandoffID, []string{"Sentra Antasena"}, []string{"Sentra Antasena"}, "Disarankan ke balai"},
+		"group":     {"/rujukan/kelompok/" + webtest.GroupID, []string{"Rujukan kolektif untuk 1 orang", "S. R."}, []string{"Collective referral for 1 person"}, "<roda>"},
+		"decline":   {"/rujukan/" + webtest.HandoffID + "/tolak", []string{"Di luar kemampuan balai", "Saran untuk pengirim"}, []string{"Beyond what we can do"}, ""},
+		"print":     {"/rujukan/cetak?h=" + webtest.HandoffID, []string{"fisioterapi"}, []string{"fisioterapi"}, "<roda>"},
+		"outbox":    {"/antrean", []string{"sedang dicatat"}, []string{"it is being recorded"}, ""},
+		"directory": {"/direktori", inDirectory, []string{"2 of 5 places free", "do not use SERASI yet"}, ""},
+		"old name":  {"/direktori?cari=budhi+dharma", []string{"Pangudi Luhur", "Nama sampai Februari 2022", "Gabungan dari"}, []string{"Merged into it"}, "Antasena"},
 		"prepared": {"/rujukan/disiapkan/" + webtest.HandoffID, []string{"Menunggu keputusan kepala", "lengkapi &lt;b&gt;surat&lt;/b&gt;"},
 			[]string{"Waiting for the head"}, "<b>surat"},
 	} {
