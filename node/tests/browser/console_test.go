@@ -26,16 +26,17 @@ func TestTheConsoleIsLive(t *testing.T) {
 	mgl.Stop()
 	c.WaitFor("MGL to be taken for off", func() bool { return srk.Checkup().Has("voter.silent") || srk.Checkup().Has("peer.silent") })
 	known := time.Now()
-	p.waitFor("the outage to be shown", "window.stays === 1 && document.querySelector('h1').innerText.includes('tertunda')")
+	// The headline alone would not do. The leader can miss a server a moment before gossip does, and the page says that first.
+	const isShownOff = "document.querySelector('.watch').innerText.includes('Tidak tersambung')"
+	p.waitFor("the outage to be shown", "window.stays === 1 && document.querySelector('h1').innerText.includes('tertunda') && "+isShownOff)
 	t.Logf("the page showed the outage %v after its node knew", time.Since(known))
-	p.see("Tidak tersambung")
 	var isKept bool
 	p.must(fold+".open && "+fold+".contains(document.activeElement) && !document.querySelector('[data-copy]').hidden", &isKept)
 	if !isKept {
 		t.Error("the open fold, the focus or the button that copies the report is lost")
 	}
 	mgl.Start()
-	p.waitFor("the return to be shown", "!document.querySelector('.watch').innerText.includes('Tidak tersambung')")
+	p.waitFor("the return to be shown", "!"+isShownOff)
 	p.quiet()
 	srk.Stop()
 	p.waitFor("the page to say that it is out of date", "document.getElementById('terputus').checkVisibility()")
