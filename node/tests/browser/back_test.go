@@ -37,6 +37,7 @@ func TestANurseSaysThatSomebodyIsBackFromACancelledTransfer(t *testing.T) {
 	nurse.signIn("yanti")
 	nurse.visit(medicines)
 	nurse.see(question, "Obatnya tidak dijadwalkan di sini")
+	nurse.lacks("· berikutnya")
 	nurse.shootBoth("away")
 	nurse.click("Catat PM kembali")
 	if !strings.HasSuffix(nurse.where(), "/obat/sudah-kembali") {
@@ -50,4 +51,5 @@ func TestANurseSaysThatSomebodyIsBackFromACancelledTransfer(t *testing.T) {
 	nurse.shootBoth("back-medicines")
 	nurse.visit(medicines)
 	nurse.lacks(question)
+	nurse.see("· berikutnya")
 }

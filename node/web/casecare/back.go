@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/casework"
 	"serasi/node/casework/referral"
-	"serasi/node/internal/journey"
 	"serasi/node/web/ui"
 )
 
@@ -13,7 +12,7 @@ import (
 
 // isAway reports whether the reader can say that the person is back.
 func (m medicineDay) isAway() bool {
-	return m.Gives && m.Journey != nil && m.Journey.Place != journey.Disputed
+	return m.Gives && m.show.IsAway
 }
 
 func (v *visit) showBack(f *ui.Form) error {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/caseload"
 	"serasi/node/casework"
 	"serasi/node/casework/care"
+	"serasi/node/internal/journey"
 	"serasi/node/internal/medchart"
 	"serasi/node/internal/medicines"
 	"serasi/node/web"
@@ -58,6 +59,7 @@ func (v *visit) readMedicines(day casework.Day) (m medicineDay, err error) {
 	m.MedicineChart, err = v.medicines().Chart(v.Ctx, v.By, v.CaseID(), day)
 	m.show = doseparts.Chart{V: v.Visit, Path: careparts.OwnPath(v.Visit, "obat"), House: v.roundHouse(), Gives: m.Gives, Keeps: m.Keeps}
 	m.show.SetAside = m.SetAside
+	m.show.IsAway = m.Journey != nil && m.Journey.Place != journey.Disputed
 	if len(m.List) > 0 {
 		m.show.Colleagues, _ = v.ColleaguesByID()
 	}

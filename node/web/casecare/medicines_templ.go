@@ -1389,7 +1389,8 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], forms m
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if status.Next != nil && status.Next.State == care.DoseLater {
+			hasLaterDose := status.Next != nil && status.Next.State == care.DoseLater
+			if hasLaterDose && !m.show.IsAway {
 				templ_7745c5c3_Err = ui.More(m.show.DoseLink(*status.Next), v.T("dose.early")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

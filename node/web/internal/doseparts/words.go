@@ -30,6 +30,7 @@ type Chart struct {
 	House        care.ID
 	Gives, Keeps bool
 	SetAside     bool // care from before a restore waits to be entered again
+	IsAway       bool // a transfer has taken the person away, so no dose is scheduled here
 	Colleagues   map[casework.UserID]string
 }
 
@@ -117,7 +118,7 @@ func (c Chart) SetAsideWarning() string { return c.V.WordsIf(c.SetAside, "missin
 // LastAndNext is for a medicine of which nothing is due now.
 func (c Chart) LastAndNext(line medchart.LineStatus) string {
 	last := c.Last(line.Last, line.Orders[0].Name)
-	if line.Next == nil {
+	if line.Next == nil || c.IsAway {
 		return last
 	}
 	return words.Dotted(last, c.V.T("medicine.next", "when", c.V.DayAndTime(line.Next.At)))
