@@ -62,6 +62,7 @@ func (s Stored) CopyStatus() Copy {
 	// Until it has seen the handover, a sender that is cut off may be writing corrections.
 	hasLast := heard.Last && heard.Outage.Cause == "" || s.Stage == "received" && s.Follow != AddendaWanted
 	awaitsLast := s.hasLeftSender() || !s.Ended.IsZero()
+	isBehind := heard.Pending || heard.AsOf.IsZero()
 	switch {
 	case s.CareContinues() && heard.Closed:
 		c.Cause = CauseWithheld
@@ -73,7 +74,7 @@ func (s Stored) CopyStatus() Copy {
 		c.Cause = CauseOlderRelease
 	case heard.Partial:
 		c.Cause = CauseWithheld
-	case heard.Pending || heard.AsOf.IsZero() || awaitsLast:
+	case isBehind || awaitsLast:
 		c.Cause = CauseEntriesPending
 	default:
 		c.State = CopyCurrent

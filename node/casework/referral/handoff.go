@@ -151,7 +151,8 @@ func (h Handoff) Turn() string {
 // awaitsSender reports whether the sender of an accepted transfer has to send the person off, or to find them.
 func (h Handoff) awaitsSender() bool {
 	isTravelStage := h.Stage == "accepted" || h.Stage == "departed"
-	if h.Kind != Transfer || !isTravelStage || !h.Arrived.IsZero() {
+	awaitsArrival := isTravelStage && h.Arrived.IsZero()
+	if h.Kind != Transfer || !awaitsArrival {
 		return false
 	}
 	hasReturn := !h.Back.IsZero() || !h.Left.IsZero()

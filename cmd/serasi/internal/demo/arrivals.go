@@ -28,7 +28,9 @@ func (l *lobby) arrivedSteps(ctx context.Context, now overview) map[stepKey]bool
 			continue
 		}
 		step := tour.Steps[next.index]
-		if _, isKnown := l.arrived.Load(next); isKnown || step.Awaits != nil && step.Awaits(ctx, l.Cluster, step.balai()) {
+		_, isKnown := l.arrived.Load(next)
+		hasArrived := isKnown || step.Awaits != nil && step.Awaits(ctx, l.Cluster, step.balai())
+		if hasArrived {
 			l.arrived.Store(next, true)
 			arrived[next] = true
 		}
@@ -71,7 +73,8 @@ func (d *Cluster) nursiahsTransfer(ctx context.Context, receiver string) (h clie
 	}
 	for _, offer := range sent.Items {
 		h, err = d.As(receiver, Head).GetHandoff(ctx, offer.ID)
-		if err == nil && h.Stage == "received" && packetIsHere(h) {
+		isComplete := h.Stage == "received" && packetIsHere(h)
+		if err == nil && isComplete {
 			return h, true
 		}
 	}

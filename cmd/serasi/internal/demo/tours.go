@@ -72,7 +72,8 @@ func toursAt(reached milestone, now overview, marks *bookmarks) (tours []shownTo
 			step := &tour.Steps[i]
 			step.IsClosed = step.Awaits != nil && i >= next && !now.Arrived[stepKey{tour.ID, i}]
 			s := now.ServerOf(step.balai())
-			if reached == checked && s != nil && s.IsOff() && step.needsServer() {
+			lacksServer := s != nil && s.IsOff() && step.needsServer()
+			if reached == checked && lacksServer {
 				step.As, step.Power, step.IsReplaced, step.IsClosed = s.Code, "on", true, false
 				step.Who = bilingual("Nyalakan %s dahulu", "Switch %s on first", s.Town())
 			}

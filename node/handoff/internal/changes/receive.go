@@ -279,7 +279,8 @@ func (svc *Service) takeJourney(tx casework.Tx, rec *record.Record, j journey) e
 func (svc *Service) takeLapse(tx casework.Tx, rec *record.Record, j journey) error {
 	rec.Sender.Closed = j.Ended && !j.careContinues()
 	isNews := rec.Box == referral.Out && rec.HasEnded() && rec.AfterLapse == ""
-	if !isNews || !j.careContinues() || len(rec.Stays) > 0 {
+	isUnnotedStay := j.careContinues() && len(rec.Stays) == 0
+	if !isNews || !isUnnotedStay {
 		return nil
 	}
 	if rec.Arrived.IsZero() {

@@ -218,7 +218,8 @@ func (svc *Service) announce(tx casework.Tx, rec record.Record, isOverdue bool) 
 	}
 	vital := missing.vital()
 	isMissing = rec.Box == referral.Out && len(vital) > 0 && state.Phoned != vital.digest(rec)
-	if isMissing && (state.Older || isOverdue && rec.Place().HasLeftSender()) {
+	cannotWait := state.Older || isOverdue && rec.Place().HasLeftSender()
+	if isMissing && cannotWait {
 		state.Phoned, rec.Withheld, isMissing = vital.digest(rec), svc.cfg.Records.Now(), false
 	}
 	if reflect.DeepEqual(before, p.Changes) {

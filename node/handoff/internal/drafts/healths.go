@@ -56,7 +56,8 @@ func followedHealths(
 		field, current := referral.HealthField(id), now.Healths[id]
 		merged, conflict := copies.Merge(before.Healths[id], healths[id], current)
 		healths[id] = merged
-		if conflict || slices.Contains(p.Outdated, field) || copies.QuotesRetracted(merged, current, retracted) {
+		needsReview := conflict || slices.Contains(p.Outdated, field) || copies.QuotesRetracted(merged, current, retracted)
+		if needsReview {
 			outdated = append(outdated, field)
 		}
 	}
