@@ -125,6 +125,14 @@ func TestEachReleaseCanBePushedAndFetched(t *testing.T) {
 	publish(clone, "v0.9.10")
 	in(first, "git", "fetch", "--quiet", "--tags") // its own branch is now behind
 	publish(first, "v0.9.11")
+	in(first, "sed", "-i", "s/0.9/1.0/", "cmd/serasi/internal/buildinfo/buildinfo.go")
+	in(first, "git", "add", ".")
+	publish(first, "v1.0.0")
+	in(program, "go", "get", module+"/node/client@v0.9.11")
+	in(program, "go", "get", module+"/node/client@latest")
+	if got := in(program, "go", "list", "-m", "-f", "{{.Version}}", module); got != "v1.0.0" {
+		t.Errorf("the latest release is %s", got)
+	}
 
 	fetched := in(program, "go", "list", "-m", "-f", "{{.Dir}}", module)
 	if _, err := os.Stat(filepath.Join(fetched, "testdata", "golden", "releases")); !errors.Is(err, fs.ErrNotExist) {

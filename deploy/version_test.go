@@ -33,7 +33,9 @@ func TestProgramPackageAndDocumentsHaveOneNumber(t *testing.T) {
 		if !strings.HasPrefix(deb, "1:"+number+"+") {
 			t.Errorf("%s the package has the version %q", name, deb)
 		}
-		tool(t, ".", "dpkg", "--compare-versions", "0.20261231.2359.9999+ffffffff", "lt", strings.TrimSpace(deb))
+		for _, earlier := range []string{"0.20261231.2359.9999+ffffffff", "1:0.9+99991231.2359.99999+ffffffff"} {
+			tool(t, ".", "dpkg", "--compare-versions", earlier, "lt", strings.TrimSpace(deb))
+		}
 		tool(t, ".", "dpkg", "--compare-versions", strings.TrimSpace(deb), "lt", "1:"+number+".1+0+dev")
 	}
 }

@@ -266,6 +266,29 @@ func TestOnlyAFullySignedReleaseTravels(t *testing.T) {
 	}
 }
 
+func TestRelease10TravelsToRelease09AndNotBack(t *testing.T) {
+	f := newFederation(t)
+	nine, ten := built{version: "0.9+b30fa25f"}, built{version: "1.0+1a2b3c4d"}
+	nineMade, tenMade := past.AddDate(0, 0, 1), past.AddDate(0, 0, 2)
+	nine.text, nine.deb = upgradetest.Release(t, nine.version, nineMade, []byte(nine.version))
+	ten.text, ten.deb = upgradetest.Release(t, ten.version, tenMade, []byte(ten.version))
+	signer := f.start("SRK")
+	older := f.start("MGL", func(c *upgrade.Config) { c.Version, c.Made = nine.version, nineMade })
+	newer := f.start("GWA", func(c *upgrade.Config) { c.Version, c.Made = ten.version, tenMade })
+
+	signer.release(nine, 1, 2)
+	newer.finds(nine, upgrade.Signed)
+	signer.release(ten, 1, 2)
+	older.fetches(ten)
+	newer.finds(ten, upgrade.Signed)
+	if !older.Progress().Waits {
+		t.Error("0.9 has fetched 1.0, and does not ask to install it")
+	}
+	if fetched := newer.packages(); fetched != nil || newer.Progress().Waits {
+		t.Errorf("1.0 wants to install something: %v", fetched)
+	}
+}
+
 func TestWhatANodeRefusesOfARelease(t *testing.T) {
 	f := newFederation(t)
 	srk, v1, v2, v3 := f.start("SRK"), f.build(1), f.build(2), f.build(3)
