@@ -25,7 +25,7 @@ type lapsingTransfer struct {
 }
 
 func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
-	long.Test(t)
+	long.ProofOnly(t)
 	t.Parallel()
 	f := startBeside(t, lastThatEndsCareAtALapse, release.Program(t, lastThatEndsCareAtALapse), "MGL")
 	today, older := f.staffOf("SRK"), f.staffOf("MGL")

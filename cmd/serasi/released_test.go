@@ -118,7 +118,7 @@ func TestReleasesSideBySide(t *testing.T) {
 			name = "previous"
 		}
 		t.Run(name, func(t *testing.T) {
-			if commit != previous && commit != lastThatReducesVoters { // CI builds that one for other tests too
+			if commit != previous {
 				long.ProofOnly(t)
 			}
 			before := release.Program(t, commit)

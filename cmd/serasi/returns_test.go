@@ -17,7 +17,7 @@ import (
 const lastThatTakesACancellationForAReturn = "b30fa25f"
 
 func TestReturnsAndCancellationsBesideRelease09(t *testing.T) {
-	long.ProofOnly(t)
+	long.Test(t)
 	t.Parallel()
 	const commit = lastThatTakesACancellationForAReturn
 	f := startBeside(t, commit, release.Program(t, commit), "MGL")

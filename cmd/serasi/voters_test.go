@@ -23,7 +23,7 @@ const lastThatReducesVoters = "48a2f042"
 // not while a 0.6 leader could take them away again.
 func TestAnEarlierLeaderStillReducesTheVoters(t *testing.T) {
 	t.Parallel()
-	long.Test(t)
+	long.ProofOnly(t)
 	all := []string{"BKS", "BTR", "GWA", "MGL", "SRK"}
 	f := foundWithProgram(t, release.Program(t, lastThatReducesVoters), all)
 	realm, err := f.admin("BKS").Federation(t.Context())
