@@ -28,13 +28,14 @@ type staffMember struct {
 	secret      string
 	lastPeriod  int64 // of the last code; the node takes each once
 	tab         *tab
+	ahead       time.Duration // of the phone's clock, which is moved with the servers'
 }
 
 // code reads the app. The node also takes the code of the next half minute.
 func (m *staffMember) code() string {
 	const period = 30
-	m.lastPeriod = max(m.lastPeriod+1, time.Now().Unix()/period)
-	<-time.After(time.Until(time.Unix((m.lastPeriod-1)*period, 0)))
+	m.lastPeriod = max(m.lastPeriod+1, time.Now().Add(m.ahead).Unix()/period)
+	<-time.After(time.Until(time.Unix((m.lastPeriod-1)*period, 0)) - m.ahead)
 	code, _ := totp.GenerateCode(m.secret, time.Unix(m.lastPeriod*period, 0))
 	return code
 }

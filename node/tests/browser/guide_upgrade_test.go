@@ -1,18 +1,21 @@
 package browser_test
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/nodetest/release"
 	"serasi/testdata/long"
 )
 
-// Three balai install the previous release's package, and upgrade by the guide while a person is on the road.
+// Three balai install the previous release's package, and upgrade by the guide. One person is then on the road, and one has
+// arrived. The transfer of a third was cancelled on the road a month before.
 func TestTheUpgradeOnThePackage(t *testing.T) {
 	long.ProofOnly(t)
-	const name, needsABed = "Paimin Contoh", "1"
+	const traveller, newcomer, returned = "Paimin Contoh", "Wartini Prawiro", "Rosmala Harahap"
 	w := newPilot(t)
 	newDist := w.dist
 	w.dist = release.Packages(t, release.Previous(t))
@@ -21,20 +24,71 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	srk.found()
 	mgl.join(srk, exitUnready)
 	gwa.join(srk, 0)
-	handoff := mgl.offer(name, gwa, needsABed)
-	gwa.accept(handoff)
-	mgl.submitStep(handoff, "/berangkat", map[string]string{"form.handedBy": "Dewi Contoh", "form.belongings": "satu tas"})
-	w.until("the departure", func() bool { return gwa.browse(gwa.head, handoff).says("Dalam perjalanan") })
-
 	version := srk.publish(newDist)
+
+	cancelled := mgl.sendOff(returned, gwa)
+	mgl.cancel(cancelled, gwa)
+	w.letPass(32*24*time.Hour, all)
+	onTheRoad, arrived := mgl.sendOff(traveller, gwa), mgl.sendOff(newcomer, gwa)
+	gwa.submitStep(arrived, "/tiba", map[string]string{"text": "lelah"})
+	w.until("the arrival at the sender", func() bool { return mgl.browse(mgl.head, arrived).says("lelah") })
+
 	for _, b := range all {
 		b.upgradeTo(version)
 	}
 	gwa.browse(gwa.head, "/").see("Dalam perjalanan dari")
-	gwa.receive(handoff, name, "Tidak ada keluhan", "Sesuai daftar")
+	for _, b := range []*pilotBalai{mgl, gwa} {
+		b.browse(b.head, onTheRoad).see("Dalam perjalanan ke")
+		b.browse(b.head, arrived).see("Di Sentra")
+		b.browse(b.head, cancelled).see("Rujukan ini dibatalkan")
+		b.head.tab.lacks("Dalam perjalanan", "Catat PM kembali")
+	}
+	if tasks := mgl.browse(mgl.head, "/").errands(); strings.Count(tasks, returned) > strings.Count(tasks, returned+" · Rujukan dibatalkan") {
+		t.Errorf("the upgrade has made a task of a transfer that had ended:\n%s", tasks)
+	}
+	gwa.receive(onTheRoad, traveller, "Tidak ada keluhan", "Sesuai daftar")
+	gwa.receive(arrived, newcomer, "Sesuai daftar")
 	for _, b := range all {
-		w.until("the handover in the ledger of "+b.code, func() bool { return strings.Contains(b.server.Run("serasi ledger log"), " receive ") })
+		w.until("both handovers in the ledger of "+b.code, func() bool {
+			return strings.Count(b.server.Run("serasi ledger log"), " receive ") == 2
+		})
 		b.server.Run("serasi ledger verify")
+	}
+}
+
+// sendOff registers a resident, and plays the transfer until the destination knows of the departure.
+func (b *pilotBalai) sendOff(name string, to *pilotBalai) (handoff string) {
+	const needsABed = "1"
+	handoff = b.offer(name, to, needsABed)
+	to.accept(handoff)
+	b.submitStep(handoff, "/berangkat", map[string]string{"form.handedBy": "Dewi Contoh", "form.belongings": "satu tas"})
+	b.until("the departure", func() bool { return to.browse(to.head, handoff).says("Dalam perjalanan") })
+	return handoff
+}
+
+func (b *pilotBalai) cancel(handoff string, to *pilotBalai) {
+	b.submitStep(handoff, "/batalkan", nil, "Rencana berubah")
+	to.awaitControl(handoff, `main form[action$="/setuju-batal"]`)
+	to.head.tab.click("Setujui pembatalan")
+	to.head.prove()
+	b.until("the cancellation", func() bool { return b.browse(b.head, handoff).says("Rujukan ini dibatalkan") })
+}
+
+// letPass moves the clocks of all servers and phones forward, while the servers are off.
+func (w *pilot) letPass(span time.Duration, all []*pilotBalai) {
+	const clock = "/etc/serasi/clock"
+	for _, b := range all {
+		b.server.Run("systemctl stop serasi")
+	}
+	for _, b := range all {
+		b.server.Run(fmt.Sprintf("echo %s >%s; echo 'clock: %[2]s' >>/etc/serasi/serasi.yaml; systemctl start --no-block serasi", span, clock))
+		b.admin.ahead, b.head.ahead = span, span
+	}
+	for _, b := range all {
+		w.until("a leader at "+b.code, func() bool {
+			status, _ := b.server.Try("serasi status -o json") // the exit code is about health
+			return lastMatch(`"leader": "(\w+)"`, status) != ""
+		})
 	}
 }
 
