@@ -39,6 +39,12 @@ func WithCase(tx casework.Tx, h referral.Handoff, c casework.Case) (referral.Han
 	if hasDied && !IsOver(h) { // the row knows of a death only at the sender, and only while the handoff is open
 		h.Died = true
 	}
+	// The row keeps what it knew at the end, so only the case can say that a death was taken back since.
+	followsCase := HasEnded(h) && (h.Box == referral.Out || h.CareContinues())
+	isTakenBack := h.Died && !hasDied
+	if followsCase && isTakenBack {
+		h.Died, h.Stopped = false, time.Time{}
+	}
 	if h.Box != referral.Out || !HasEnded(h) {
 		return h, nil
 	}

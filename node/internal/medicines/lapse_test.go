@@ -154,6 +154,36 @@ func TestAfterADeathNothingOfALapseAsksForCare(t *testing.T) {
 	})
 }
 
+// dieByMistake has the sender record a death while the transfer is open, and take it back after the lapse.
+func (x *transfer) dieByMistake() {
+	x.sender.post("/death", object{"day": "2027-01-02"}, nil)
+	x.WaitFor("the death on the transfer", func() bool { return !x.next.Handoff(x.id).Stopped.IsZero() })
+	x.lapse(17)
+	x.sender.Must("worker", http.MethodPost, x.sender.path("/death/take-back"), object{"why": "salah orang"}, nil)
+}
+
+func TestSomebodyOnTheRoadIsLookedForOnceTheirDeathIsTakenBack(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		x.accept()
+		x.depart()
+		x.dieByMistake()
+		x.sender.same([]any{len(x.sender.tasks("worker", waits.ToLocate)), x.sender.isOfferedADose()}, "[1 false]")
+		x.sender.browser("head").open("/rujukan/"+string(x.id)).says("Catat PM kembali", "!PM meninggal dunia", "!persetujuan")
+	})
+}
+
+func TestALapseAsksForCareAgainOnceADeathIsTakenBack(t *testing.T) {
+	withArrival(t, func(x *transfer) {
+		x.dieByMistake()
+		x.WaitFor("the correction at the destination", func() bool { return x.next.died() == "" })
+		x.next.same([]int{len(x.sender.tasks("head", waits.ToOfferAgain)), len(x.next.tasks("head", waits.LapsedHere))}, "[1 1]")
+		for _, end := range []resident{x.next, x.sender} {
+			end.same(len(end.tasks("head", waits.ToTellOfDeath)), "0")
+			end.browser("head").open("/rujukan/" + string(x.id)).says("!PM meninggal dunia")
+		}
+	})
+}
+
 func TestEntriesTravelAfterALapseAsFarAsThePersonAllows(t *testing.T) {
 	withArrival(t, func(x *transfer) {
 		x.lapse(17)
