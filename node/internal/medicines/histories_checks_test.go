@@ -52,7 +52,7 @@ func (p *traveller) observe(end int) observation {
 		p.isDepartureKnown = true
 	}
 	lostAt := [2]string{atSender: "received", atDestination: "cancelled"}[end]
-	o.hasFile = r.id != "" && o.handoff.Stage != lostAt
+	o.hasFile = r.id != "" && (o.handoff.Stage != lostAt || o.handoff.CareContinues())
 	if o.hasFile {
 		o.chart = r.chart("")
 		o.slots = slotsOf(o.chart)
@@ -245,25 +245,6 @@ func (p *traveller) checkChart(o observation) {
 // oddMinute keeps the order of an instant and every due time.
 func oddMinute(t time.Time) chartcheck.Minute { return chartcheck.MinuteOf(t) | 1 }
 
-// backAt is when the sender learned of the cancellation, or zero. That is later than the ledger's time if it was off.
-func (p *traveller) backAt() time.Time {
-	if !p.isBack() {
-		return time.Time{}
-	}
-	var timeline struct {
-		Items []struct{ Step casework.Step }
-	}
-	sender := p.ends[atSender]
-	sender.Must("worker", http.MethodGet, sender.path("/timeline?limit=100"), nil, &timeline)
-	for _, moment := range timeline.Items {
-		if moment.Step.What == casework.WasThawed {
-			return moment.Step.At
-		}
-	}
-	p.fail("the sender's timeline lacks the cancellation")
-	return time.Time{}
-}
-
 func (p *traveller) knowsJourney(o observation) bool {
 	return !p.departed.IsZero() || o.end == atSender && !o.handoff.Arrived.IsZero()
 }
@@ -285,7 +266,7 @@ func (p *traveller) historyAt(o observation, knowsJourney bool) chartcheck.Histo
 	here, site := p.arrived, atDestination
 	hasLeg := true
 	if o.end == atSender {
-		here, site = p.backAt(), siteAfterCancellation
+		here, site = p.back, siteAfterCancellation
 		hasLeg = slices.ContainsFunc(o.known, func(e entry) bool { return e.Kind == chartcheck.Order && e.end == atDestination })
 	}
 	if knowsJourney {

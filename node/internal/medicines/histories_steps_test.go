@@ -38,6 +38,8 @@ type traveller struct {
 	consent string
 
 	departed, arrived time.Time
+	back              time.Time // when the sender said so
+	hasLeftAgain      bool
 	isAccepted        bool
 	isSigned          bool // the handover
 	isCancelled       bool
@@ -77,8 +79,13 @@ func (c *country) newTraveller(number int, from, to resident, random *rand.Rand)
 func (p *traveller) oneIn(n int) bool  { return p.random.IntN(n) == 0 }
 func (p *traveller) isOn(end int) bool { return !slices.Contains(p.c.off, p.ends[end].Code) }
 func (p *traveller) hasLeft() bool     { return !p.departed.IsZero() || !p.arrived.IsZero() }
-func (p *traveller) isBack() bool      { return p.seen[atSender].handoff.Stage == "cancelled" }
 func (p *traveller) isSharing() bool   { return p.seen[atDestination].hasFile }
+
+// isBack reports whether the transfer is cancelled, and the person is at the sender. The cancellation alone moves nobody.
+func (p *traveller) isBack() bool {
+	isAway := p.hasLeft() && p.back.IsZero()
+	return p.seen[atSender].handoff.Stage == "cancelled" && !isAway
+}
 
 func (p *traveller) isUnderWay() bool {
 	return !p.hasFailed && !p.isBack() && p.seen[atDestination].handoff.Stage != "received"
@@ -89,7 +96,7 @@ func (p *traveller) isAt(end int) bool {
 	if end == atSender {
 		return !p.hasLeft() || p.isBack()
 	}
-	return !p.arrived.IsZero() && !p.isSentBack
+	return !p.arrived.IsZero() && !p.hasLeftAgain
 }
 
 func (p *traveller) has(kind chartcheck.Kind) bool {
@@ -107,6 +114,7 @@ type move func(p *traveller, end int) bool
 var (
 	transferMoves = []move{
 		(*traveller).offer, (*traveller).accept, (*traveller).depart, (*traveller).arrive, (*traveller).receive, (*traveller).confirmCancel,
+		(*traveller).leaveAgain, (*traveller).comeBack,
 	}
 	careMoves = []move{
 		(*traveller).prescribe, (*traveller).stop, (*traveller).allergy, (*traveller).give, (*traveller).give, (*traveller).give,
@@ -222,6 +230,32 @@ func (p *traveller) confirmCancel(end int) bool {
 	}
 	p.isSentBack = p.act(end, "confirm-cancel", nil)
 	return p.isSentBack
+}
+
+func (p *traveller) leaveAgain(end int) bool {
+	livesThere := end == atDestination && p.isAt(end)
+	if !livesThere || !p.stageIs(end, "cancelled") {
+		return false
+	}
+	p.noteReturn(end, "leave again")
+	p.hasLeftAgain = true
+	return true
+}
+
+func (p *traveller) comeBack(end int) bool {
+	isOnTheRoad := !p.isAt(atSender) && !p.isAt(atDestination)
+	hasEnded := end == atSender && p.seen[end].handoff.Stage == "cancelled"
+	if !isOnTheRoad || !hasEnded {
+		return false
+	}
+	p.noteReturn(end, "come back")
+	p.back = time.Now()
+	return true
+}
+
+func (p *traveller) noteReturn(end int, what string) {
+	p.Must("worker", http.MethodPost, "/handoffs/"+string(p.handoff)+"/notes", referral.NewHandoffNote{Kind: referral.NoteReturned}, nil)
+	p.tell(end, what)
 }
 
 func (p *traveller) withdraw(end int) bool {
