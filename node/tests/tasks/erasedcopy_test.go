@@ -2,6 +2,7 @@ package tasks_test
 
 import (
 	"testing"
+	"time"
 
 	"serasi/node/casework"
 	"serasi/node/nodetest/virtual"
@@ -59,6 +60,26 @@ func TestAnOfferOutlivesTheErasureOfAnOldCopy(t *testing.T) {
 		if j.vars["back"] == j.vars["case"] {
 			t.Error("the erased case opens again")
 		}
+	})
+}
+
+// A balai remembers for 90 days that it has forwarded entries of its old copy, also if it erases that copy.
+func TestEntriesLeaveABalaiThatErasedAnOldCopyAlsoAfterTheEnd(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.must(`worker: POST /cases/$case/notes {"kind":"progress","text":"Tidur nyenyak.","addendum":true}`, arrives)
+		j.must(handsOver...)
+		virtual.Sleep(time.Minute) // an erasure waits until the note is confirmed
+		j.must(erasesOldCopy...)
+		j.must(offersBack,
+			`head: POST /handoffs/$handoff/accept {"worker":"$worker"}`,
+			`head: GET /handoffs/$handoff -> packet==here back=case`,
+			`head: POST /handoffs/$handoff/notes {"kind":"arrived","text":"Tiba."}`,
+			`head@MGL: POST /handoffs/$handoff/cancel {"reason":"rencana berubah"}`,
+			`head: POST /handoffs/$handoff/confirm-cancel {}`,
+			`head: GET /handoffs/$handoff -> stage==cancelled afterLapse==in-care`,
+			`worker: POST /cases/$back/death {"day":"$today"}`,
+			`worker@MGL: GET /cases/$there -> case.died==$today`)
 	})
 }
 

@@ -97,7 +97,7 @@ func (svc *Service) outgoingTo(tx casework.Tx, rec record.Record, to casework.Ba
 // the responsible balai: to itself, or to the one that received the case here and must pass them on.
 func (svc *Service) owedTo(tx casework.Tx, rec record.Record, to casework.BalaiCode) (casework.CaseID, caseload.Owed, error) {
 	owed := caseload.Owed{Handoff: rec.ID, Has: rec.Docs}
-	row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, casework.NodeOwner, rec.Handle)
+	row, err := lateRowOf(tx, rec.Handle)
 	if err != nil {
 		return "", owed, err
 	}

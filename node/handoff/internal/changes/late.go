@@ -47,6 +47,20 @@ func (svc *Service) ForwardEntry(tx casework.Tx, c casework.Case) error {
 	return svc.ForwardAddenda(tx, c, time.Time{})
 }
 
+// lateRowOf returns the row of a case's late addenda, or zero. The row outlives the erasure of the copy that it names.
+// It then says nothing, because the case may have come back since as a new copy with entries of its own.
+func lateRowOf(tx casework.Tx, handle string) (record.LateAddenda, error) {
+	row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, casework.NodeOwner, handle)
+	if err != nil || row.Case == "" {
+		return row, err
+	}
+	_, err = casework.CaseOf(tx, row.Case)
+	if errors.Is(err, casework.NotFound) {
+		return record.LateAddenda{}, nil
+	}
+	return row, err
+}
+
 // ForgetLate drops the rows of late addenda that were forwarded long ago.
 func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
 	old, err := stored.In(svc.cfg.Store.View, func(tx casework.Tx) ([]string, error) {

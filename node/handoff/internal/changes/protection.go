@@ -250,7 +250,7 @@ func holdLate(svc *Service, tx casework.Tx, rec record.Record, from casework.Bal
 	if err := putBoth(tx, rec, p); err != nil {
 		return err
 	}
-	row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, casework.NodeOwner, rec.Handle)
+	row, err := lateRowOf(tx, rec.Handle)
 	if err != nil {
 		return err
 	}
