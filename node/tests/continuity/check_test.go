@@ -27,6 +27,12 @@ type pages struct {
 	tasks     map[string][]waits.Errand          // by login
 }
 
+// A round is a morning on which a nurse's pages showed a person.
+type round struct {
+	at    *balai
+	pages pages
+}
+
 func (w *world) read(b *balai) pages {
 	var now, before struct {
 		Residents   []shift.Resident
@@ -118,9 +124,20 @@ func (b *balai) isNewToday(login, kind string) bool {
 }
 
 // isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
-func (b *balai) isToldToday(login string, p *person) bool {
+func (b *balai) isToldToday(login string, p *person) bool { return b.isToldSince(b.yesterday, login, p) }
+
+// isToldSinceShown is isToldToday for a loss since the person was last on this balai's round. That is days ago if she was
+// away, hidden or taken for dead meanwhile, and the task may have come on any of those days.
+func (b *balai) isToldSinceShown(login string, p *person) bool {
+	if p.lastRound.at != b {
+		return b.isToldToday(login, p)
+	}
+	return b.isToldSince(p.lastRound.pages, login, p)
+}
+
+func (b *balai) isToldSince(before pages, login string, p *person) bool {
 	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool {
-		isOld := b.yesterday.hasKey(login, e.Key)
+		isOld := before.hasKey(login, e.Key)
 		return !isOld && e.Name == p.name && waits.KindOf(e.Kind).Harm == waits.HarmSafety
 	})
 }
@@ -132,8 +149,7 @@ func (w *world) breach(p *person, format string, args ...any) {
 		return
 	}
 	w.reported[what] = true
-	recent := p.history[max(0, len(p.history)-12):]
-	w.Errorf("day %d, %s\n%s", w.day, what, strings.Join(recent, "\n"))
+	w.Errorf("day %d, %s\n%s", w.day, what, p.lastSteps())
 }
 
 func (w *world) check() {
@@ -177,7 +193,7 @@ func (w *world) checkResident(p *person, b *balai) {
 		return
 	}
 	items, awaited := w.itemsOf(p, b, row), map[item]bool{}
-	isTold := b.isToldToday(nurse, p) && b.isToldToday(lead, p)
+	isTold := b.isToldSinceShown(nurse, p) && b.isToldSinceShown(lead, p)
 	roundWarns := p.transfer != nil && !w.inTouch(p.transfer) && row.Medicines.Copy.MayLackEntries()
 	for was := range p.shown {
 		isWarned, isUncopied := p.uncopied[was]
@@ -201,6 +217,7 @@ func (w *world) checkResident(p *person, b *balai) {
 	}
 	maps.Copy(items, awaited) // they must come when the outage ends
 	p.shown, p.shownAt, p.awaited = items, b, awaited
+	p.lastRound = round{b, b.today}
 	clear(p.decided)
 	clear(p.built)
 	clear(p.uncopied)
@@ -253,7 +270,8 @@ func (w *world) checkHidden(p *person, b *balai) {
 	if wasShown {
 		w.record(p, b, hiddenByGrant)
 	}
-	if wasShown && !(b.today.has(nurse, nil, "grant ended") && b.isToldToday(lead, p)) {
+	isTold := b.today.has(nurse, nil, "grant ended") && b.isToldSinceShown(lead, p)
+	if wasShown && !isTold {
 		w.breach(p, "an ended grant takes her off the round at %s, and nurse and lead are not told", b.Code)
 	}
 	if !b.today.noGrant {

@@ -102,7 +102,20 @@ func (w *world) takeBackOrder(p *person) {
 			p.prescriber = b
 			p.built[item{"order", string(line.Line)}] = true
 			w.record(p, sender, orderTakenBack)
+			w.followWithdrawal(p)
 		}
+	}
+}
+
+// followWithdrawal ends a second offer that the node has withdrawn, because it held an entry that was taken back.
+func (w *world) followWithdrawal(p *person) {
+	x := p.transfer
+	if !x.isOffered {
+		return
+	}
+	w.settle()
+	if x.from.Handoff(x.id).Stage == "withdrawn" {
+		w.endOffer(p, "withdrawn")
 	}
 }
 
@@ -124,6 +137,7 @@ func (w *world) takeBackContact(p *person) {
 		if x.from.takeBack(p, x.contact) {
 			p.built[item{"ban", string(x.contact)}] = true
 			w.record(p, x.from, "takes back a contact whom the destination has barred")
+			w.followWithdrawal(p)
 		}
 		x.contact = ""
 		return

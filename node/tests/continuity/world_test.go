@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -90,13 +91,24 @@ func TestNobodyDropsOutOfCare(t *testing.T) {
 
 func play(t *testing.T, r run) {
 	w := newWorld(t, r)
-	defer func() { t.Log(w.day-1, "days:", w.counts) }()
+	defer w.report()
 	for w.day = 1; !w.isOver() || w.outage != nil; w.day++ {
 		w.playDay()
 	}
 	w.cluster.Check()
 	for _, event := range w.unmet() {
 		t.Errorf("the run shows little, because this never happened: %s", event)
+	}
+}
+
+// report adds everybody's last steps if the run has stopped early, because a wait that gives up names nobody.
+func (w *world) report() {
+	w.Log(w.day-1, "days:", w.counts)
+	if w.isOver() {
+		return
+	}
+	for _, p := range w.people {
+		w.Logf("%s\n%s", p.name, p.lastSteps())
 	}
 }
 
@@ -180,6 +192,7 @@ type person struct {
 	history []string
 	isLost  bool // a breach was reported, after which staff could not go on with her
 
+	lastRound    round
 	death        *death
 	wantsErasure bool
 	isErasedAt   map[*balai]bool
@@ -318,6 +331,8 @@ func (w *world) record(p *person, b *balai, event string) {
 	w.counts[event]++
 	p.note(w.day, b, event)
 }
+
+func (p *person) lastSteps() string { return strings.Join(p.history[max(0, len(p.history)-12):], "\n") }
 
 func (p *person) note(day int, b *balai, event string) {
 	p.history = append(p.history, fmt.Sprintf("day %d, %s: %s", day, b.Code, event))
