@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/security"
+
 	"serasi/node/nodetest/release"
 	"serasi/testdata/long"
 )
@@ -28,6 +30,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 
 	cancelled := mgl.sendOff(returned, gwa)
 	mgl.cancel(cancelled, gwa)
+	w.until("three voters", srk.hasThreeVoters) // the only voter would ask somebody to confirm the date
 	w.letPass(32*24*time.Hour, all)
 	onTheRoad, arrived := mgl.sendOff(traveller, gwa), mgl.sendOff(newcomer, gwa)
 	gwa.submitStep(arrived, "/tiba", map[string]string{"text": "lelah"})
@@ -40,12 +43,11 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	for _, b := range []*pilotBalai{mgl, gwa} {
 		b.browse(b.head, onTheRoad).see("Dalam perjalanan ke")
 		b.browse(b.head, arrived).see("Di Sentra")
-		b.browse(b.head, cancelled).see("Rujukan ini dibatalkan")
+		b.browse(b.head, cancelled).see("Dibatalkan")
 		b.head.tab.lacks("Dalam perjalanan", "Catat PM kembali")
 	}
-	if tasks := mgl.browse(mgl.head, "/").errands(); strings.Count(tasks, returned) > strings.Count(tasks, returned+" · Rujukan dibatalkan") {
-		t.Errorf("the upgrade has made a task of a transfer that had ended:\n%s", tasks)
-	}
+	mgl.browse(mgl.head, "/").see(returned, "Rujukan dibatalkan: cari jalan lain")
+	mgl.head.tab.lacks("Tidak ada balai yang mencatat PM ini hadir") // the upgrade leaves her as the previous release had her
 	gwa.receive(onTheRoad, traveller, "Tidak ada keluhan", "Sesuai daftar")
 	gwa.receive(arrived, newcomer, "Sesuai daftar")
 	for _, b := range all {
@@ -68,10 +70,10 @@ func (b *pilotBalai) sendOff(name string, to *pilotBalai) (handoff string) {
 
 func (b *pilotBalai) cancel(handoff string, to *pilotBalai) {
 	b.submitStep(handoff, "/batalkan", nil, "Rencana berubah")
-	to.awaitControl(handoff, `main form[action$="/setuju-batal"]`)
+	to.awaitControl(handoff, `main [value="setuju-batal"]`)
 	to.head.tab.click("Setujui pembatalan")
 	to.head.prove()
-	b.until("the cancellation", func() bool { return b.browse(b.head, handoff).says("Rujukan ini dibatalkan") })
+	b.until("the cancellation", func() bool { return strings.Contains(b.server.Run("serasi ledger log"), " confirm-cancel ") })
 }
 
 // letPass moves the clocks of all servers and phones forward, while the servers are off.
@@ -83,6 +85,8 @@ func (w *pilot) letPass(span time.Duration, all []*pilotBalai) {
 	for _, b := range all {
 		b.server.Run(fmt.Sprintf("echo %s >%s; echo 'clock: %[2]s' >>/etc/serasi/serasi.yaml; systemctl start --no-block serasi", span, clock))
 		b.admin.ahead, b.head.ahead = span, span
+		// The browser keeps the true date, on which the server's new certificate is not valid yet.
+		ask(b.head.tab, security.SetIgnoreCertificateErrors, security.SetIgnoreCertificateErrorsParams{Ignore: true})
 	}
 	for _, b := range all {
 		w.until("a leader at "+b.code, func() bool {
