@@ -124,7 +124,9 @@ func (b *balai) isNewToday(login, kind string) bool {
 }
 
 // isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
-func (b *balai) isToldToday(login string, p *person) bool { return b.isToldSince(b.yesterday, login, p) }
+func (b *balai) isToldToday(login string, p *person) bool {
+	return b.isToldSince(b.yesterday, login, p)
+}
 
 // isToldSinceShown is isToldToday for a loss since the person was last on this balai's round. That is days ago if she was
 // away, hidden or taken for dead meanwhile, and the task may have come on any of those days.
