@@ -213,13 +213,14 @@ func (f *caseTx) fromOtherBalai(take func() error) error {
 }
 
 // snapshotsOfPerson leaves out the cases in which nobody here cares for the person, or keeps a bed for them.
+// It keeps those of somebody who has died, because a death can be taken back.
 func (f *caseTx) snapshotsOfPerson() (map[casework.CaseID]careSnapshot, error) {
 	cases, err := casework.CasesWithSecret(f.tx, f.c)
 	if err != nil {
 		return nil, err
 	}
 	all := map[casework.CaseID]careSnapshot{}
-	for _, c := range slices.DeleteFunc(cases, isOver) {
+	for _, c := range slices.DeleteFunc(cases, hasEnded) {
 		one := f.caseIn(f.tx, c, "")
 		one.now = f.now
 		stay, err := one.stayNow()

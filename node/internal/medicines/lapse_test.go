@@ -186,11 +186,8 @@ func TestALapseAsksForCareAgainOnceADeathIsTakenBack(t *testing.T) {
 
 func TestEntriesTravelBothWaysAfterACancellation(t *testing.T) {
 	withArrival(t, func(x *transfer) {
-		x.sender.Act(x.id, "cancel", object{"reason": "rencana berubah"})
-		x.next.WaitStage(x.id, "cancelling")
-		x.next.Act(x.id, "confirm-cancel", nil)
-		x.sender.WaitStage(x.id, "cancelled")
-		x.next.WaitStage(x.id, "cancelled")
+		x.cancel()
+		x.agreeToCancel()
 		x.morning(5)
 		x.sender.setAllergies(object{"to": "udang"})
 		x.WaitFor("the allergy at the destination", func() bool { return x.next.allergicTo() == "udang" })

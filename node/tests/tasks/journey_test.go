@@ -203,6 +203,18 @@ func TestNobodyIsAskedToCheckTheChartOfTheDead(t *testing.T) {
 	})
 }
 
+func TestAStopThatComesDuringAMistakenDeathIsToldAfterwards(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newJourney(t)
+		j.must(arrives, `worker@MGL: POST /cases/$there/death {"day":"$today"}`,
+			`worker: POST /cases/$case/medicines/$insulin/stop@1 {"why":"hasil laboratorium"}`,
+			`worker@MGL: GET /cases/$there/medicines -> list.0.data.stopped==hasil+laboratorium`)
+		j.wantTasks("worker@MGL", "removed medicine", 0)
+		j.must(`worker@MGL: POST /cases/$there/death/take-back {"why":"salah orang yang dicatat"}`)
+		j.wantTasks("worker@MGL", "removed medicine", 1)
+	})
+}
+
 func (j journey) wantTasks(login, kind string, want int) {
 	j.T.Helper()
 	err := eventually(func() error {
