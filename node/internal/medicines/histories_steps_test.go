@@ -88,7 +88,9 @@ func (p *traveller) isBack() bool {
 }
 
 func (p *traveller) isUnderWay() bool {
-	return !p.hasFailed && !p.isBack() && p.seen[atDestination].handoff.Stage != "received"
+	hasEndedInDeath := p.has(chartcheck.Death) && p.seen[atSender].handoff.Stage == "cancelled"
+	hasEnded := p.isBack() || hasEndedInDeath || p.seen[atDestination].handoff.Stage == "received"
+	return !p.hasFailed && !hasEnded
 }
 
 // isAt reports where the person is. On the road that is neither end.
@@ -130,7 +132,16 @@ func (p *traveller) anyStep() {
 	p.take(careMoves)
 }
 
-func (p *traveller) closingStep() { p.take(transferMoves) }
+func (p *traveller) closingStep() {
+	// No file leaves after a death, so a destination that has none yet can never sign the handover.
+	hasNoWayOn := p.has(chartcheck.Death) && !p.isSharing()
+	if !hasNoWayOn || p.isCancelled {
+		p.take(transferMoves)
+		return
+	}
+	p.resident = p.ends[atSender]
+	p.isCancelled = p.act(atSender, "cancel", client.Said{Reason: "lainnya", Text: "meninggal dunia"})
+}
 
 // take makes one of the possible moves. It looks at the destination at once, while a change may still be on its way.
 func (p *traveller) take(moves []move) bool {
@@ -245,7 +256,8 @@ func (p *traveller) leaveAgain(end int) bool {
 func (p *traveller) comeBack(end int) bool {
 	isOnTheRoad := !p.isAt(atSender) && !p.isAt(atDestination)
 	hasEnded := end == atSender && p.seen[end].handoff.Stage == "cancelled"
-	if !isOnTheRoad || !hasEnded {
+	canComeBack := isOnTheRoad && !p.has(chartcheck.Death)
+	if !canComeBack || !hasEnded {
 		return false
 	}
 	p.noteReturn(end, "come back")
