@@ -40,7 +40,7 @@ linters:
         - pattern: ^time\.Sleep$
           msg: wait for a state with a deadline, or for a timer beside ctx.Done
         - pattern: ^time\.Time\.Sub$
-          msg: clocks are set back; casework.Elapsed, Since and Left say what a time ahead means
+          msg: clocks are set back; domain.Elapsed, Since and Left say what a time ahead means
     staticcheck:
       checks: ["all", "-ST1000", "-ST1003", "-ST1016", "-ST1020", "-ST1021", "-ST1022", "-QF1001", "-QF1008"]
   exclusions:
@@ -50,7 +50,7 @@ linters:
         linters: [forbidigo]
         text: os.Exit
       # Their times are the ledger's, or of one run of one program.
-      - path: ^(cmd|federation|replication|node/nodetest)/|^node/casework/elapsed\.go|_test\.go
+      - path: ^(cmd|federation|replication|node/tests/nodetest)/|^node/domain/elapsed\.go|_test\.go
         linters: [forbidigo]
         text: clocks are set back
       - path: _test\.go

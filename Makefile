@@ -70,7 +70,7 @@ check: $(LINTER)
 ## axe: check the accessibility of every page in each language, theme and width
 ## parts: show every component of the pages in bin/parts/index.html
 ## screenshots: take the pictures of the README and the handbook; needs fonts-roboto-unhinted
-## golden: save the data folder and the exported names of a release
+## golden: save the data folder of a release
 RUN_SUITE = GOTESTSUM=$(GOTESTSUM) PROGRAM_PATH=$(abspath $(PROGRAM)) .ci/test $@
 screenshots golden: build
 $(SUITES): $(GOTESTSUM)
@@ -82,14 +82,15 @@ prove-%: $(GOTESTSUM)
 
 ## times: print the processor time of each step and of the most expensive tests, from the last runs
 times:
-	@$(GO) run ./cmd/testtimes print bin/results
+	@$(GO) run ./cmd/tools/testtimes print bin/results
 
 ## lint: run the linter, with stricter limits for new code
-commit_that_added = $$(git log -1 --diff-filter=A --format=%H -- $1)
+# Code is new if it is younger than the commit that gave node its twelve folders, because that commit moved nearly every file.
+LINT_BASELINE = $(shell git log --reverse --format=%H -- node/domain | head -1)
 lint: $(LINTER)
 	GOGC=200 $(LINTER) run ./...
-	GOGC=200 $(LINTER) run --config .ci/golangci-new.yml --new-from-rev $(call commit_that_added,.ci/golangci-new.yml) ./...
-	$(GO) run ./cmd/firsterror $(call commit_that_added,cmd/firsterror/rule.go)
+	GOGC=200 $(LINTER) run --config .ci/golangci-new.yml --new-from-rev $(LINT_BASELINE) ./...
+	$(GO) run ./cmd/tools/firsterror $(LINT_BASELINE)
 
 ## generate: rewrite the generated code and pages
 # Some generators are tests, for which go would vet every package again.
@@ -110,10 +111,10 @@ fuzz:
 	@.ci/fuzz $(FUZZTIME)
 
 ## mutants: disable each security check in turn, and list those that no test misses
-GUARDED ?= ./node/access ./node/casework/standing ./node/handoff/... ./node/tracing ./node/keeping ./replication/ledger
+GUARDED ?= ./node/platform/access ./node/domain/disclosure ./node/referrals/handoff/... ./node/cases/familytracing ./node/server/backup/peerbackup ./replication/ledger
 mutants:
 	@mkdir -p bin
-	@$(GO) run ./cmd/mutants $(MUTANTS) $(GUARDED) >bin/mutants.new; code=$$?; \
+	@$(GO) run ./cmd/tools/mutants $(MUTANTS) $(GUARDED) >bin/mutants.new; code=$$?; \
 	mv bin/mutants.new bin/mutants.txt; grep -v '^caught' bin/mutants.txt; exit $$code
 
 ## bench: measure the headline figures of the performance page
@@ -124,7 +125,7 @@ bench: build
 
 ## bench-peers: compare with etcd, PostgreSQL and restic; PEERS=-h lists the flags
 bench-peers: build
-	$(GO) build -o bin/sidebyside ./cmd/sidebyside
+	$(GO) build -o bin/sidebyside ./cmd/tools/sidebyside
 	bin/sidebyside -serasi $(PROGRAM) $(PEERS)
 
 ## dist: build the packages for servers (ARCHES) and the officers' program (LAPTOPS) in bin/dist

@@ -1,4 +1,4 @@
-# Limits for new code. `make lint` applies them to the lines that changed since this file was added.
+# Limits for new code. `make lint` applies them to the lines that changed since LINT_BASELINE of the Makefile.
 version: "2"
 run:
   relative-path-mode: gomod

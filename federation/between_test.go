@@ -8,8 +8,8 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // large is a federation too large for each to gossip with each, of which three run. The carrier is

@@ -9,8 +9,8 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // watch is a wall clock that a test sets.

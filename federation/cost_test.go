@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"serasi/federation"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // bytesMoved returns what each node has sent and received so far, with TLS, once none has anything left to pass on.
@@ -39,7 +39,7 @@ func (g group) bytesMoved(t testing.TB) (sent, received []uint64) {
 // makes one only at a start or a change, and the comparisons of the profile.
 func BenchmarkStatementsOfADay(t *testing.B) {
 	const statementsADay, goal = 8, 1e6
-	body, err := os.ReadFile("../node/health/testdata/statement-1.json") // with every field, and two findings
+	body, err := os.ReadFile("../node/cluster/health/testdata/statement-1.json") // with every field, and two findings
 	if err != nil {
 		t.Fatal(err)
 	}

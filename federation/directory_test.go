@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"serasi/federation"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // entry is what n has from owner, or nil.

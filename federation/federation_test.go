@@ -8,8 +8,8 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestMain(m *testing.M) { wait.Main(m) }

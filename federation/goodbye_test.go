@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"serasi/federation"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestTheGoodbyeLeavesBeforeTheNodeCloses(t *testing.T) { virtual.Test(t, testGoodbye) }

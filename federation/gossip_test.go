@@ -11,9 +11,9 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestMembersFindEachOther(t *testing.T) { virtual.Test(t, testMembersFindEachOther) }

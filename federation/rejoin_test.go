@@ -9,8 +9,8 @@ import (
 
 	"serasi/federation"
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // A newcomer would have to refuse every name in the answer, and so would go on to the next member, and the next.

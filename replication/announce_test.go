@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 )
 

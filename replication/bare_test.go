@@ -15,7 +15,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // BenchmarkBareRaft is what BenchmarkPropose is measured beside: the same

@@ -16,7 +16,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

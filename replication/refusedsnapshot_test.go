@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/testdata/long"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

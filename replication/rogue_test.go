@@ -15,8 +15,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

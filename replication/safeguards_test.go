@@ -3,8 +3,8 @@ package replication_test
 import (
 	"testing"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

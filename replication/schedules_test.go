@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"

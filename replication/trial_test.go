@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 	"serasi/replication/participation"

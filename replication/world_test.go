@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

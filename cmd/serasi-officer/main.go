@@ -15,7 +15,7 @@ import (
 	"golang.org/x/term"
 
 	"serasi/cmd/internal/officercmd"
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // version is set by make dist.
@@ -88,12 +88,12 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 
 // report prints an error and returns its exit code.
 func (c *console) report(err error) int {
-	language, code := casework.Language(c.language), exitFailed
-	kind, words := casework.Say(language, err)
-	if kind == casework.Internal {
+	language, code := domain.Language(c.language), exitFailed
+	kind, words := domain.Say(language, err)
+	if kind == domain.Internal {
 		words = err.Error()
 	}
-	for _, fault := range casework.SayFaults(language, err) {
+	for _, fault := range domain.SayFaults(language, err) {
 		words += "\n  " + fault.Field + ": " + fault.Words
 		code = exitUsage
 	}

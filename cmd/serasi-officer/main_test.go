@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/council"
-	"serasi/node/officer"
+	"serasi/node/cluster/multisig"
+	"serasi/node/cluster/officer"
 )
 
 func TestAnOfficerAnswersWithOneCommand(t *testing.T) {
@@ -21,8 +21,8 @@ func TestAnOfficerAnswersWithOneCommand(t *testing.T) {
 			t.Fatalf("%v: exit %d, want %d and %q:\n%s", args, got, exit, want, &screen)
 		}
 	}
-	text := council.Text{Federation: "f", Purpose: council.ForWithdrawal, Body: "SERASI release 1\nversion v2\n"}
-	if err := os.WriteFile("tarik.permintaan", officer.Request{Texts: []council.Text{text}}.Encode(), 0o600); err != nil {
+	text := multisig.Text{Federation: "f", Purpose: multisig.ForWithdrawal, Body: "SERASI release 1\nversion v2\n"}
+	if err := os.WriteFile("tarik.permintaan", officer.Request{Texts: []multisig.Text{text}}.Encode(), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	const passphrase = "kapal tua di muara\r\n"
@@ -44,8 +44,8 @@ func TestAnOfficerAnswersWithOneCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(written, err)
 	}
-	officers := council.Council{Federation: "f", K: 1, Officers: []string{answers[0].Officer}}
-	if !officers.Decided(text.Purpose, text.Body, []council.Approval{answers[0].TextApproval(0)}) {
+	officers := multisig.Council{Federation: "f", K: 1, Officers: []string{answers[0].Officer}}
+	if !officers.Decided(text.Purpose, text.Body, []multisig.Approval{answers[0].TextApproval(0)}) {
 		t.Error("a node would not take the signature")
 	}
 }
@@ -59,7 +59,7 @@ func TestTheLaptopProgramHasNoServerCode(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v\n%s", system, err, imports)
 		}
-		for _, heavy := range []string{"net/http", "crypto/tls", "serasi/node/store"} {
+		for _, heavy := range []string{"net/http", "crypto/tls", "serasi/node/platform/store"} {
 			if strings.Contains(string(imports), "\n"+heavy+"\n") {
 				t.Errorf("%s: it imports %s", system, heavy)
 			}

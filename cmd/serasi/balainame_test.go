@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 )
 
 var _ = addAsking(map[string]askingVerb{
-	"directory name":  {casework.SetUp, "Kartini"},
+	"directory name":  {domain.SetUp, "Kartini"},
 	"handoff waiting": {access.Watch, ""},
 })
 

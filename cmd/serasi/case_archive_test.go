@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 )
 
-var _ = addAsking(map[string]askingVerb{"case archive": {casework.Export, "arsip"}})
+var _ = addAsking(map[string]askingVerb{"case archive": {domain.Export, "arsip"}})
 
 func TestTheHeadArchivesAllCasesAndLearnsWhichAreLeftOut(t *testing.T) {
 	inEmptyFolder(t)

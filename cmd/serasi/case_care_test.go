@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // wantAtTerminal checks what a command prints for a worker who reads it on the screen.

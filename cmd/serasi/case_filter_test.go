@@ -1,10 +1,10 @@
 package main
 
-import "serasi/node/casework"
+import "serasi/node/domain"
 
 var _ = addAsking(map[string]askingVerb{
-	"case attributes": {casework.Find, ""},
-	"case filter":     {casework.Find, "sex=P"},
-	"case count":      {casework.Find, "by=sex"},
-	"case export":     {casework.Export, "kasus.xlsx"},
+	"case attributes": {domain.Find, ""},
+	"case filter":     {domain.Find, "sex=P"},
+	"case count":      {domain.Find, "by=sex"},
+	"case export":     {domain.Export, "kasus.xlsx"},
 })

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 func TestTheCounterOnTheCommandLine(t *testing.T) {

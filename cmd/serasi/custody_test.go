@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest"
 )
 
 // goldenFederation is the fingerprint of the federation that made the golden file.
@@ -33,7 +33,7 @@ func verifyProof(t *testing.T, file []byte, flags string, code int, says ...stri
 
 // A clerk of a court has the program, the file and a fingerprint, and nothing else.
 func TestACustodyFileIsCheckedWithoutANode(t *testing.T) {
-	golden, err := os.ReadFile(filepath.FromSlash("../../node/custody/testdata/custody-1"))
+	golden, err := os.ReadFile(filepath.FromSlash("../../node/referrals/custody/testdata/custody-1"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
 )
 
 // lookAtTheQueueTomorrow starts the demo of dir on the next day, and again some hours later.

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/format"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // seeTheExchange looks at what the demo shows of the balai together, on the pages where a visitor would.

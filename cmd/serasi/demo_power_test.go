@@ -17,7 +17,7 @@ import (
 
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

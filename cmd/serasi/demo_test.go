@@ -18,9 +18,9 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

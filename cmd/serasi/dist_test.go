@@ -12,9 +12,9 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"go.etcd.io/bbolt"
 
-	"serasi/cmd/serasi/internal/installer"
-	"serasi/node/store"
-	"serasi/node/upgrade/upgradetest"
+	"serasi/cmd/serasi/internal/host/installer"
+	"serasi/node/cluster/upgrade/upgradetest"
+	"serasi/node/platform/store"
 	"serasi/replication/ledger"
 )
 

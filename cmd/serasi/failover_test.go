@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	"serasi/node/nodetest/release"
+	"serasi/node/tests/nodetest/release"
 	"serasi/testdata/long"
 )
 

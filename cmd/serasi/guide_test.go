@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/nodeconfig"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
 )
 
 // guidePages pairs each English page for operators with its Indonesian version.

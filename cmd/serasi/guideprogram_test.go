@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/npm"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/npm"
 	"serasi/testdata/long"
 )
 
@@ -80,8 +80,8 @@ func runTransfer(t *testing.T, program *exec.Cmd, from, to *nodetest.Balai) {
 	if err != nil {
 		t.Fatalf("%v:\n%s", err, printed)
 	}
-	there, err := to.Case(casework.CaseID(strings.TrimSpace(string(printed))))
-	if err != nil || there.Case.State != casework.Open {
+	there, err := to.Case(domain.CaseID(strings.TrimSpace(string(printed))))
+	if err != nil || there.Case.State != domain.Open {
 		t.Errorf("the program printed %q, which at the destination is %s: %v", printed, there.Case.State, err)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/casework/referral"
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 )
 
 func TestNotesOnAHandoffBetweenRealNodes(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/cli/exit"
 )
 
 func helpOf(t *testing.T, args ...string) string {

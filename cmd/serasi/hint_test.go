@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/cli/exit"
 )
 
 func TestTheHintForAnUnknownNameCanBeTyped(t *testing.T) {

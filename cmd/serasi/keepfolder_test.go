@@ -21,9 +21,9 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // keepFolder plays the demo with a program and keeps all that it left, but what only

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
-	"serasi/node/waits"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -42,7 +42,7 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 	older.awaitReady()
 
 	fromOlder.awaitLapse()
-	today.awaitTask(fromOlder.handoff, waits.LapsedHere)
+	today.awaitTask(fromOlder.handoff, tasklist.LapsedHere)
 	isIncomplete := func(h referral.Handoff) bool { return h.Copy.Cause == referral.CauseWithheld }
 	today.awaitHandoff(fromOlder.handoff, "an incomplete copy", isIncomplete)
 	today.prescribes(fromOlder.there, "Fenitoin")
@@ -55,8 +55,8 @@ func TestALapseAfterTheArrivalBesideRelease07(t *testing.T) {
 	}
 
 	toOlder.awaitLapse()
-	today.awaitTask(toOlder.handoff, waits.ToOfferAgain)
-	today.awaitTask(toOlder.handoff, waits.ChartClosedThere)
+	today.awaitTask(toOlder.handoff, tasklist.ToOfferAgain)
+	today.awaitTask(toOlder.handoff, tasklist.ChartClosedThere)
 	toOlder.offerAgain()
 	if lines := older.chartOf(toOlder.there).List; len(lines) != 1 {
 		t.Errorf("the earlier release has the medicines %+v", lines)

@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A desk is the IT admin of one balai. They know what has happened, and nothing of the program but what it prints.
@@ -26,7 +26,7 @@ type desk struct {
 	diary
 	d              *disaster
 	home           string // their current folder
-	earlier, later casework.CaseID
+	earlier, later domain.CaseID
 
 	hasFile, mayLackLater bool
 	needsRestore, isBusy  bool
@@ -91,7 +91,7 @@ func (k *desk) run(attended bool, args ...string) int {
 	k.d.t.Logf("%s$ serasi %s", k.Code, strings.Join(args, " "))
 	a := newApp(append(args, "--lang=en", "--dir="+k.Dir), k, k, k)
 	a.Attended = attended
-	a.Machine = cli.Machine{Transport: virtual.Transport(k.d.t), WorkDir: k.home, Configure: func(cfg *node.Config) {
+	a.Machine = cli.Machine{Transport: virtual.Transport(k.d.t), WorkDir: k.home, Configure: func(cfg *server.Config) {
 		key := cfg.Key
 		*cfg = k.Config()
 		cfg.Key = key
@@ -276,7 +276,7 @@ func (k *desk) react(line string) {
 func (k *desk) approve(read string) {
 	path := "/members/" + k.Code
 	k.d.WaitFor(k.Code+" to be approved", func() bool {
-		var motion node.Motion
+		var motion server.Motion
 		if k.inviter.Do("admin", http.MethodGet, path+"/motion?act=activate", nil, &motion) != nil {
 			return true
 		}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A diary is the record, outside the nodes, of what the staff of one balai have saved.

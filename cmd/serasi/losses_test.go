@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -339,7 +339,7 @@ func (d *disaster) checkStaffWork() {
 		desk.Note(desk.earlier, "progress", "sesudah pemulihan")
 		d.WaitFor(desk.Code+" to edit an old case", func() bool {
 			was, err := desk.Case(desk.earlier)
-			return err == nil && desk.TryEdit(was.Case, casework.Patch{}) == nil
+			return err == nil && desk.TryEdit(was.Case, domain.Patch{}) == nil
 		})
 		if d.members == 1 {
 			d.Join("GWA")

@@ -13,7 +13,7 @@ import (
 	"syscall"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/terminal"
+	"serasi/cmd/serasi/internal/cli/terminal"
 )
 
 func main() {

@@ -18,12 +18,12 @@ import (
 	"github.com/pquerna/otp/totp"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/access"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
-	"serasi/node/vault"
+	"serasi/node/platform/access"
+	"serasi/node/platform/vault"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"
 )
@@ -80,7 +80,7 @@ func TestScripts(t *testing.T) {
 			e.Setenv("LANG", "en_US.UTF-8")
 			e.Setenv("TMPDIR", e.WorkDir)
 			e.Setenv("GOGC", os.Getenv("GOGC"))
-			e.Setenv("OTHERDAY_SHIFT", os.Getenv("OTHERDAY_SHIFT")) // of cmd/otherday
+			e.Setenv("OTHERDAY_SHIFT", os.Getenv("OTHERDAY_SHIFT")) // of cmd/tools/otherday
 			e.Setenv("TZ", "Asia/Jakarta")
 			e.Values[trafficKey{}], e.Values[testKey{}] = &traffic{}, e.T()
 			return nil

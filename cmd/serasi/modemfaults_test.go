@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/zone"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/zone"
 	"serasi/testdata/long"
 )
 

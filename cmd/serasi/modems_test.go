@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/release"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/release"
 	"serasi/testdata/long"
 )
 

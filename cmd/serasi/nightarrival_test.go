@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -43,16 +43,16 @@ func foundFiveProcesses(t *testing.T, now time.Time) fiveProcesses {
 	}}
 	f.must(f.ChoosePorts())
 	t.Cleanup(func() { f.must(f.StopAll()) })
-	officer, err := node.NewOfficerKey()
+	officer, err := server.NewOfficerKey()
 	f.must(err)
 	first := f.State.Nodes[0]
 	cfg, err := f.Prepare(first)
 	f.must(err)
-	made, err := node.Init(ctx, cfg, node.Founding{Code: first.Code, Zone: first.Zone, K: 1, Seats: 5, Officers: [][]byte{officer.Public()}})
+	made, err := server.Init(ctx, cfg, server.Founding{Code: first.Code, Zone: first.Zone, K: 1, Seats: 5, Officers: [][]byte{officer.Public()}})
 	f.must(err)
 	f.must(f.StartWithAdmin(ctx, first, made))
 	for _, n := range f.State.Nodes[1:] {
-		f.must(f.Admit(ctx, first, n, []node.OfficerKey{officer}))
+		f.must(f.Admit(ctx, first, n, []server.OfficerKey{officer}))
 	}
 	f.must(poll.InParallel(f.State.Nodes[:2], func(n *demo.Node) error { return f.CreateAllAccounts(ctx, n) }))
 	f.awaitVoters()

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest"
 )
 
 func TestALetterOfAPartnerAtTheCommandLine(t *testing.T) {

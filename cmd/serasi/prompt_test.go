@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestCtrlCEndsAQuestionAtOnce(t *testing.T) {

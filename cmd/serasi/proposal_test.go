@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest"
 )
 
 // The office fills in the list that it got. Whoever is erased leaves that list, and the others stay.

@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

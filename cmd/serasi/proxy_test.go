@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/federation/rpc"
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // The inviter's address answers, and is no node; the proxy refuses, and join says so.

@@ -16,11 +16,11 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

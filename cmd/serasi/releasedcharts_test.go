@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/format"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // chartQuestion begins the key of a medicine chart in a testimony. The case and the day follow.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/terminal"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
 )
 

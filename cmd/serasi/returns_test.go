@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest/release"
-	"serasi/node/waits"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest/release"
 	"serasi/testdata/long"
 )
 
@@ -27,7 +27,7 @@ func TestReturnsAndCancellationsBesideRelease09(t *testing.T) {
 
 	fromOlder := arrive(older, today, "Wartini Prawiro", time.Hour)
 	today.ok(today.worker.AddHandoffNote(ctx, fromOlder.handoff, client.NewHandoffNote{Kind: "returned"}))
-	today.awaitTask(fromOlder.handoff, waits.NoteUnheard)
+	today.awaitTask(fromOlder.handoff, tasklist.NoteUnheard)
 	today.ok(today.worker.AddHandoffNote(ctx, fromOlder.handoff, client.NewHandoffNote{Kind: "arrived", Text: "datang lagi"}))
 	heard := older.awaitHandoff(fromOlder.handoff, "the second arrival", func(h referral.Handoff) bool {
 		return h.LastNote(referral.NoteArrived).Text == "datang lagi"
@@ -36,8 +36,8 @@ func TestReturnsAndCancellationsBesideRelease09(t *testing.T) {
 		t.Errorf("the earlier release has got the return: %+v", heard.Notes)
 	}
 	fromOlder.cancel()
-	today.awaitTask(fromOlder.handoff, waits.CancelledHere)
-	today.awaitTask(fromOlder.handoff, waits.NoteUnheard)
+	today.awaitTask(fromOlder.handoff, tasklist.CancelledHere)
+	today.awaitTask(fromOlder.handoff, tasklist.NoteUnheard)
 	if chart := today.chartOf(fromOlder.there); !chart.Gives || len(chart.List) != 1 {
 		t.Errorf("she has lost her chart: %+v", chart)
 	}
@@ -45,8 +45,8 @@ func TestReturnsAndCancellationsBesideRelease09(t *testing.T) {
 	toOlder := arrive(today, older, "Rosmala Harahap", time.Hour)
 	today.awaitHandoff(toOlder.handoff, "the arrival", func(h referral.Handoff) bool { return !h.Arrived.IsZero() })
 	toOlder.cancel()
-	today.awaitTask(toOlder.handoff, waits.ToBringBack)
-	today.awaitTask(toOlder.handoff, waits.ChartClosedThere)
+	today.awaitTask(toOlder.handoff, tasklist.ToBringBack)
+	today.awaitTask(toOlder.handoff, tasklist.ChartClosedThere)
 
 	// The upgrade makes nobody away whose transfer has ended, and reopens no chart.
 	f.must(f.StopAll())

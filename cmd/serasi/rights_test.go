@@ -13,15 +13,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
 type askingVerb struct {
-	act  casework.Action
+	act  domain.Action
 	args string
 }
 
@@ -35,19 +35,19 @@ func addAsking(verbs map[string]askingVerb) bool {
 // the right that it takes. {c} is a case, {x} one to be closed, {y} one to be offered, {h}
 // a handoff that waits here; ~ is a blank.
 var asking = map[string]askingVerb{
-	"case open":    {casework.Register, "--urgency normal --basis consent"},
-	"case here":    {casework.Register, "{c}"},
-	"case find":    {casework.Find, "sutejo"},
-	"case list":    {casework.Find, ""},
-	"case show":    {casework.ReadCase, "{c}"},
-	"case notes":   {casework.ReadCase, "{c}"},
-	"case note":    {casework.AddToCase, "{c} --text makan"},
-	"case claim":   {casework.WriteCase, "{c} --claim alias=Jo"},
-	"case stage":   {casework.WriteCase, "{c} --stage 2"},
-	"case retract": {casework.ReadCase, "{x}"},
-	"case death":   {casework.WriteCase, "{x} --day 2026-01-05"},
-	"case close":   {casework.WriteCase, "{x} --reason meninggal~dunia"},
-	"case assign":  {casework.Assign, "{c} --unit satu"},
+	"case open":    {domain.Register, "--urgency normal --basis consent"},
+	"case here":    {domain.Register, "{c}"},
+	"case find":    {domain.Find, "sutejo"},
+	"case list":    {domain.Find, ""},
+	"case show":    {domain.ReadCase, "{c}"},
+	"case notes":   {domain.ReadCase, "{c}"},
+	"case note":    {domain.AddToCase, "{c} --text makan"},
+	"case claim":   {domain.WriteCase, "{c} --claim alias=Jo"},
+	"case stage":   {domain.WriteCase, "{c} --stage 2"},
+	"case retract": {domain.ReadCase, "{x}"},
+	"case death":   {domain.WriteCase, "{x} --day 2026-01-05"},
+	"case close":   {domain.WriteCase, "{x} --reason meninggal~dunia"},
+	"case assign":  {domain.Assign, "{c} --unit satu"},
 
 	"counter ticket":   {access.ServeCounter, "--need tanya"},
 	"counter queue":    {access.ServeCounter, ""},
@@ -60,106 +60,106 @@ var asking = map[string]askingVerb{
 	"counter expected": {access.ServeCounter, ""},
 	"counter arrived":  {access.ServeCounter, "{h}"},
 	"counter attach":   {access.ServeCounter, "2026-01-05-A001 {c}"},
-	"counter desk":     {casework.SetUp, "A --wait-minutes 20"},
+	"counter desk":     {domain.SetUp, "A --wait-minutes 20"},
 
-	"case custody": {casework.ReadCase, "{c}"}, "case document": {casework.AddToCase, "{c} KEY --kind letter --title surat"},
-	"case consent": {casework.WriteCase, "{c} --scope processing --purpose rawat --how written --given-by person"},
+	"case custody": {domain.ReadCase, "{c}"}, "case document": {domain.AddToCase, "{c} KEY --kind letter --title surat"},
+	"case consent": {domain.WriteCase, "{c} --scope processing --purpose rawat --how written --given-by person"},
 
-	"family members":   {casework.ReadCase, "{c}"},
-	"family change":    {casework.ReadCase, "{c} {h}"}, // it reads the member first
-	"family add":       {casework.AddToCase, "{c} --name Wati"},
-	"family relatives": {casework.ReadCase, "{c}"},
-	"family relate":    {casework.WriteCase, "{c} {x}"},
-	"family unrelate":  {casework.WriteCase, "{c} {x}"},
-	"tracing notices":  {casework.Find, ""},
-	"tracing budgets":  {casework.ReadStatus, ""},
-	"tracing show":     {casework.ReadCase, "{c}"},
-	"tracing ask":      {casework.PrepareOffer, "{c} --basis consent"},
-	"tracing post":     {casework.PrepareOffer, "{c} --kind found"},
-	"tracing judge":    {casework.PrepareOffer, "{c} {h} MGL {h}"},
-	"tracing agree":    {casework.PrepareOffer, "{c} {h}"},
-	"tracing reunion":  {casework.PrepareOffer, "{c} {h}"},
-	"tracing end":      {casework.PrepareOffer, "{c} {h}"},
-	"tracing wish":     {casework.PrepareOffer, "{c} --unwilling=false"},
+	"family members":   {domain.ReadCase, "{c}"},
+	"family change":    {domain.ReadCase, "{c} {h}"}, // it reads the member first
+	"family add":       {domain.AddToCase, "{c} --name Wati"},
+	"family relatives": {domain.ReadCase, "{c}"},
+	"family relate":    {domain.WriteCase, "{c} {x}"},
+	"family unrelate":  {domain.WriteCase, "{c} {x}"},
+	"tracing notices":  {domain.Find, ""},
+	"tracing budgets":  {domain.ReadStatus, ""},
+	"tracing show":     {domain.ReadCase, "{c}"},
+	"tracing ask":      {domain.PrepareOffer, "{c} --basis consent"},
+	"tracing post":     {domain.PrepareOffer, "{c} --kind found"},
+	"tracing judge":    {domain.PrepareOffer, "{c} {h} MGL {h}"},
+	"tracing agree":    {domain.PrepareOffer, "{c} {h}"},
+	"tracing reunion":  {domain.PrepareOffer, "{c} {h}"},
+	"tracing end":      {domain.PrepareOffer, "{c} {h}"},
+	"tracing wish":     {domain.PrepareOffer, "{c} --unwilling=false"},
 
-	"handoff offer":   {casework.Offer, "{y} --to MGL --reason sakit --wanted tempat --basis vital~interest --basis-why darurat"},
-	"handoff list":    {casework.PrepareAnswer, ""},
-	"handoff show":    {casework.PrepareAnswer, "{h}"},
-	"handoff read":    {casework.PrepareAnswer, "{h}"},
-	"handoff accept":  {casework.Answer, "{h}"},
-	"handoff receive": {casework.Arrive, "{h}"},
+	"handoff offer":   {domain.Offer, "{y} --to MGL --reason sakit --wanted tempat --basis vital~interest --basis-why darurat"},
+	"handoff list":    {domain.PrepareAnswer, ""},
+	"handoff show":    {domain.PrepareAnswer, "{h}"},
+	"handoff read":    {domain.PrepareAnswer, "{h}"},
+	"handoff accept":  {domain.Answer, "{h}"},
+	"handoff receive": {domain.Arrive, "{h}"},
 
 	"device list":    {access.RunWorkshop, ""},
-	"device ask":     {casework.AddToCase, "{c} kruk"},
-	"device promise": {casework.SetUp, "kruk"},
+	"device ask":     {domain.AddToCase, "{c} kruk"},
+	"device promise": {domain.SetUp, "kruk"},
 	"course list":    {access.RunCourses, ""},
 	"course add":     {access.RunCourses, "Pijat"},
-	"site list":      {casework.ReadStatus, ""},
-	"site check":     {casework.SetUp, "Manahan"},
-	"directory list": {casework.ReadStatus, ""},
-	"directory show": {casework.ReadStatus, "MGL"},
-	"directory set":  {casework.SetUp, "--capabilities braille"},
+	"site list":      {domain.ReadStatus, ""},
+	"site check":     {domain.SetUp, "Manahan"},
+	"directory list": {domain.ReadStatus, ""},
+	"directory show": {domain.ReadStatus, "MGL"},
+	"directory set":  {domain.SetUp, "--capabilities braille"},
 
-	"case goal":         {casework.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
-	"case settle":       {casework.WriteCase, "{x} --given informasi --destination rumah"},
-	"case refer":        {casework.Offer, "{y} --partner M00009 --reason demam --wanted periksa"},
-	"case reopen":       {casework.WriteCase, "{c}"},
-	"case ending":       {casework.WriteCase, "{c} --reason lainnya"},
-	"case unregister":   {casework.Assign, "{x} --why ganda"},
-	"report check":      {casework.ReadReport, "2025-Q1"},
-	"report changes":    {casework.ReadReport, "2025"},
-	"report sign":       {casework.SignReport, "2025-01 00"},
-	"report show":       {casework.ReadReport, "2025-01"},
+	"case goal":         {domain.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
+	"case settle":       {domain.WriteCase, "{x} --given informasi --destination rumah"},
+	"case refer":        {domain.Offer, "{y} --partner M00009 --reason demam --wanted periksa"},
+	"case reopen":       {domain.WriteCase, "{c}"},
+	"case ending":       {domain.WriteCase, "{c} --reason lainnya"},
+	"case unregister":   {domain.Assign, "{x} --why ganda"},
+	"report check":      {domain.ReadReport, "2025-Q1"},
+	"report changes":    {domain.ReadReport, "2025"},
+	"report sign":       {domain.SignReport, "2025-01 00"},
+	"report show":       {domain.ReadReport, "2025-01"},
 	"national show":     {access.ReadNational, ""},
 	"national file":     {access.ReadNational, "2025-01"},
-	"national own":      {casework.ReadReport, "2025-01"},
-	"national correct":  {casework.SignReport, "2025-01 00"},
-	"national enter":    {casework.SignReport, "2025-01 KEY"},
-	"national withdraw": {casework.SignReport, "2025-01 efata"},
-	"report register":   {casework.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
+	"national own":      {domain.ReadReport, "2025-01"},
+	"national correct":  {domain.SignReport, "2025-01 00"},
+	"national enter":    {domain.SignReport, "2025-01 KEY"},
+	"national withdraw": {domain.SignReport, "2025-01 efata"},
+	"report register":   {domain.FeedRegister, "2025-01 --persons --basis Permensos --reason diminta~oleh~pusat"},
 
-	"audit":        {casework.ReadAudit, "--case {c}"},
-	"erasure ask":  {casework.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
-	"erasure list": {casework.Oversee, ""},
+	"audit":        {domain.ReadAudit, "--case {c}"},
+	"erasure ask":  {domain.Erase, "{c} --reason masa~simpan~habis --letter B-1"},
+	"erasure list": {domain.Oversee, ""},
 
-	"wish holders": {casework.KeepPrivacy, "{c}"},
-	"wish list":    {casework.Oversee, ""},
-	"wish show":    {casework.Oversee, "{h}"},
-	"wish sheet":   {casework.Oversee, "{h}"},
-	"wish decide":  {casework.KeepPrivacy, "{h}"},
-	"wish letter":  {casework.KeepPrivacy, "{h} M00001"},
-	"wish reply":   {casework.KeepPrivacy, "{h} M00001 posted"},
+	"wish holders": {domain.KeepPrivacy, "{c}"},
+	"wish list":    {domain.Oversee, ""},
+	"wish show":    {domain.Oversee, "{h}"},
+	"wish sheet":   {domain.Oversee, "{h}"},
+	"wish decide":  {domain.KeepPrivacy, "{h}"},
+	"wish letter":  {domain.KeepPrivacy, "{h} M00001"},
+	"wish reply":   {domain.KeepPrivacy, "{h} M00001 posted"},
 
-	"second list":    {casework.Confirm, ""},
-	"second confirm": {casework.Confirm, ""},
-	"second refuse":  {casework.Confirm, ""},
+	"second list":    {domain.Confirm, ""},
+	"second confirm": {domain.Confirm, ""},
+	"second refuse":  {domain.Confirm, ""},
 
-	"team list":           {casework.ReadCase, "{c}"},
-	"team add":            {casework.Assign, "{c} Uji~desk pendamping"},
-	"team drop":           {casework.Assign, "{c} Uji~desk"},
+	"team list":           {domain.ReadCase, "{c}"},
+	"team add":            {domain.Assign, "{c} Uji~desk pendamping"},
+	"team drop":           {domain.Assign, "{c} Uji~desk"},
 	"assist list":         {access.Assist, ""},
 	"assist show":         {access.Assist, "{c}"},
 	"assist note":         {access.Assist, "{c} --text sehat"},
 	"assist done":         {access.Assist, "{c} {c}"},
-	"dispatch list":       {casework.KeepLetters, ""},
-	"dispatch note":       {casework.KeepLetters, "{h} pos"},
-	"offline-visits show": {casework.ReadStatus, ""},
+	"dispatch list":       {domain.KeepLetters, ""},
+	"dispatch note":       {domain.KeepLetters, "{h} pos"},
+	"offline-visits show": {domain.ReadStatus, ""},
 	"offline-visits on":   {access.AllowOffline, ""},
 	"offline-visits off":  {access.AllowOffline, ""},
 	"watch":               {access.Watch, ""},
 	"events":              {access.Watch, ""},
 	"hours show":          {access.Watch, ""},
-	"hours set":           {casework.ManageNode, "07:00 17:00"},
-	"hours always":        {casework.ManageNode, ""},
-	"hours maintenance":   {casework.ManageNode, "0"},
+	"hours set":           {domain.ManageNode, "07:00 17:00"},
+	"hours always":        {domain.ManageNode, ""},
+	"hours maintenance":   {domain.ManageNode, "0"},
 	"watching":            {access.Watch, ""},
-	"recovery check":      {casework.ManageNode, ""},
-	"replaced list":       {casework.Oversee, ""},
-	"replaced export":     {casework.Oversee, "tertinggal"},
-	"keeper list":         {casework.ReadStatus, ""},
+	"recovery check":      {domain.ManageNode, ""},
+	"replaced list":       {domain.Oversee, ""},
+	"replaced export":     {domain.Oversee, "tertinggal"},
+	"keeper list":         {domain.ReadStatus, ""},
 	"keeper choose":       {access.ChooseKeepers, ""},
 	"keeper give-up":      {access.ChooseKeepers, ""},
-	"training show":       {casework.ReadStatus, ""},
+	"training show":       {domain.ReadStatus, ""},
 	"training on":         {access.RunTraining, ""},
 	"training off":        {access.RunTraining, ""},
 	"training reset":      {access.RunTraining, ""},
@@ -167,32 +167,32 @@ var asking = map[string]askingVerb{
 	"partner sent":     {access.AnswerRequests, ""},
 	"partner enter":    {access.AnswerRequests, "M00009 7/I --need tongkat"},
 	"partner accept":   {access.AnswerRequests, "{h}"},
-	"partner add":      {casework.SetUp, "--name Kasih --kind lks"},
-	"partner places":   {casework.SetUp, "M00009 --total 2 --free 1"},
+	"partner add":      {domain.SetUp, "--name Kasih --kind lks"},
+	"partner places":   {domain.SetUp, "M00009 --total 2 --free 1"},
 	"partner accounts": {access.KeepPartnerAccounts, "M00009"},
 	"partner invite":   {access.KeepPartnerAccounts, "M00009 endah --name Endah --role manajer"},
 
-	"import list":     {casework.PrepareImport, ""},
-	"import earlier":  {casework.PrepareImport, ""},
-	"import repair":   {casework.Import, "--yes"},
-	"import try":      {casework.PrepareImport, "KEY"},
-	"import run":      {casework.PrepareImport, "KEY"},
-	"import template": {casework.PrepareImport, ""},
-	"proposal list":   {casework.Find, ""},
-	"own list":        {casework.ReadStatus, ""},
-	"own programme":   {casework.SetUp, "Jamkesda"},
-	"own law":         {casework.SetUp, "Perda --remove"},
+	"import list":     {domain.PrepareImport, ""},
+	"import earlier":  {domain.PrepareImport, ""},
+	"import repair":   {domain.Import, "--yes"},
+	"import try":      {domain.PrepareImport, "KEY"},
+	"import run":      {domain.PrepareImport, "KEY"},
+	"import template": {domain.PrepareImport, ""},
+	"proposal list":   {domain.Find, ""},
+	"own list":        {domain.ReadStatus, ""},
+	"own programme":   {domain.SetUp, "Jamkesda"},
+	"own law":         {domain.SetUp, "Perda --remove"},
 
-	"user list":         {casework.ManageUsers, ""},
-	"user add":          {casework.ManageUsers, "tono --name Tono --role auditor"},
-	"user link":         {casework.ManageUsers, "nobody"},
-	"user disable":      {casework.ManageUsers, "nobody"},
-	"user enable":       {casework.ManageUsers, "nobody"},
-	"user set-password": {casework.ManageUsers, "nobody"},
+	"user list":         {domain.ManageUsers, ""},
+	"user add":          {domain.ManageUsers, "tono --name Tono --role auditor"},
+	"user link":         {domain.ManageUsers, "nobody"},
+	"user disable":      {domain.ManageUsers, "nobody"},
+	"user enable":       {domain.ManageUsers, "nobody"},
+	"user set-password": {domain.ManageUsers, "nobody"},
 
-	"certificate new":    {casework.ManageNode, ""},
-	"certificate switch": {casework.ManageNode, ""},
-	"public show":        {casework.ReadStatus, ""},
+	"certificate new":    {domain.ManageNode, ""},
+	"certificate switch": {domain.ManageNode, ""},
+	"public show":        {domain.ReadStatus, ""},
 	"app list":           {access.OpenPublicPort, ""},
 	"app show":           {access.OpenPublicPort, "M00009"},
 	"app allow":          {access.OpenPublicPort, "M00009 --purpose uji --scope referrals"},
@@ -204,9 +204,9 @@ var asking = map[string]askingVerb{
 	"public on":          {access.OpenPublicPort, ""},
 	"public risk":        {access.OpenPublicPort, "--withdraw"},
 	"public off":         {access.OpenPublicPort, ""},
-	"public hours":       {casework.SetUp, "--places 3"},
+	"public hours":       {domain.SetUp, "--places 3"},
 	"request consent":    {access.AnswerRequests, "P-X"},
-	"request code":       {casework.WriteCase, "{c} adik --consent-by person"},
+	"request code":       {domain.WriteCase, "{c} adik --consent-by person"},
 	"request list":       {access.AnswerRequests, ""},
 	"request add":        {access.AnswerRequests, "tongkat"},
 	"request show":       {access.AnswerRequests, "P-X"},
@@ -215,36 +215,36 @@ var asking = map[string]askingVerb{
 	"request close":      {access.AnswerRequests, "P-X"},
 	"request case":       {access.AnswerRequests, "P-X"},
 
-	"invite":         {casework.ManageNode, "BKS"},
-	"address":        {casework.ManageNode, ""},
-	"keys list":      {casework.ManageNode, ""},
-	"keys rotate":    {casework.ManageNode, "seal"},
-	"time show":      {casework.ManageNode, ""},
-	"time confirm":   {casework.ManageNode, ""},
-	"leave":          {casework.LeaveGroup, ""},
-	"officer submit": {casework.ManageNode, "KEY"},
-	"member suspend": {casework.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
+	"invite":         {domain.ManageNode, "BKS"},
+	"address":        {domain.ManageNode, ""},
+	"keys list":      {domain.ManageNode, ""},
+	"keys rotate":    {domain.ManageNode, "seal"},
+	"time show":      {domain.ManageNode, ""},
+	"time confirm":   {domain.ManageNode, ""},
+	"leave":          {domain.LeaveGroup, ""},
+	"officer submit": {domain.ManageNode, "KEY"},
+	"member suspend": {domain.ManageNode, "MGL --officer o.key --passphrase-file KEY"},
 
-	"release list": {casework.ReadStatus, ""},
+	"release list": {domain.ReadStatus, ""},
 
-	"circular list": {casework.ReadStatus, ""},
-	"place list":    {casework.ReadCase, "{c}"},
-	"place ask":     {casework.PrepareOffer, "{c} MGL"},
-	"place heard":   {casework.PrepareAnswer, ""},
-	"place answer":  {casework.PrepareAnswer, "{h} no"},
-	"custody show":  {casework.ReadCase, "{c}"},
-	"custody file":  {casework.ReadCase, "{c}"},
+	"circular list": {domain.ReadStatus, ""},
+	"place list":    {domain.ReadCase, "{c}"},
+	"place ask":     {domain.PrepareOffer, "{c} MGL"},
+	"place heard":   {domain.PrepareAnswer, ""},
+	"place answer":  {domain.PrepareAnswer, "{h} no"},
+	"custody show":  {domain.ReadCase, "{c}"},
+	"custody file":  {domain.ReadCase, "{c}"},
 
-	"review show": {casework.ReadStatus, ""},
-	"status":      {casework.ReadStatus, ""}, "doctor": {casework.ReadStatus, ""}, "outbox": {casework.ReadStatus, ""}, "federation": {casework.ReadStatus, ""},
-	"member list": {casework.ReadStatus, ""}, "member show": {casework.ReadStatus, "MGL"}, "ledger head": {casework.ReadStatus, ""}, "ledger log": {casework.ReadStatus, ""},
+	"review show": {domain.ReadStatus, ""},
+	"status":      {domain.ReadStatus, ""}, "doctor": {domain.ReadStatus, ""}, "outbox": {domain.ReadStatus, ""}, "federation": {domain.ReadStatus, ""},
+	"member list": {domain.ReadStatus, ""}, "member show": {domain.ReadStatus, "MGL"}, "ledger head": {domain.ReadStatus, ""}, "ledger log": {domain.ReadStatus, ""},
 }
 
 // aside are the other verbs, by why they are not asked here.
 var aside = map[string]string{
 	"begins with the call of recovery check, and then needs a person at the terminal": "recovery~print recovery~replace keys~replace-all",
 	"runs other commands, on the server itself":                                       "setup",
-	"is for whoever serves the counter or reads reports: see node/counter":            "counter~month",
+	"is for whoever serves the counter or reads reports: see node/office/frontdesk":   "counter~month",
 	"works without a node, or on its folder": `backup~list backup~test bench~carried bench~cases bench~catchup bench~failover bench~idle bench~ledger bench~line bench~memory bench~restore bench~scale
 		bench~transfer
 		bench~cheap bench~start
@@ -303,8 +303,8 @@ func TestEveryVerbAsksTheTable(t *testing.T) {
 			t.Errorf("serasi %s: say in one of the tables what it asks for, or why it is not asked", verb)
 		}
 	}
-	roles := map[string]casework.Role{
-		"worker": casework.Worker, "desk": casework.FrontDesk, "dpo": casework.DPO, "supervisor": casework.Supervisor, "admin": casework.AdminIT, "head": casework.Head,
+	roles := map[string]domain.Role{
+		"worker": domain.Worker, "desk": domain.FrontDesk, "dpo": domain.DPO, "supervisor": domain.Supervisor, "admin": domain.AdminIT, "head": domain.Head,
 	}
 	for _, login := range []string{"worker", "desk", "dpo", "supervisor", "admin", "head"} { // whom the head takes in is somebody's case then
 		token, role := tokenOf(t, b, login), roles[login]
@@ -336,11 +336,11 @@ func leaves(cmd *cobra.Command) (all []string) {
 
 // allowed is what the table says of somebody who leads the case, or who is as near to it
 // as their role can be.
-func allowed(role casework.Role, act casework.Action, onCase bool) bool {
-	by := casework.Actor{User: "u", Roles: []casework.Role{role}, StepUp: true}
-	near := map[casework.Role]access.Relation{casework.Worker: access.Assigned, casework.Supervisor: access.SameUnit}[role]
+func allowed(role domain.Role, act domain.Action, onCase bool) bool {
+	by := domain.Actor{User: "u", Roles: []domain.Role{role}, StepUp: true}
+	near := map[domain.Role]access.Relation{domain.Worker: access.Assigned, domain.Supervisor: access.SameUnit}[role]
 	switch {
-	case !onCase && act != access.Assist && act != casework.Export: // their lists are of the cases that one is near
+	case !onCase && act != access.Assist && act != domain.Export: // their lists are of the cases that one is near
 		near = access.NoRelation
 	case near == "":
 		near = access.SameBalai

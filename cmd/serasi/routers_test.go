@@ -16,10 +16,10 @@ import (
 	"serasi/cmd/serasi/internal/bench"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -118,7 +118,7 @@ type internet struct {
 	network  *hosts.Internet
 	journeys int // that were begun
 	sites    map[string]site
-	officer  node.OfficerKey
+	officer  server.OfficerKey
 }
 
 // A site is where a node stands.
@@ -160,7 +160,7 @@ func (w *internet) found(s site, port int) {
 	cfg, err := w.Prepare(srk)
 	w.must(err)
 	w.must(w.sites["SRK"].host.Inside(func() error {
-		made, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
+		made, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
 		if err != nil {
 			return err
 		}
@@ -241,8 +241,8 @@ func (w *internet) join(code string, s site, host, way string) {
 	if err := errors.Join(s.host.Inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
 		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
 	}
-	w.must(w.Approve(ctx, c, n, node.Made{Fingerprint: made.Fingerprint}, w.officer))
-	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, node.Made{FirstCode: made.FirstCode}) }))
+	w.must(w.Approve(ctx, c, n, server.Made{Fingerprint: made.Fingerprint}, w.officer))
+	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, server.Made{FirstCode: made.FirstCode}) }))
 	w.must(w.CreateAllAccounts(ctx, n))
 	_, err = w.RelayedMembers(ctx)
 	w.must(err)

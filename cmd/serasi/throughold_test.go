@@ -11,8 +11,8 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

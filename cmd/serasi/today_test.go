@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest"
 )
 
 // What waits is told in the words of the pages, and nobody but who is waited for hears it.

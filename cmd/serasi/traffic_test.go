@@ -14,7 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

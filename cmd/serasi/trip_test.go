@@ -1,7 +1,7 @@
 package main
 
 import (
-	"serasi/node/access"
+	"serasi/node/platform/access"
 )
 
 var _ = addAsking(map[string]askingVerb{

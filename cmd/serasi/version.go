@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/buildinfo"
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/terminal"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/buildinfo"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/node/server"
 )
 
 // released is the commit of main that a release branch was made from; deploy/release.sh
@@ -47,7 +47,7 @@ func versionCommand(a *cli.App) *cobra.Command {
 			if sbom {
 				return writeSBOM(a)
 			}
-			ledger, store := node.KnownVersions()
+			ledger, store := server.KnownVersions()
 			v := struct {
 				Version string    `json:"version"`
 				Commit  string    `json:"commit,omitempty"`

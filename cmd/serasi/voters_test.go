@@ -9,10 +9,10 @@ import (
 	"serasi/cmd/serasi/internal/bench"
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest/release"
-	"serasi/node/nodetest/wait"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest/release"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -69,7 +69,7 @@ func TestAnEarlierLeaderStillReducesTheVoters(t *testing.T) {
 type upgradingFleet struct {
 	*bench.Fleet
 	t       *testing.T
-	officer node.OfficerKey
+	officer server.OfficerKey
 }
 
 func foundWithProgram(t *testing.T, program string, codes []string) upgradingFleet {
@@ -84,16 +84,16 @@ func foundWithProgram(t *testing.T, program string, codes []string) upgradingFle
 	f.must(d.ChoosePorts())
 	f.must(d.SetClocks(time.Now()))
 	var err error
-	f.officer, err = node.NewOfficerKey()
+	f.officer, err = server.NewOfficerKey()
 	f.must(err)
 	first := d.State.Nodes[0]
 	cfg, err := d.Prepare(first)
 	f.must(err)
-	made, err := node.Init(t.Context(), cfg, node.Founding{Code: first.Code, Zone: first.Zone, K: 1, Officers: [][]byte{f.officer.Public()}})
+	made, err := server.Init(t.Context(), cfg, server.Founding{Code: first.Code, Zone: first.Zone, K: 1, Officers: [][]byte{f.officer.Public()}})
 	f.must(err)
 	f.must(d.StartWithAdmin(t.Context(), first, made))
 	for _, n := range d.State.Nodes[1:] {
-		f.must(d.Admit(t.Context(), first, n, []node.OfficerKey{f.officer}))
+		f.must(d.Admit(t.Context(), first, n, []server.OfficerKey{f.officer}))
 	}
 	f.must(f.WaitForVoters(t.Context()))
 	return f
@@ -110,7 +110,7 @@ func (f upgradingFleet) admin(code string) *client.Client { return f.As(code, de
 
 func (f upgradingFleet) decide(m client.Matter) {
 	ctx, admin := f.t.Context(), f.admin("BKS")
-	motion, err := cli.Convert[node.Motion](admin.PrepareMotion(ctx, m))
+	motion, err := cli.Convert[server.Motion](admin.PrepareMotion(ctx, m))
 	f.must(err)
 	signature, err := f.officer.SignMotion(motion)
 	f.must(err)

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/nodetest"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/tests/nodetest"
 )
 
 // terminalAt returns a function that runs a command until it prints what is wanted.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // ANT reaches GAU through MID and then SOE, and uses up a day there.

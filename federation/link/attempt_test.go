@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestADialSaysWhatItMet(t *testing.T) { virtual.Test(t, testADialSaysWhatItMet) }

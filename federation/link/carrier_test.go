@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 var generous = link.Offer{Calls: true, Lines: true, PerDay: 1 << 30}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // withLines opens a caller, a carrier, and n members that ask it for a line, one after the other.

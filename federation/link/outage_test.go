@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A triangle is three hosts that reach each other. ANT has dialled GAU directly, and SOE would relay between them.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // receive has a member wait for visitors at SOE, and serves each until the test ends.

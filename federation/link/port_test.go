@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestEverythingOverOnePort(t *testing.T) { virtual.Test(t, testEverythingOverOnePort) }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestRevokedMemberIsCutOff(t *testing.T) {

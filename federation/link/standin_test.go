@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestAStandInRelaysAndIsTrustedWithNothingElse(t *testing.T) {

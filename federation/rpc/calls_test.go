@@ -16,8 +16,8 @@ import (
 	"serasi/federation/federationpb"
 	"serasi/federation/link"
 	"serasi/federation/rpc"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // An office is SOE, which answers every call, and ANT, which asks. Each has the incarnations "old" and "now".

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"serasi/federation/link"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // On the wall clock: it needs the reset of a real TCP connection.

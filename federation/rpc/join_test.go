@@ -17,8 +17,8 @@ import (
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // gate plays the officers: it knows one invitation and files one request.

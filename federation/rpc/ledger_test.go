@@ -19,8 +19,8 @@ import (
 	"serasi/federation/federationpb"
 	"serasi/federation/link"
 	"serasi/federation/rpc"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestProposalReachesTheLeader(t *testing.T) { virtual.Test(t, testProposalReachesTheLeader) }

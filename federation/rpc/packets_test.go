@@ -15,7 +15,7 @@ import (
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const handoff = "00112233445566778899aabbccddeeff"

@@ -7,7 +7,7 @@
 // know whether a write took place: [Client.WithKey] makes it safe to send it again.
 package client
 
-//go:generate go test ../api -run ^TestClientIsCurrent$ -write-client
+//go:generate go test ../api/staffapi -run ^TestClientIsCurrent$ -write-client
 
 import (
 	"cmp"

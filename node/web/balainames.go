@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"serasi/node/casework"
-	"serasi/node/directory"
+	"serasi/node/domain"
+	"serasi/node/referrals/directory"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // balaiNamer is the part of a Visit that names balai.
@@ -17,25 +17,25 @@ type balaiNamer struct {
 }
 
 // Nameplate is the name, place, time zone and phone number of a balai.
-func (v balaiNamer) Nameplate(code casework.BalaiCode) directory.Nameplate {
+func (v balaiNamer) Nameplate(code domain.BalaiCode) directory.Nameplate {
 	return v.names.Of(code)
 }
 
 // BalaiName is the full name of a balai.
-func (v balaiNamer) BalaiName(code casework.BalaiCode) string { return v.Nameplate(code).Name }
+func (v balaiNamer) BalaiName(code domain.BalaiCode) string { return v.Nameplate(code).Name }
 
 // SpokenBalai is the name of a balai for use in a sentence.
-func (v balaiNamer) SpokenBalai(code casework.BalaiCode) string { return v.Nameplate(code).Spoken() }
+func (v balaiNamer) SpokenBalai(code domain.BalaiCode) string { return v.Nameplate(code).Spoken() }
 
 // BalaiTown calls a balai by its town, where there is little room.
-func (v balaiNamer) BalaiTown(code casework.BalaiCode) string {
+func (v balaiNamer) BalaiTown(code domain.BalaiCode) string {
 	plate := v.Nameplate(code)
 	return cmp.Or(plate.Town, plate.Spoken())
 }
 
 // WithBalaiNames fits a text that the program wrote to the pages: it has names for the codes of balai, and the pages' terms.
 func (v balaiNamer) WithBalaiNames(text string) string {
-	return v.names.InText(words.InPageTerms(text))
+	return v.names.InText(i18n.InPageTerms(text))
 }
 
 // Say translates a sentence of a use case, and names the balai in it.
@@ -43,8 +43,8 @@ func (v *Visit) Say(english string) string { return v.forReader(v.Lang.Words(eng
 
 // forReader fits a translated error or warning to the visitor. Only an IT admin reads of nodes and the ledger.
 func (v *Visit) forReader(said string) string {
-	if !slices.Contains(v.By.Roles, casework.AdminIT) {
-		said = words.InStaffTerms(said)
+	if !slices.Contains(v.By.Roles, domain.AdminIT) {
+		said = i18n.InStaffTerms(said)
 	}
 	return v.WithBalaiNames(said)
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/web/parts/sliceutil"
 )
 
 // CaseFileWithWaits reads the case of this visit and what waits in it, unless the page has done so.
@@ -29,15 +29,15 @@ func (v *Visit) CaseFileWithWaits() (f CaseFile, err error) {
 const FrontNotes = 4
 
 // MayEdit reports whether the reader may change the case now.
-func (f CaseFile) MayEdit() bool { return f.Can(casework.WriteCase) && f.Editable() }
+func (f CaseFile) MayEdit() bool { return f.Can(domain.WriteCase) && f.Editable() }
 
 // MayAdd reports whether the reader may add to the case now.
 func (f CaseFile) MayAdd() bool {
-	return f.Can(casework.AddToCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+	return f.Can(domain.AddToCase) && f.Case.State != domain.HandedOver && f.Case.State != domain.Closed
 }
 
 // MayCare is MayAdd for what needs the person to be here.
-func (f CaseFile) MayCare() bool { return f.Can(casework.AddToCase) && f.Case.InCare() }
+func (f CaseFile) MayCare() bool { return f.Can(domain.AddToCase) && f.Case.InCare() }
 
 // TakesSecrecyInTransfer reports whether a secrecy group can be added to a case that is being transferred.
 // If the stage is not known, the use case decides: that must not keep anybody from protecting a person.
@@ -50,7 +50,7 @@ func (f CaseFile) TakesSecrecyInTransfer(v *Visit) bool {
 
 // MayRecordDeath reports whether the reader may record, correct or take back a death.
 func (f CaseFile) MayRecordDeath() bool {
-	return f.Can(casework.WriteCase) && (f.Case.InCare() || f.Case.State == casework.Closed)
+	return f.Can(domain.WriteCase) && (f.Case.InCare() || f.Case.State == domain.Closed)
 }
 
 func (f CaseFile) taskPages() []string {
@@ -60,7 +60,7 @@ func (f CaseFile) taskPages() []string {
 	return f.Waits.Pages()
 }
 
-func (f CaseFile) IsUnread(n casework.Note) bool {
+func (f CaseFile) IsUnread(n domain.Note) bool {
 	return slices.ContainsFunc(f.Dues, func(d care.Due) bool { return d.ID == care.ID(n.ID) })
 }
 
@@ -74,8 +74,8 @@ type CaseFile struct {
 	caseload.Frame
 	caseload.Situation // only on pages that read it
 
-	Names      map[casework.UserID]string
-	Colleagues []casework.Colleague
+	Names      map[domain.UserID]string
+	Colleagues []domain.Colleague
 
 	Waits     CaseTasks  // see CaseFileWithWaits
 	ShortPath *ShortPath // on the first page of the case only; nil: all seven stages
@@ -96,7 +96,7 @@ func (v *Visit) CaseFile() (CaseFile, error) {
 
 // NameCase makes the page say whose file it is. A caseworker with forty tabs open must
 // not write into the wrong file. Of somebody who was handed over only initials are known.
-func (v *Visit) NameCase(c casework.Case, p casework.Person, initials string) {
+func (v *Visit) NameCase(c domain.Case, p domain.Person, initials string) {
 	v.subjectBorn, _ = p.Born()
 	v.subjectAgedUntil = c.AgedUntil(v.Now().In(v.Zone))
 	parts := []string{cmp.Or(initials, p.Name()), c.Number}
@@ -107,8 +107,8 @@ func (v *Visit) NameCase(c casework.Case, p casework.Person, initials string) {
 }
 
 // AboutCase has the page say whose file a case is, to whoever may read it.
-func (v *Visit) AboutCase(id casework.CaseID) {
-	if !v.May(casework.ReadCase) {
+func (v *Visit) AboutCase(id domain.CaseID) {
+	if !v.May(domain.ReadCase) {
 		return
 	}
 	o, err := v.site.cfg.Cases.Get(v.Ctx, v.By, id)
@@ -122,12 +122,12 @@ func (v *Visit) AboutCase(id casework.CaseID) {
 
 // MayCorrect reports whether the reader may correct the case's fields and its person's identity, also after it was closed.
 func (f CaseFile) MayCorrect() bool {
-	return f.MayEdit() || f.Can(casework.WriteCase) && f.Case.State == casework.Closed
+	return f.MayEdit() || f.Can(domain.WriteCase) && f.Case.State == domain.Closed
 }
 
 // MayAddLate reports whether the reader may add notes and documents to a case that is closed.
 func (f CaseFile) MayAddLate() bool {
-	return f.Can(casework.AddToCase) && f.Case.State == casework.Closed && !f.Case.RegisteredInError()
+	return f.Can(domain.AddToCase) && f.Case.State == domain.Closed && !f.Case.RegisteredInError()
 }
 
 func (f CaseFile) MomentsOf(kind string) []caseload.Moment {
@@ -137,7 +137,7 @@ func (f CaseFile) MomentsOf(kind string) []caseload.Moment {
 // turns reports whether a moment changes the story so much that it stands among the notes.
 func turns(m caseload.Moment) bool {
 	if m.Step != nil {
-		return slices.Contains([]string{casework.WasReceived, casework.WentAway, casework.WentBack, casework.WasClosed, casework.WasReopened}, m.Step.What)
+		return slices.Contains([]string{domain.WasReceived, domain.WentAway, domain.WentBack, domain.WasClosed, domain.WasReopened}, m.Step.What)
 	}
 	return m.Care != nil && m.Care.What == care.MomentIncident
 }
@@ -161,12 +161,12 @@ func (f CaseFile) LatestStory() (story, rest []caseload.Moment) {
 }
 
 func (f CaseFile) TakesConsent() bool {
-	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Closed
+	return f.Can(domain.WriteCase) && f.Case.State != domain.HandedOver && f.Case.State != domain.Closed
 }
 
 // AnswersForPerson reports whether this balai answers for the person, and the reader for the case.
 func (f CaseFile) AnswersForPerson() bool {
-	return f.Can(casework.WriteCase) && f.Case.State != casework.HandedOver && f.Case.State != casework.Arriving
+	return f.Can(domain.WriteCase) && f.Case.State != domain.HandedOver && f.Case.State != domain.Arriving
 }
 
 // A ShortPath is what the page of a case shows in a mode that does not walk all of ATENSI.
@@ -177,14 +177,14 @@ type ShortPath struct {
 
 // RefersNext reports whether all that the mode does before a referral is done.
 func (f CaseFile) RefersNext() bool {
-	return f.ShortPath != nil && (!f.ShortPath.Assesses || f.Reached[casework.RapidAssessed])
+	return f.ShortPath != nil && (!f.ShortPath.Assesses || f.Reached[domain.RapidAssessed])
 }
 
-var shortPaths = map[casework.Mode]*ShortPath{
-	casework.SRP: {
+var shortPaths = map[domain.Mode]*ShortPath{
+	domain.SRP: {
 		Steps: []string{"path.register", "path.inform", "path.done"},
 	},
-	casework.SEP: {
+	domain.SEP: {
 		Steps:    []string{"path.register", "path.assess", "path.help", "path.done"},
 		Assesses: true,
 	},
@@ -193,26 +193,26 @@ var shortPaths = map[casework.Mode]*ShortPath{
 // ShortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
 func (v *Visit) ShortPathOf(f CaseFile) (*ShortPath, error) {
 	c := f.Case
-	if c.Stage != casework.Access && (c.Stage != casework.Termination || f.Beneficiary) || f.Reached[casework.Planned] {
+	if c.Stage != domain.Access && (c.Stage != domain.Termination || f.Beneficiary) || f.Reached[domain.Planned] {
 		return nil, nil
 	}
 	ofBalai, err := v.site.cfg.Cases.BalaiMode()
 	mode := caseload.ModeOfCase(c, ofBalai)
-	if mode == casework.SRP && f.Bed != "" {
-		mode = casework.SEP
+	if mode == domain.SRP && f.Bed != "" {
+		mode = domain.SEP
 	}
 	return shortPaths[mode], err
 }
 
 // TaskCourses is what Config.Waits needs besides Tasks, for lists to name the work of a stage.
 type TaskCourses interface {
-	CourseOf(ctx context.Context, by casework.Actor, cases *caseload.Cases, id casework.CaseID) (caseload.ListedCourse, error)
+	CourseOf(ctx context.Context, by domain.Actor, cases *caseload.Cases, id domain.CaseID) (caseload.ListedCourse, error)
 }
 
 // ListedCaseFile has only what decides the next work of a case. It is zero unless the visitor may read the case.
-func (v *Visit) ListedCaseFile(id casework.CaseID) (f CaseFile, err error) {
+func (v *Visit) ListedCaseFile(id domain.CaseID) (f CaseFile, err error) {
 	tasks, ok := v.site.cfg.Waits.(TaskCourses)
-	if !ok || !v.May(casework.Find) {
+	if !ok || !v.May(domain.Find) {
 		return f, nil
 	}
 	listed, err := tasks.CourseOf(v.Ctx, v.By, v.site.cfg.Cases, id)

@@ -7,13 +7,13 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/paths"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/format"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // A caseTab is one of the six tabs of a case.
@@ -59,7 +59,7 @@ func tabOf(page string) string {
 }
 
 // ShowInCase has a page with an address of its own, such as a new letter, stand in the frame of a case.
-func (v *Visit) ShowInCase(id casework.CaseID, page string) {
+func (v *Visit) ShowInCase(id domain.CaseID, page string) {
 	if id != "" {
 		v.Request.SetPathValue("id", string(id))
 		v.casePart = page
@@ -78,7 +78,7 @@ func (v *Visit) frame(p ui.PageProps) templ.Component {
 	} else if page == "" {
 		return nil
 	}
-	if p.Number != "" || slices.Contains(unframed, page) || !v.May(casework.ReadCase) && v.framed == nil {
+	if p.Number != "" || slices.Contains(unframed, page) || !v.May(domain.ReadCase) && v.framed == nil {
 		return nil
 	}
 	f, err := v.CaseFileWithWaits()
@@ -122,21 +122,21 @@ func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 	if f.Initials != "" {
 		return head
 	}
-	sex, age := v.Code("sex", f.Person.Value(casework.ClaimSex)), ""
+	sex, age := v.Code("sex", f.Person.Value(domain.ClaimSex)), ""
 	if born, known := f.Person.Born(); known {
 		age = v.AgeWords(born)
 	}
 	about := []string{cmp.Or(v.HouseholdWords(f), format.Capitalize(format.JoinNonEmpty(sex, age))), format.Excerpt(f.Case.Need, FrontNeedLetters)}
-	about = append(about, v.TOf("front.speaks", "language", f.Person.Value(casework.ClaimLanguage)))
+	about = append(about, v.TOf("front.speaks", "language", f.Person.Value(domain.ClaimLanguage)))
 	if f.Person.Unborn {
 		about = append(about, v.T("casefile.unborn"))
 	}
-	head.About, head.Care, head.Details = words.Sentences(about...), f.Protection.Warning(),
-		words.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
+	head.About, head.Care, head.Details = i18n.Sentences(about...), f.Protection.Warning(),
+		i18n.Dotted(f.Case.Number, f.Bed, v.LedBy(f.Names[f.Case.Lead]))
 	if f.MayCare() {
 		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("kejadian", "baru"), v.T("front.incident")))
 	}
-	if f.Can(casework.PrepareOffer) && f.Editable() && f.Case.Died == "" {
+	if f.Can(domain.PrepareOffer) && f.Editable() && f.Case.Died == "" {
 		head.Acts = append(head.Acts, ui.GoTo(v.CasePath("rujuk"), v.T("casefile.refer")))
 	}
 	head.Acts = slices.DeleteFunc(head.Acts, func(a ui.Act) bool { return a.LeadsTo(v.Request.URL.Path) })
@@ -145,10 +145,10 @@ func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 
 // glassPath is where a page of a case that was refused can be opened in an
 // emergency, or "".
-func (v *Visit) glassPath(kind casework.Kind) string {
+func (v *Visit) glassPath(kind domain.Kind) string {
 	rest, ok := strings.CutPrefix(v.Request.URL.Path, "/kasus/")
 	id, _, _ := strings.Cut(rest, "/")
-	if !ok || kind != casework.Forbidden || !casework.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.May(casework.BreakGlass) {
+	if !ok || kind != domain.Forbidden || !domain.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.May(domain.BreakGlass) {
 		return ""
 	}
 	return "/kasus/" + id + "/darurat"
@@ -173,7 +173,7 @@ func unlessDead(pattern string, page func(*Visit) error) func(*Visit) error {
 		return page
 	}
 	return func(v *Visit) error {
-		if v.May(casework.ReadCase) {
+		if v.May(domain.ReadCase) {
 			if f, err := v.CaseFile(); err == nil && f.Case.Died != "" {
 				return v.Redirect(v.CasePath("kematian"))
 			}

@@ -12,12 +12,12 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"cmp"
 
-	"serasi/node/casework"
-	"serasi/node/casework/danger"
-	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/format"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // caseFrame stands above every page of a case.
@@ -52,8 +52,8 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if f.Case.Urgency != casework.NotUrgent && f.Case.Urgency != "" && f.Case.State != casework.Closed && f.Case.Died == "" && f.Initials == "" {
-				if f.Case.Urgency == casework.Within24h {
+			if f.Case.Urgency != domain.NotUrgent && f.Case.Urgency != "" && f.Case.State != domain.Closed && f.Case.Died == "" && f.Initials == "" {
+				if f.Case.Urgency == domain.Within24h {
 					templ_7745c5c3_Err = ui.Tag(ui.Urgent, v.Code("urgency", string(f.Case.Urgency))).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -164,14 +164,14 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 			}
 		}
 		switch f.Case.State {
-		case casework.Open:
+		case domain.Open:
 			if f.Held != "" {
 				templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("casefile.held"), v.Say(f.Held)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
-		case casework.HandedOver:
+		case domain.HandedOver:
 			templ_7745c5c3_Var5 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -185,7 +185,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				if f.Stub != nil {
-					templ_7745c5c3_Err = ui.Text(words.Time(ctx, f.Stub.At)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Text(i18n.Time(ctx, f.Stub.At)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -212,7 +212,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case casework.Closed:
+		case domain.Closed:
 			templ_7745c5c3_Var6 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -225,7 +225,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Text(words.Date(ctx, f.Case.Ended)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Text(i18n.Date(ctx, f.Case.Ended)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -243,7 +243,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 // phoneOf gives the duty phone of another balai, if the directory has it.
 //
 //go:noinline
-func phoneOf(v *Visit, balai casework.BalaiCode) templ.Component {
+func phoneOf(v *Visit, balai domain.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -344,7 +344,7 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 }
 
 //go:noinline
-func DangerBand(v *Visit, id casework.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
+func DangerBand(v *Visit, id domain.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

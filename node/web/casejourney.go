@@ -3,37 +3,37 @@ package web
 import (
 	"cmp"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/internal/journey"
-	"serasi/node/web/words"
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
 )
 
 // A transferNotice stands on every tab of a case whose transfer is under way, or has left its person somewhere else.
 type transferNotice struct {
 	title, more string
-	handoff     casework.HandoffID
+	handoff     domain.HandoffID
 }
 
 // transferNotices say how far the transfers of a case have come, in the words of their own pages. There are two if a new
 // offer is open while an ended transfer still says where the person is.
-func (v *Visit) transferNotices(c casework.Case) (notices []transferNotice) {
+func (v *Visit) transferNotices(c domain.Case) (notices []transferNotice) {
 	ended := cmp.Or(c.Lapsed, c.Unsettled)
-	if c.Died == "" && ended != "" && c.State != casework.Closed {
+	if c.Died == "" && ended != "" && c.State != domain.Closed {
 		if notice, speaks := v.endedTransferNotice(c, ended); speaks {
 			notices = append(notices, notice)
 		}
 	}
-	isUnderWay := c.State == casework.OnOffer || c.State == casework.Arriving
+	isUnderWay := c.State == domain.OnOffer || c.State == domain.Arriving
 	if isUnderWay && (c.Handoff != ended || len(notices) == 0) {
 		notices = append(notices, v.openTransferNotice(c))
 	}
 	return notices
 }
 
-func (v *Visit) openTransferNotice(c casework.Case) transferNotice {
+func (v *Visit) openTransferNotice(c domain.Case) transferNotice {
 	n := transferNotice{title: v.T("casefile.frozen"), more: v.T("casefile.frozen.more"), handoff: c.Handoff}
-	if c.State == casework.Arriving {
+	if c.State == domain.Arriving {
 		n.title, n.more = v.T("status.head.transfer.in", "balai", v.SpokenBalai(c.From)), v.arrivalWords(c)
 	}
 	if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff); err == nil {
@@ -43,19 +43,19 @@ func (v *Visit) openTransferNotice(c casework.Case) transferNotice {
 }
 
 // arrivalWords say what can be done in an arriving case until the handover.
-func (v *Visit) arrivalWords(c casework.Case) string {
+func (v *Visit) arrivalWords(c domain.Case) string {
 	sender := v.SpokenBalai(c.From)
 	switch {
 	case c.Died != "":
 		return ""
 	case c.AwaitsHandover():
-		return words.Sentences(v.T("status.where.arrived", "time", words.Time(v.Ctx, c.Arrived)), v.T("casefile.arrived.more", "balai", sender))
+		return i18n.Sentences(v.T("status.where.arrived", "time", i18n.Time(v.Ctx, c.Arrived)), v.T("casefile.arrived.more", "balai", sender))
 	}
 	return v.T("casefile.arriving.more", "balai", sender)
 }
 
 // endedTransferNotice reports false if a move of a later transfer says where the person is.
-func (v *Visit) endedTransferNotice(c casework.Case, id casework.HandoffID) (_ transferNotice, speaks bool) {
+func (v *Visit) endedTransferNotice(c domain.Case, id domain.HandoffID) (_ transferNotice, speaks bool) {
 	n := transferNotice{title: v.T("status.ended.died"), handoff: id}
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, id)
 	if err != nil {
@@ -87,10 +87,10 @@ func (v *Visit) transferTitle(h referral.Handoff) string {
 		stage = "queued"
 	}
 	turn := v.T("status.turn."+string(journey.Of(h).Turn()), "balai", other)
-	return words.Dotted(v.T("status.head.transfer."+string(h.Box), "balai", other), v.Code("handoff.stage", stage), turn)
+	return i18n.Dotted(v.T("status.head.transfer."+string(h.Box), "balai", other), v.Code("handoff.stage", stage), turn)
 }
 
-func otherEnd(h referral.Handoff) casework.BalaiCode {
+func otherEnd(h referral.Handoff) domain.BalaiCode {
 	if h.Box == referral.In {
 		return h.From
 	}
@@ -98,4 +98,4 @@ func otherEnd(h referral.Handoff) casework.BalaiCode {
 }
 
 // DutyPhoneOf is the number at which another balai can be reached at any hour, or "".
-func (v *Visit) DutyPhoneOf(balai casework.BalaiCode) string { return v.site.cfg.Names.Of(balai).Phone }
+func (v *Visit) DutyPhoneOf(balai domain.BalaiCode) string { return v.site.cfg.Names.Of(balai).Phone }

@@ -6,10 +6,10 @@ import (
 	"sync"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/casework/table"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/web/parts/sliceutil"
 )
 
 const (
@@ -64,9 +64,9 @@ var chartTables = []table.Name{
 func (c *Changes) Wrote(t table.Name, owner, id string) {
 	var key string
 	switch {
-	case t == table.Handoffs, t == table.Correspondence && casework.IsID(id):
+	case t == table.Handoffs, t == table.Correspondence && domain.IsID(id):
 		key = id
-	case t == table.Outbox && owner != casework.NodeOwner: // the rows of that owner still wait
+	case t == table.Outbox && owner != domain.NodeOwner: // the rows of that owner still wait
 		key = stepEnded
 	case t == table.Prepared: // a proposal lies under its handoff at the destination, and under its case at the sender
 		key = proposalsOf(owner)
@@ -107,13 +107,13 @@ func NewStamper(v *Visit) Stamper {
 }
 
 // Stamp returns the stamp of a part that is true until one of some cases changes, and at most until a time.
-func (s Stamper) Stamp(cases []casework.CaseID, until time.Time) string {
+func (s Stamper) Stamp(cases []domain.CaseID, until time.Time) string {
 	return s.stamp(sliceutil.Strings(cases), until, nil)
 }
 
 // StampHandoff is Stamp for a part that is also out of date once h changes, or once isTrue says no. That function
 // must be quick, and read nothing that is audited.
-func (s Stamper) StampHandoff(h referral.Handoff, cases []casework.CaseID, until time.Time, isTrue func() bool) string {
+func (s Stamper) StampHandoff(h referral.Handoff, cases []domain.CaseID, until time.Time, isTrue func() bool) string {
 	about := append(sliceutil.Strings(cases), string(h.ID), proposalsOf(string(h.ID)), proposalsOf(string(h.Case)))
 	if h.Pending != "" {
 		about = append(about, stepEnded)

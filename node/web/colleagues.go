@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"serasi/node/casework"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
 
 // AllNames returns how the accounts in use are called.
-func (v *Visit) AllNames() (map[casework.UserID]string, []casework.Colleague, error) {
+func (v *Visit) AllNames() (map[domain.UserID]string, []domain.Colleague, error) {
 	list, err := v.site.cfg.People.Colleagues(v.Ctx, v.By)
-	names := make(map[casework.UserID]string, len(list))
+	names := make(map[domain.UserID]string, len(list))
 	for _, c := range list {
 		names[c.ID] = c.Name
 	}
@@ -20,26 +20,26 @@ func (v *Visit) AllNames() (map[casework.UserID]string, []casework.Colleague, er
 }
 
 // ColleaguesByID are the accounts here by name. Without them a page is still of use.
-func (v *Visit) ColleaguesByID() (map[casework.UserID]string, []casework.Colleague) {
+func (v *Visit) ColleaguesByID() (map[domain.UserID]string, []domain.Colleague) {
 	who, list, err := v.AllNames()
 	v.WarnIf(err, "the names of colleagues are missing")
 	return who, list
 }
 
 // Colleagues are the people that work may be given to.
-func (v *Visit) Colleagues() []casework.Colleague {
+func (v *Visit) Colleagues() []domain.Colleague {
 	_, all := v.ColleaguesByID()
 	return all
 }
 
 // NameOf is what a colleague is called.
-func NameOf(list []casework.Colleague, id casework.UserID) string {
-	c, _ := casework.First(list, func(c casework.Colleague) bool { return c.ID == id })
+func NameOf(list []domain.Colleague, id domain.UserID) string {
+	c, _ := domain.First(list, func(c domain.Colleague) bool { return c.ID == id })
 	return c.Name
 }
 
 // NameOf is what a colleague is called, or "".
-func (v *Visit) NameOf(id casework.UserID) string {
+func (v *Visit) NameOf(id domain.UserID) string {
 	if id == "" {
 		return ""
 	}
@@ -50,12 +50,12 @@ func (v *Visit) NameOf(id casework.UserID) string {
 }
 
 // PeopleOptions are colleagues to choose from, after an empty choice with the label none.
-func PeopleOptions(people []casework.Colleague, none string) []ui.Option {
-	return WithBlank(none, sliceutil.Map(people, func(p casework.Colleague) ui.Option { return ui.Option{Value: string(p.ID), Label: p.Name} }))
+func PeopleOptions(people []domain.Colleague, none string) []ui.Option {
+	return WithBlank(none, sliceutil.Map(people, func(p domain.Colleague) ui.Option { return ui.Option{Value: string(p.ID), Label: p.Name} }))
 }
 
 // NameOrBalai names a colleague here, or the other balai at which something was written.
-func (v *Visit) NameOrBalai(by casework.UserID, balai casework.BalaiCode) string {
+func (v *Visit) NameOrBalai(by domain.UserID, balai domain.BalaiCode) string {
 	if balai != v.Balai {
 		return v.SpokenBalai(balai)
 	}
@@ -68,16 +68,16 @@ func (v *Visit) LedBy(worker string) string {
 }
 
 // ColleagueOptions are the colleagues who may ever do act, and those who are chosen already.
-func (v *Visit) ColleagueOptions(act casework.Action, chosen []casework.UserID) ([]ui.Option, error) {
+func (v *Visit) ColleagueOptions(act domain.Action, chosen []domain.UserID) ([]ui.Option, error) {
 	all, err := v.site.cfg.People.Colleagues(v.Ctx, v.By)
-	all = slices.DeleteFunc(all, func(c casework.Colleague) bool {
-		return !slices.Contains(chosen, c.ID) && !v.site.cfg.Allowed(casework.Actor{User: c.ID, Roles: c.Roles}, act)
+	all = slices.DeleteFunc(all, func(c domain.Colleague) bool {
+		return !slices.Contains(chosen, c.ID) && !v.site.cfg.Allowed(domain.Actor{User: c.ID, Roles: c.Roles}, act)
 	})
 	return PeopleOptions(all, "")[1:], err
 }
 
 // ColleagueNames are the names of the accounts here.
-func (v *Visit) ColleagueNames() map[casework.UserID]string {
+func (v *Visit) ColleagueNames() map[domain.UserID]string {
 	names, _ := v.ColleaguesByID()
 	return names
 }

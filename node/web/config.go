@@ -5,15 +5,15 @@ import (
 	"log/slog"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/listing"
-	"serasi/node/casework/referral"
-	"serasi/node/directory"
-	"serasi/node/once"
-	"serasi/node/training"
-	"serasi/node/trust"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
+	"serasi/node/domain/referral"
+	"serasi/node/office/training"
+	"serasi/node/platform/access"
+	"serasi/node/platform/certs"
+	"serasi/node/platform/idempotency"
+	"serasi/node/referrals/directory"
 )
 
 // Config is what the server and the page frame need. An area gets its services from the node, not from here.
@@ -22,8 +22,8 @@ type Config struct {
 
 	Sessions Sessions
 	News     News
-	Changes  *Changes   // nil: open pages do not follow a case
-	Once     *once.Book // remembers the forms that were sent
+	Changes  *Changes          // nil: open pages do not follow a case
+	Once     *idempotency.Book // remembers the forms that were sent
 
 	Cases    *caseload.Cases  // drafts, and the frame of a case
 	People   *access.Privacy  // the names of colleagues
@@ -46,11 +46,11 @@ type Config struct {
 
 	UnitName string // what Indonesian text calls a centre: balai (or empty), or sentra
 
-	Certificate func() trust.StaffCertificate // nil: plain HTTP
+	Certificate func() certs.StaffCertificate // nil: plain HTTP
 
 	// Allowed reports whether somebody may ever do something, so that a page
 	// need not show what would be refused. The use cases decide.
-	Allowed func(by casework.Actor, act casework.Action) bool
+	Allowed func(by domain.Actor, act domain.Action) bool
 	// NeedsStepUp reports whether a refusal would be lifted by proving again
 	// who one is.
 	NeedsStepUp func(err error) bool
@@ -58,7 +58,7 @@ type Config struct {
 	Names        *directory.Names
 	OtherMembers func() []directory.Nameplate
 
-	Balai   casework.BalaiCode
+	Balai   domain.BalaiCode
 	Zone    *time.Location // its clocks
 	Secure  bool           // served over HTTPS
 	HSTS    bool           // browsers remember that this host has HTTPS only
@@ -69,7 +69,7 @@ type Config struct {
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
-	return casework.Lacking("web", map[string]bool{
+	return domain.Lacking("web", map[string]bool{
 		"Cases":       c.Cases == nil,
 		"Workshop":    c.Workshop == nil,
 		"Imports":     c.Imports == nil,
@@ -97,7 +97,7 @@ type Sessions interface {
 	SignIn(ctx context.Context, in access.SignIn) (cookie string, s access.Session, err error)
 	// Session returns who a cookie belongs to, with roles as stored now, and
 	// renews the idle time. The error is Unknown if the session is over.
-	Session(ctx context.Context, cookie string) (casework.Actor, access.Session, error)
+	Session(ctx context.Context, cookie string) (domain.Actor, access.Session, error)
 	// StepUp proves again who holds the session; it also unlocks it.
 	StepUp(ctx context.Context, cookie string, in access.SignIn) error
 	SignOut(ctx context.Context, cookie string) error
@@ -113,7 +113,7 @@ type Sessions interface {
 	// on if the error is Invalid.
 	ClaimLink(ctx context.Context, in access.LinkClaim) (cookie string, out access.Admitted, err error)
 	// KeepDisplay keeps how somebody wants the pages, with the account.
-	KeepDisplay(ctx context.Context, by casework.Actor, d casework.Display) error
+	KeepDisplay(ctx context.Context, by domain.Actor, d domain.Display) error
 	// Put, Get and Pop keep small things with the session.
 	Put(ctx context.Context, cookie, key, value string) error
 	Get(ctx context.Context, cookie, key string) (string, error)
@@ -123,10 +123,10 @@ type Sessions interface {
 // News tells what changed for somebody while a page is open.
 type News interface {
 	// Now returns how many handoffs wait for an answer, without waiting.
-	Now(ctx context.Context, by casework.Actor) (Update, error)
+	Now(ctx context.Context, by domain.Actor) (Update, error)
 	// Watch returns how many handoffs wait for an answer, as soon as there is
 	// something newer than after, or ctx ends.
-	Watch(ctx context.Context, by casework.Actor, after uint64) (Update, error)
+	Watch(ctx context.Context, by domain.Actor, after uint64) (Update, error)
 }
 
 // An Update is what an open page is told.
@@ -139,8 +139,8 @@ type Update struct {
 
 // Tasks is the task index.
 type Tasks interface {
-	InCase(ctx context.Context, by casework.Actor, id casework.CaseID) (CaseTasks, error)
-	IsOpen(ctx context.Context, by casework.Actor, key string, in casework.CaseID) (bool, error)
+	InCase(ctx context.Context, by domain.Actor, id domain.CaseID) (CaseTasks, error)
+	IsOpen(ctx context.Context, by domain.Actor, key string, in domain.CaseID) (bool, error)
 }
 
 // CaseTasks is what waits in one case. Package taskparts reads the tasks themselves.
@@ -151,10 +151,10 @@ type CaseTasks interface {
 
 // Workshop is the balai's workshop for assistive devices.
 type Workshop interface {
-	MakesAnything(ctx context.Context, by casework.Actor) bool
+	MakesAnything(ctx context.Context, by domain.Actor) bool
 }
 
 // Tables makes a file of a list.
 type Tables interface {
-	TakeAway(ctx context.Context, by casework.Actor, t listing.Table) (listing.File, error)
+	TakeAway(ctx context.Context, by domain.Actor, t paging.Table) (paging.File, error)
 }

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // ConfirmsRecoveryKey reports whether the confirmation that was asked for at a time is that of a recovery key.
 // All confirmations have one kind of task, and the task names its confirmation only by that time.
 func (v *Visit) ConfirmsRecoveryKey(asked time.Time) bool {
-	if !v.May(casework.Confirm) {
+	if !v.May(domain.Confirm) {
 		return false
 	}
 	all, err := v.site.cfg.People.Seconds(v.Ctx, v.By)

@@ -11,8 +11,8 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/casework"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -67,7 +67,7 @@ func text(v any) string {
 // FinishEdit is finish for a form that also handles a stale edit. Then show
 // gets the differences, never nil, and the form can be sent again on the current version.
 func (v *Visit) FinishEdit(f *ui.Form, err error, show func(*ui.Form, []Difference) error, path, told string) error {
-	if _, stale := casework.BothVersions(err); stale {
+	if _, stale := domain.BothVersions(err); stale {
 		return show(f, append([]Difference{}, BothTexts(err)...))
 	}
 	return v.Finish(f, err, func(f *ui.Form) error { return show(f, nil) }, path, told)
@@ -78,7 +78,7 @@ type Difference struct{ Label, Theirs, Yours string }
 
 // BothTexts returns what differs in a stale edit, if err is one.
 func BothTexts(err error) []Difference {
-	both, ok := casework.BothVersions(err)
+	both, ok := domain.BothVersions(err)
 	if !ok {
 		return nil
 	}
@@ -101,14 +101,14 @@ func Rebase(f *ui.Form, stored uint64, why string) {
 
 // FaultsAt puts the faults that err has under some names, or their entries, at the one field that a form has for them.
 func FaultsAt(err error, field string, names ...string) error {
-	if !errors.Is(err, casework.Invalid) || len(casework.Faults(err)) == 0 {
+	if !errors.Is(err, domain.Invalid) || len(domain.Faults(err)) == 0 {
 		return err
 	}
-	faults := slices.Clone(casework.Faults(err))
+	faults := slices.Clone(domain.Faults(err))
 	for i, x := range faults {
 		if name, _, _ := strings.Cut(x.Field, "."); slices.Contains(names, name) {
 			faults[i].Field = field
 		}
 	}
-	return casework.Faulty(faults...)
+	return domain.Faulty(faults...)
 }

@@ -4,14 +4,14 @@ import (
 	"net/http"
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/casework/danger"
-	"serasi/node/casework/forms"
-	"serasi/node/web/internal/format"
-	"serasi/node/web/internal/paths"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/forms"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/format"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 func SignIDs(m danger.Mark) []string {
@@ -31,7 +31,7 @@ func (v *Visit) DangerWarning(kinds []danger.Kind) string {
 	return v.DangerWords(kinds) + ". " + danger.Advice(kinds, v.Lang)
 }
 
-func (v *Visit) alarmProps(id casework.CaseID, m danger.Mark) ui.AlarmProps {
+func (v *Visit) alarmProps(id domain.CaseID, m danger.Mark) ui.AlarmProps {
 	p := ui.AlarmProps{ToldLabel: v.T("danger.told")}
 	for _, t := range m.Told {
 		as := v.Code("role", t.As)
@@ -69,7 +69,7 @@ func (v *Visit) SignOrigin(s danger.Sign) string {
 	default:
 		origin = v.T("danger.from.form", "when", when, "form", form)
 	}
-	return words.Sentences(origin, v.TOf("danger.by", "who", v.NameOrBalai(s.By, s.Balai)))
+	return i18n.Sentences(origin, v.TOf("danger.by", "who", v.NameOrBalai(s.By, s.Balai)))
 }
 
 // originsOf says for each thing that is feared where its newest sign comes from, the gravest first.
@@ -78,7 +78,7 @@ func originsOf(v *Visit, m danger.Mark) []string {
 	var origins []string
 	feared := map[string][]danger.Kind{}
 	for _, kind := range m.Kinds() {
-		newest, _ := casework.First(m.Signs, func(s danger.Sign) bool { return s.Kind.Known() == kind })
+		newest, _ := domain.First(m.Signs, func(s danger.Sign) bool { return s.Kind.Known() == kind })
 		origin := v.SignOrigin(newest)
 		if feared[origin] == nil {
 			origins = append(origins, origin)
@@ -89,12 +89,12 @@ func originsOf(v *Visit, m danger.Mark) []string {
 		return origins
 	}
 	return sliceutil.Map(origins, func(origin string) string {
-		return words.Sentences(format.Capitalize(danger.Names(feared[origin], v.Lang)), origin)
+		return i18n.Sentences(format.Capitalize(danger.Names(feared[origin], v.Lang)), origin)
 	})
 }
 
 // SignPath leads to what was written, or is "".
-func SignPath(id casework.CaseID, s danger.Sign) string {
+func SignPath(id domain.CaseID, s danger.Sign) string {
 	switch {
 	case s.Incident != "":
 		return paths.Case(id, "kejadian/"+s.Incident)
@@ -116,6 +116,6 @@ func (v *Visit) alarmLinks(f CaseFile) (links []ui.NavItem) {
 	add(m.Planned.IsZero() && f.MayCare(), paths.Case(id, "formulir/"+forms.SafetyPlan), v.T("today.act.safety"))
 	add(!m.Planned.IsZero(), paths.Case(id, "bahaya"), v.T("danger.plan.see"))
 	add(m.Planned.IsZero() && m.MayLower, paths.Case(id, "bahaya"), v.T("today.act.danger review"))
-	add(f.Case.State == casework.Closed && f.Can(casework.Assign), paths.Case(id, "bahaya"), v.T("today.act.danger closed"))
+	add(f.Case.State == domain.Closed && f.Can(domain.Assign), paths.Case(id, "bahaya"), v.T("today.act.danger closed"))
 	return links
 }

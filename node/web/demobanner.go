@@ -3,8 +3,8 @@ package web
 import (
 	"strings"
 
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // fillDemoBanner tells the demo's visitor, who has a tab for each role, which one this is.
@@ -17,7 +17,7 @@ func (v *Visit) fillDemoBanner(p *ui.PageProps) {
 	if plate.Town != "" {
 		place = plate.Town + " (" + place + ")"
 	}
-	p.RoleAndPlace = words.Dotted(v.roleNames(p), place)
+	p.RoleAndPlace = i18n.Dotted(v.roleNames(p), place)
 	if start := v.site.cfg.StartPage; start != "" {
 		p.StartPage = start + "/?lang=" + string(v.Lang.Base()) + "#story"
 	}

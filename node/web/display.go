@@ -3,10 +3,10 @@ package web
 import (
 	"net/http"
 
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 func displayRoutes(r router) {
@@ -24,35 +24,35 @@ func (s *Site) displayCookie() string { return sharedDisplayCookie + "-" + strin
 
 // displayOf reads the cookie. What it does not say is as usual, and the language as
 // the browser asks.
-func (s *Site) displayOf(r *http.Request) casework.Display {
+func (s *Site) displayOf(r *http.Request) domain.Display {
 	said := ""
 	for _, name := range []string{sharedDisplayCookie, s.displayCookie()} {
 		if c, err := r.Cookie(name); err == nil {
 			said = c.Value
 		}
 	}
-	return withLanguage(casework.ReadDisplay(said), r)
+	return withLanguage(domain.ReadDisplay(said), r)
 }
 
 // withLanguage is d in a language: its own, else what the browser asks for.
-func withLanguage(d casework.Display, r *http.Request) casework.Display {
-	d.Lang = words.Pick(string(d.Lang), r)
+func withLanguage(d domain.Display, r *http.Request) domain.Display {
+	d.Lang = i18n.Pick(string(d.Lang), r)
 	return d
 }
 
 // useDisplay applies the account's display settings, if it has any.
-func (v *Visit) useDisplay(d casework.Display) {
-	if d != (casework.Display{}) {
+func (v *Visit) useDisplay(d domain.Display) {
+	if d != (domain.Display{}) {
 		v.display = withLanguage(d, v.Request)
 		v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
-		v.Ctx = words.With(v.Ctx, v.site.books[v.display.Lang])
+		v.Ctx = i18n.With(v.Ctx, v.site.books[v.display.Lang])
 	}
 }
 
 func (v *Visit) lookPage() error {
 	f := v.Form()
 	now := v.display.Parts()
-	for i, p := range casework.DisplayParts {
+	for i, p := range domain.DisplayParts {
 		f.Set(p.Name, now[i])
 	}
 	f.Set(FieldBack, paths.Local(v.Query("kembali")))
@@ -70,12 +70,12 @@ func (v *Visit) saveLook() error {
 	} else {
 		v.KeepCookie(v.site.displayCookie(), look.String(), CookieYear)
 	}
-	v.Ctx = words.With(v.Ctx, v.site.books[look.Lang])
+	v.Ctx = i18n.With(v.Ctx, v.site.books[look.Lang])
 	return v.Done(paths.Local(f.Value(FieldBack)), v.T("look.saved"))
 }
 
 // UseLanguage draws this one page in another language. An unknown language changes nothing.
-func (v *Visit) UseLanguage(lang casework.Language) {
+func (v *Visit) UseLanguage(lang domain.Language) {
 	if v.site.books[lang] != nil {
 		look := v.display
 		look.Lang = lang

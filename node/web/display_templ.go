@@ -12,9 +12,9 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"context"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 //go:noinline
@@ -47,30 +47,30 @@ func lookBody(f *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(f, "lang", words.T(ctx, "look.lang"), []ui.Option{
+			templ_7745c5c3_Err = ui.Picks(f, "lang", i18n.T(ctx, "look.lang"), []ui.Option{
 				{Value: "id", Label: "Bahasa Indonesia"},
 				{Value: "en", Label: "English"},
 			}, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "theme", words.T(ctx, "look.theme"), lookOptions(ctx, 1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "theme", i18n.T(ctx, "look.theme"), lookOptions(ctx, 1), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "text", words.T(ctx, "look.text"), lookOptions(ctx, 2), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "text", i18n.T(ctx, "look.text"), lookOptions(ctx, 2), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "motion", words.T(ctx, "look.motion"), lookOptions(ctx, 3), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "motion", i18n.T(ctx, "look.motion"), lookOptions(ctx, 3), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "font", words.T(ctx, "look.font"), lookOptions(ctx, 4), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "font", i18n.T(ctx, "look.font"), lookOptions(ctx, 4), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "keys", words.T(ctx, "look.keys"), lookOptions(ctx, 5), ui.FieldProps{Hint: words.T(ctx, "look.keys.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "keys", i18n.T(ctx, "look.keys"), lookOptions(ctx, 5), ui.FieldProps{Hint: i18n.T(ctx, "look.keys.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -80,7 +80,7 @@ func lookBody(f *ui.Form) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.SendForm(f, words.T(ctx, "look.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.SendForm(f, i18n.T(ctx, "look.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -89,8 +89,8 @@ func lookBody(f *ui.Form) templ.Component {
 }
 
 func lookOptions(ctx context.Context, part int) (out []ui.Option) {
-	for _, c := range casework.DisplayParts[part].Choices {
-		out = append(out, ui.Option{Value: c, Label: words.T(ctx, "look."+casework.DisplayParts[part].Name+"."+c)})
+	for _, c := range domain.DisplayParts[part].Choices {
+		out = append(out, ui.Option{Value: c, Label: i18n.T(ctx, "look."+domain.DisplayParts[part].Name+"."+c)})
 	}
 	return out
 }

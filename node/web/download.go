@@ -10,10 +10,10 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/listing"
-	"serasi/node/web/internal/paths"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -26,12 +26,12 @@ const (
 	sandboxed      = "; sandbox allow-same-origin"
 )
 
-func (v *Visit) SendDocument(d casework.Document, content io.ReadCloser, err error) error {
+func (v *Visit) SendDocument(d domain.Document, content io.ReadCloser, err error) error {
 	if err != nil {
 		return err
 	}
 	defer func() { _ = content.Close() }() // it was only read
-	m, _ := casework.MediumOf(d.Media)
+	m, _ := domain.MediumOf(d.Media)
 	media, policy, how := m.Type, documentPolicy+sandboxed, "attachment"
 	if m.Page {
 		how = "inline"
@@ -104,7 +104,7 @@ func (v *Visit) SendSandboxed(media, name string, content []byte) error {
 }
 
 // SendMade sends the file that a room made, or returns err.
-func (v *Visit) SendMade(f listing.File, err error) error {
+func (v *Visit) SendMade(f paging.File, err error) error {
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (v *Visit) SendBytes(media string, content []byte) error {
 }
 
 // Send gives a file to the browser to keep.
-func (v *Visit) Send(f listing.File) error {
+func (v *Visit) Send(f paging.File) error {
 	h := v.Response.Header()
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
@@ -146,7 +146,7 @@ func (v *Visit) ListEnd(next string, total int) templ.Component {
 func (v *Visit) WantsTable() bool { return v.Query("bentuk") == "csv" }
 
 // TakeAway sends a whole list as CSV.
-func (v *Visit) TakeAway(t listing.Table, err error) error {
+func (v *Visit) TakeAway(t paging.Table, err error) error {
 	if err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (v *Visit) TakeAway(t listing.Table, err error) error {
 
 // SendFile gives a file to the browser to keep. Its name must say nothing about a person.
 func (v *Visit) SendFile(name, media string, content []byte) error {
-	return v.Send(listing.File{Name: name, Media: media, Content: content})
+	return v.Send(paging.File{Name: name, Media: media, Content: content})
 }
 
 // ShowsInventedData reports whether this is a demo or a practice ground, whose printouts must say so.

@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
 	"serasi/node/web/ui"
 )
 
@@ -47,16 +47,16 @@ func (v *Visit) KeepDraft(sent url.Values, page string) error {
 	// The draft of a collective offer lies under no case, so it would outlive an erasure or a new confidentiality.
 	maps.DeleteFunc(fields, func(name string, _ []string) bool { return strings.Contains(name, referral.HealthField("")) })
 	if sent.Get("_draf") == "" {
-		return casework.Invalid.Because("this is no form that keeps drafts")
+		return domain.Invalid.Because("this is no form that keeps drafts")
 	}
 	if page != "/" {
 		fields[fieldPage] = []string{page}
 	}
-	return v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")), fields)
+	return v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, sent.Get("_draf"), domain.CaseID(sent.Get("_kasus")), fields)
 }
 
 // DraftPath is the page of one draft.
-func DraftPath(name string, id casework.CaseID) string {
+func DraftPath(name string, id domain.CaseID) string {
 	return "/draf?" + url.Values{"nama": {name}, "kasus": {string(id)}}.Encode()
 }
 
@@ -67,7 +67,7 @@ func (v *Visit) draftPage() error {
 	f.Action = "/draf/buang"
 	f.Set("_draf", v.Query("nama"))
 	f.Set("_kasus", v.Query("kasus"))
-	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, f.Value("_draf"), casework.CaseID(f.Value("_kasus")))
+	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, f.Value("_draf"), domain.CaseID(f.Value("_kasus")))
 	if err != nil {
 		return err
 	}
@@ -76,6 +76,6 @@ func (v *Visit) draftPage() error {
 }
 
 func (v *Visit) dropDraft() error {
-	err := v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), casework.CaseID(v.Request.PostForm.Get("_kasus")))
+	err := v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), domain.CaseID(v.Request.PostForm.Get("_kasus")))
 	return v.Pressed(err, "/", v.T("draft.dropped"))
 }

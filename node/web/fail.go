@@ -7,9 +7,9 @@ import (
 	"net/http"
 	"net/url"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -31,10 +31,10 @@ func (v *Visit) fail(err error) {
 	if err == nil {
 		return
 	}
-	kind, _ := casework.Explain(err)
+	kind, _ := domain.Explain(err)
 	if over := v.Ctx.Err(); over != nil {
 		if errors.Is(err, over) {
-			kind = casework.Unavailable
+			kind = domain.Unavailable
 		}
 		// Neither can a page be drawn when its time is over, nor what was typed be kept.
 		var cancel func()
@@ -43,13 +43,13 @@ func (v *Visit) fail(err error) {
 	}
 	status := kind.HTTPStatus()
 	if status == 0 {
-		kind, status = casework.Internal, http.StatusInternalServerError
+		kind, status = domain.Internal, http.StatusInternalServerError
 	}
 	if status >= http.StatusInternalServerError {
 		v.Log.Error("a page failed", "request", v.RequestID, "route", v.route, "err", err)
 	}
 	p := ui.PageProps{Title: v.T("fail." + kindID(kind)), Number: v.RequestID}
-	if _, stale := casework.BothVersions(err); stale { // most conflicts are a rule's refusal, and nothing has changed
+	if _, stale := domain.BothVersions(err); stale { // most conflicts are a rule's refusal, and nothing has changed
 		p.Title = v.T("fail.stale")
 	}
 	if shown := v.ShowStatus(status, p, failBody(v, kind, v.ErrorText(err), BothTexts(err), v.typed(), v.keepRefused(err))); shown != nil {
@@ -59,8 +59,8 @@ func (v *Visit) fail(err error) {
 }
 
 // kindID is the kind as an id of the catalogue.
-func kindID(k casework.Kind) string {
-	return cmp.Or(map[casework.Kind]string{casework.NotFound: "notfound", casework.TooMany: "toomany"}[k], string(k))
+func kindID(k domain.Kind) string {
+	return cmp.Or(map[domain.Kind]string{domain.NotFound: "notfound", domain.TooMany: "toomany"}[k], string(k))
 }
 
 // back is the page that an error leads back to.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"serasi/node/access"
+	"serasi/node/platform/access"
 )
 
 const flashKey = "flash"

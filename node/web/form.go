@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/internal/inputlimit"
+	"serasi/node/domain"
+	"serasi/node/domain/input/inputlimit"
 	"serasi/node/web/ui"
 )
 
@@ -39,14 +39,14 @@ func (v *Visit) FormVersion(f *ui.Form, now uint64) string {
 
 // DraftForm returns the form of this page: what was sent, else the draft that is
 // kept under name, else nothing. id is the case it is about, if it is known.
-func (v *Visit) DraftForm(name string, id casework.CaseID) *ui.Form {
+func (v *Visit) DraftForm(name string, id domain.CaseID) *ui.Form {
 	f := v.Form()
 	f.Draft, f.Case = name, id
 	if v.Request.Method == http.MethodPost || !v.SignedIn() {
 		return f
 	}
 	d, err := v.site.cfg.Cases.Drafts().Get(v.Ctx, v.By, name, id)
-	if err != nil && !errors.Is(err, casework.NotFound) && !errors.Is(err, casework.Forbidden) {
+	if err != nil && !errors.Is(err, domain.NotFound) && !errors.Is(err, domain.Forbidden) {
 		v.Log.Warn("a draft could not be read", "request", v.RequestID, "err", err)
 	}
 	for field, values := range d.Fields {
@@ -71,9 +71,9 @@ func (v *Visit) Form() *ui.Form {
 
 // faults are the fields that err names. For a choice it does not list the allowed codes:
 // they mean nothing to people, and the page shows the options.
-func (v *Visit) faults(err error) []casework.Fault {
-	said := casework.SayFaults(v.Lang, err)
-	for i, f := range casework.Faults(err) {
+func (v *Visit) faults(err error) []domain.Fault {
+	said := domain.SayFaults(v.Lang, err)
+	for i, f := range domain.Faults(err) {
 		said[i].Words = v.forReader(said[i].Words)
 		if f.OneOf() {
 			said[i].Words = v.T("ui.chooseone")
@@ -85,7 +85,7 @@ func (v *Visit) faults(err error) []casework.Fault {
 // MarkFaults reports whether err is about what was typed, and puts it at the fields.
 // The page is then shown again.
 func (v *Visit) MarkFaults(f *ui.Form, err error) bool {
-	if !errors.Is(err, casework.Invalid) {
+	if !errors.Is(err, domain.Invalid) {
 		return false
 	}
 	f.Faults = v.faults(err)

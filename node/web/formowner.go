@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"strings"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // All tabs of a browser share one session. A form in an old tab could therefore be saved under the name of whoever
@@ -13,11 +13,11 @@ import (
 
 const ownerSeparator = "."
 
-var errOthersForm = casework.Conflict.Because("this form was opened by another user, so nothing was saved; open the page again")
+var errOthersForm = domain.Conflict.Because("this form was opened by another user, so nothing was saved; open the page again")
 
 // sessionUser is the account that holds the session, also while it is locked or in training. It is empty without a session.
-func (v *Visit) sessionUser() casework.UserID {
-	trainee, _ := v.Request.Context().Value(traineeKey{}).(casework.UserID)
+func (v *Visit) sessionUser() domain.UserID {
+	trainee, _ := v.Request.Context().Value(traineeKey{}).(domain.UserID)
 	return cmp.Or(trainee, v.session.User, v.By.User, v.partner)
 }
 
@@ -31,9 +31,9 @@ func (v *Visit) ownerSuffix() string {
 
 // CheckFormIsOf refuses the fields of a form that was drawn for another account than user, and empties them so that no
 // page shows them and no draft keeps them. A post without a number, and a form of release 0.9, name no account.
-func CheckFormIsOf(user casework.UserID, fields url.Values) error {
+func CheckFormIsOf(user domain.UserID, fields url.Values) error {
 	_, owner, isOwned := strings.Cut(fields.Get(FieldNumber), ownerSeparator)
-	if !isOwned || user == "" || casework.UserID(owner) == user {
+	if !isOwned || user == "" || domain.UserID(owner) == user {
 		return nil
 	}
 	clear(fields)

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // The page behind an account link. The code of the link stands behind the # of the
@@ -50,7 +50,7 @@ func (v *Visit) linkPage() error {
 // noLink asks for the code, and says what was wrong with the one there was.
 func (v *Visit) noLink(f *ui.Form, err error) error {
 	switch {
-	case errors.Is(err, casework.Forbidden), errors.Is(err, casework.TooMany):
+	case errors.Is(err, domain.Forbidden), errors.Is(err, domain.TooMany):
 		f.Words = v.ErrorText(err)
 		v.SendCookie(v.linkCookie(), "")
 	case err != nil:
@@ -61,7 +61,7 @@ func (v *Visit) noLink(f *ui.Form, err error) error {
 }
 
 func (v *Visit) showLink(f *ui.Form, l access.LinkedAccount) error {
-	title, lead := v.T("link.welcome", "name", l.Name), v.T("link.until", "time", words.Time(v.Ctx, l.Expires))
+	title, lead := v.T("link.welcome", "name", l.Name), v.T("link.until", "time", i18n.Time(v.Ctx, l.Expires))
 	if l.Founds {
 		title, lead = v.T("link.founds"), v.T("link.founds.what")+" "+lead
 	}
@@ -105,7 +105,7 @@ func (v *Visit) claimLink() error {
 // TypedTwiceAlike reports whether a form has no fault, after marking a password that was repeated wrongly.
 func (v *Visit) TypedTwiceAlike(f *ui.Form) bool {
 	if f.Value("password") != f.Value("again") {
-		f.Faults = []casework.Fault{{Field: "again", Words: v.T("link.apart")}}
+		f.Faults = []domain.Fault{{Field: "again", Words: v.T("link.apart")}}
 	}
 	return !f.Bad()
 }

@@ -1,6 +1,6 @@
 package web
 
-import "serasi/node/casework"
+import "serasi/node/domain"
 
 // handoffRoute is the page that says in its own box what an outage means for its handoff.
 const handoffRoute = "GET /rujukan/{id}"
@@ -12,7 +12,7 @@ func (v *Visit) majorityNotice() string {
 		return ""
 	}
 	words, isOffline := v.site.cfg.NoMajority()
-	runsNode := v.May(casework.ManageNode)
+	runsNode := v.May(domain.ManageNode)
 	isAmongFindings := runsNode && v.Request.URL.Path == "/"
 	isOrdinary := isOffline && !runsNode
 	switch {

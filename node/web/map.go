@@ -3,7 +3,7 @@ package web
 import (
 	"image"
 
-	"serasi/node/directory"
+	"serasi/node/referrals/directory"
 )
 
 // MapPoint is where a region lies on MapOutline.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
-	"serasi/node/casework"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
 	"serasi/node/web/handbook"
-	"serasi/node/web/internal/paths"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -47,23 +47,23 @@ var (
 const mostOnTop = 6
 
 // menuOf is the menu of a role, the most needed first. Any other page is reached from where its work arises.
-func menuOf(role casework.Role, mode casework.Mode) []*menuEntry {
+func menuOf(role domain.Role, mode domain.Mode) []*menuEntry {
 	inside := []*menuEntry{toBeds, toOthers}
-	if mode == casework.SRP { // such a balai informs and refers: its day is spent at the door
+	if mode == domain.SRP { // such a balai informs and refers: its day is spent at the door
 		inside = []*menuEntry{toCounter, toOthers}
 	}
 	switch role {
-	case casework.Head:
+	case domain.Head:
 		return []*menuEntry{toToday, toCases, toInbox, toOthers, toReports, toSettings, toLetters}
-	case casework.Supervisor:
+	case domain.Supervisor:
 		return slices.Concat([]*menuEntry{toToday, toCases, toInbox}, inside, []*menuEntry{toReports, toSettings})
-	case casework.Worker:
+	case domain.Worker:
 		return slices.Concat([]*menuEntry{toToday, toCases, toInbox}, inside, []*menuEntry{toActivities, toOwnReport})
-	case casework.FrontDesk:
+	case domain.FrontDesk:
 		return []*menuEntry{toToday, toCounter, toCases, toInbox, toOthers, toOwnReport}
-	case casework.AdminIT:
+	case domain.AdminIT:
 		return []*menuEntry{toToday, toWatch, toMembers, toUsers, toSettings}
-	case casework.Auditor, casework.DPO:
+	case domain.Auditor, domain.DPO:
 		return []*menuEntry{toToday, toPrivacy, toReports, toInbox}
 	case access.Watcher:
 		return []*menuEntry{toWatch}
@@ -114,7 +114,7 @@ func (v *Visit) InMenu(href string, has caseload.Facilities) bool {
 	leadsThere := func(e *menuEntry) bool {
 		return e.href == href && (e != toBeds || has.Beds) || e == toActivities && slices.Contains(e.under, href)
 	}
-	return slices.ContainsFunc(v.By.Roles, func(role casework.Role) bool { return slices.ContainsFunc(menuOf(role, has.Mode), leadsThere) })
+	return slices.ContainsFunc(v.By.Roles, func(role domain.Role) bool { return slices.ContainsFunc(menuOf(role, has.Mode), leadsThere) })
 }
 
 // menuItems marks the entry whose address is nearest to that of this page.
@@ -152,23 +152,23 @@ func (v *Visit) ownMenu(here string) []ui.NavItem {
 }
 
 func (v *Visit) OnlyDispatches() bool {
-	return v.May(casework.KeepLetters) && !v.May(casework.ReadCase)
+	return v.May(domain.KeepLetters) && !v.May(domain.ReadCase)
 }
 
 // ShowAmongOthers shows a page of the section Balai lain under its tabs.
 func (v *Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
 	for _, tab := range []struct {
 		href, label string
-		right       casework.Action
+		right       domain.Action
 	}{
-		{"/direktori", "others.directory", casework.ReadStatus},
-		{paths.SentList, "inbox.title.out", casework.PrepareAnswer},
-		{paths.Questions, "others.questions", casework.PrepareAnswer},
-		{paths.Notices, "tracing.board.tab", casework.Find},
-		{"/mitra", "partner.title", casework.Find},
-		{"/direktori/lks", "others.institutions", casework.ReadStatus},
+		{"/direktori", "others.directory", domain.ReadStatus},
+		{paths.SentList, "inbox.title.out", domain.PrepareAnswer},
+		{paths.Questions, "others.questions", domain.PrepareAnswer},
+		{paths.Notices, "tracing.board.tab", domain.Find},
+		{"/mitra", "partner.title", domain.Find},
+		{"/direktori/lks", "others.institutions", domain.ReadStatus},
 		{paths.OpenHandoffs, "delay.list", access.Watch},
-		{"/antrean", "queue.title", casework.ReadStatus},
+		{"/antrean", "queue.title", domain.ReadStatus},
 	} {
 		if v.May(tab.right) {
 			p.Tabs = append(p.Tabs, ui.Tab{Href: tab.href, Label: v.T(tab.label), Current: tab.href == v.Request.URL.Path})

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // csp lets a page load its own style and script, and nothing else.
@@ -25,7 +25,7 @@ const (
 	pageTime = 30 * time.Second
 )
 
-var ErrNoPage = casework.NotFound.Because("there is no page at this address")
+var ErrNoPage = domain.NotFound.Because("there is no page at this address")
 
 type visitKey struct{}
 
@@ -43,7 +43,7 @@ func (s *Site) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		visitOf(r).serve(w, r, func(*Visit) error {
-			return casework.Forbidden.Because("this form was not sent from a page of this balai")
+			return domain.Forbidden.Because("this form was not sent from a page of this balai")
 		}, routeKind{open: true})
 	}))
 	next = cross.Handler(next)
@@ -63,7 +63,7 @@ func (s *Site) guard(next http.Handler) http.Handler {
 			if err, _ := cause.(error); cause != nil && !errors.Is(err, http.ErrAbortHandler) {
 				s.cfg.Log.Error("a page panicked", "request", v.RequestID, "route", v.route, "cause", fmt.Sprintf("%T", cause), "stack", string(debug.Stack()))
 				if w.status == 0 {
-					v.serve(w, r, func(*Visit) error { return casework.Internal }, routeKind{open: true})
+					v.serve(w, r, func(*Visit) error { return domain.Internal }, routeKind{open: true})
 				}
 			}
 			s.cfg.Log.Log(r.Context(), level, "page", "request", v.RequestID, "method", r.Method, "route", v.route,

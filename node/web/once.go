@@ -16,9 +16,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/auditbatch"
-	"serasi/node/once"
+	"serasi/node/domain"
+	"serasi/node/domain/data/auditbatch"
+	"serasi/node/platform/idempotency"
 	"serasi/node/web/ui"
 )
 
@@ -101,7 +101,7 @@ func (v *Visit) once(p func(*Visit) error) error {
 }
 
 // OnceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
-func (v *Visit) OnceFor(user casework.UserID, p func(*Visit) error) error {
+func (v *Visit) OnceFor(user domain.UserID, p func(*Visit) error) error {
 	if isPartner := user != "" && !v.SignedIn(); isPartner {
 		v.partner = user
 		if err := CheckFormIsOf(user, v.Request.PostForm); err != nil {
@@ -122,7 +122,7 @@ func (v *Visit) OnceFor(user casework.UserID, p func(*Visit) error) error {
 		select {
 		case <-first.done:
 		case <-v.Ctx.Done():
-			return casework.Unavailable.Because("the first sending of this form still runs; look in a moment")
+			return domain.Unavailable.Because("the first sending of this form still runs; look in a moment")
 		}
 		if first.digest == mine.digest && v.Upload == nil && (first.led != "" || first.page != nil) {
 			return v.repeat(first)
@@ -165,21 +165,21 @@ func (v *Visit) OnceFor(user casework.UserID, p func(*Visit) error) error {
 func (s *sending) over(now time.Time) bool {
 	select {
 	case <-s.done:
-		return casework.Elapsed(now, s.at) > answerAge
+		return domain.Elapsed(now, s.at) > answerAge
 	default:
 		return false
 	}
 }
 
 // runAndObserve runs a page and returns what came of it.
-func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome, err error) {
+func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o idempotency.Outcome, err error) {
 	err = p(v)
-	kind, _ := casework.Explain(err)
+	kind, _ := domain.Explain(err)
 	switch {
 	case waitsForSecond(err):
 		s.led = "/penegasan"
-	case err != nil && kind == casework.Internal && !v.site.cfg.NeedsStepUp(err):
-		return once.Outcome{State: once.Unknown}, err
+	case err != nil && kind == domain.Internal && !v.site.cfg.NeedsStepUp(err):
+		return idempotency.Outcome{State: idempotency.Unknown}, err
 	case err != nil:
 		return o, err // refused: nothing has changed
 	default:
@@ -187,12 +187,12 @@ func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome,
 	}
 	switch {
 	case s.led != "":
-		o.State, o.Status, o.Header = once.Done, http.StatusSeeOther, http.Header{"Location": {s.led}}
+		o.State, o.Status, o.Header = idempotency.Done, http.StatusSeeOther, http.Header{"Location": {s.led}}
 		if v.FormStored {
 			o.Status = http.StatusCreated
 		}
 	case v.made != nil:
-		o.State, o.Shown = once.Done, true
+		o.State, o.Shown = idempotency.Done, true
 		s.page = v.made
 	}
 	s.cookies = v.Response.Header().Values("Set-Cookie")
@@ -200,10 +200,10 @@ func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o once.Outcome,
 }
 
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
-func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p func(*Visit) error) error {
+func (v *Visit) runAndRecord(user domain.UserID, number string, s *sending, p func(*Visit) error) error {
 	number = "form " + number // no program can name such a key
 	old, found, err := v.reserveForm(user, number)
-	if found && old.State == once.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
+	if found && old.State == idempotency.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
 		number += " " + s.digest // it led on, and another way was chosen after going back
 		old, found, err = v.reserveForm(user, number)
 	}
@@ -219,8 +219,8 @@ func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 		v.drainUpload()
 		return v.answerResent(old, whole())
 	}
-	o, route := once.Outcome{State: once.Unknown}, v.route
-	lastCommit, _ := auditbatch.Begin[casework.Tx](v.Ctx)
+	o, route := idempotency.Outcome{State: idempotency.Unknown}, v.route
+	lastCommit, _ := auditbatch.Begin[domain.Tx](v.Ctx)
 	v.lastCommit = lastCommit // a form that waited for the password runs inside p, and replaces the field
 	defer func() {            // also if p panics
 		o.Route, o.Digest = route, whole()
@@ -236,7 +236,7 @@ func (v *Visit) runAndRecord(user casework.UserID, number string, s *sending, p 
 var caseworkPages = []string{"kasus", "dampingan", "wisma"}
 
 // reserveForm takes the number of a form. For casework, the use case's transaction stores it.
-func (v *Visit) reserveForm(user casework.UserID, number string) (old once.Outcome, found bool, err error) {
+func (v *Visit) reserveForm(user domain.UserID, number string) (old idempotency.Outcome, found bool, err error) {
 	first, _, _ := strings.Cut(strings.TrimPrefix(v.route, "POST /"), "/")
 	if v.Upload != nil || !slices.Contains(caseworkPages, first) {
 		return v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
@@ -247,9 +247,9 @@ func (v *Visit) reserveForm(user casework.UserID, number string) (old once.Outco
 }
 
 // answerResent answers a form that was sent before.
-func (v *Visit) answerResent(old once.Outcome, digest string) error {
+func (v *Visit) answerResent(old idempotency.Outcome, digest string) error {
 	switch {
-	case old.State != once.Done:
+	case old.State != idempotency.Done:
 		return v.showSent("sent.unknown", "")
 	case old.Shown:
 		return v.showSent("sent.shown", "")
@@ -286,9 +286,9 @@ func (v *Visit) digest(fields url.Values) string {
 }
 
 // EarlierRedirect returns where a form led that was sent before the session ended, or "".
-func (v *Visit) EarlierRedirect(user casework.UserID, fields url.Values) string {
+func (v *Visit) EarlierRedirect(user domain.UserID, fields url.Values) string {
 	old, found, err := v.site.cfg.Once.Known(user, "form "+fields.Get(FieldNumber))
-	if err != nil || !found || old.State != once.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
+	if err != nil || !found || old.State != idempotency.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
 		return ""
 	}
 	return old.Header.Get("Location")

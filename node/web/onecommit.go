@@ -5,8 +5,8 @@ import (
 	"maps"
 	"net/http"
 
-	"serasi/node/casework"
-	"serasi/node/casework/auditbatch"
+	"serasi/node/domain"
+	"serasi/node/domain/data/auditbatch"
 )
 
 // oneCommitPages are the pages that staff open most, and that make several audited reads. A page belongs
@@ -22,7 +22,7 @@ func withOneAuditCommit(page func(*Visit) error) func(*Visit) error {
 				*v = before
 			}
 		}()
-		ctx, lines := auditbatch.Begin[casework.Tx](v.Ctx)
+		ctx, lines := auditbatch.Begin[domain.Tx](v.Ctx)
 		held := &heldResponse{header: v.Response.Header().Clone()}
 		v.Ctx, v.Response = ctx, held
 		pageErr := page(v)

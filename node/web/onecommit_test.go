@@ -7,23 +7,23 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // An auditDisk is a store and a trail that count.
 type auditDisk struct {
-	casework.Store
-	casework.Trail
+	domain.Store
+	domain.Trail
 	commits, lines int
 	fault          error
 }
 
-func (d *auditDisk) Update(_ context.Context, f func(casework.Tx) error) error {
+func (d *auditDisk) Update(_ context.Context, f func(domain.Tx) error) error {
 	d.commits++
 	return errors.Join(f(nil), d.fault)
 }
 
-func (d *auditDisk) Record(casework.Tx, casework.Line) error {
+func (d *auditDisk) Record(domain.Tx, domain.Line) error {
 	d.lines++
 	return nil
 }
@@ -31,13 +31,13 @@ func (d *auditDisk) Record(casework.Tx, casework.Line) error {
 func TestAPageLeavesOnlyAfterItsOneAuditCommit(t *testing.T) {
 	for shown, fault := range map[string]error{"Paimin": nil, "": errors.New("the disk is full")} {
 		disk, response := &auditDisk{fault: fault}, httptest.NewRecorder()
-		guard := casework.Guard{Store: disk, Trail: disk}
+		guard := domain.Guard{Store: disk, Trail: disk}
 		v := &Visit{Ctx: t.Context(), Response: response}
 		err := withOneAuditCommit(func(v *Visit) error {
 			v.Subject = "Paimin"
 			v.Response.Header().Set("Location", v.Subject)
 			_, err := io.WriteString(v.Response, v.Subject)
-			return errors.Join(err, guard.RecordApart(v.Ctx, casework.Line{}), guard.RecordApart(v.Ctx, casework.Line{}))
+			return errors.Join(err, guard.RecordApart(v.Ctx, domain.Line{}), guard.RecordApart(v.Ctx, domain.Line{}))
 		})(v)
 		if !errors.Is(err, fault) || disk.commits != 1 || disk.lines != 2 {
 			t.Errorf("%d lines in %d commits: %v", disk.lines, disk.commits, err)
@@ -45,7 +45,7 @@ func TestAPageLeavesOnlyAfterItsOneAuditCommit(t *testing.T) {
 		if response.Body.String() != shown || response.Header().Get("Location") != shown || v.Subject != shown {
 			t.Errorf("with the fault %v: body %q, header %v, subject %q", fault, response.Body, response.Header(), v.Subject)
 		}
-		if err := guard.RecordApart(v.Ctx, casework.Line{}); !errors.Is(err, fault) || disk.commits != 2 {
+		if err := guard.RecordApart(v.Ctx, domain.Line{}); !errors.Is(err, fault) || disk.commits != 2 {
 			t.Errorf("a read after the page was not recorded at once: %v", err)
 		}
 	}

@@ -1,10 +1,10 @@
 package web
 
 import (
-	"serasi/node/casework"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // Options are stored words to choose from.
@@ -33,7 +33,7 @@ func (v *Visit) WithEmpty(options []ui.Option) []ui.Option {
 
 // Code is a stored word in the visitor's language; one nobody knows stays.
 func (v *Visit) Code(list, word string) string {
-	return words.Code(v.Ctx, list, word)
+	return i18n.Code(v.Ctx, list, word)
 }
 
 // NamedOptions are codes to choose from that the catalogue does not name.
@@ -43,7 +43,7 @@ func NamedOptions(codes []string, name func(code string) string) []ui.Option {
 
 // PPKSOptions are the categories of PPKS.
 func (v *Visit) PPKSOptions() (out []ui.Option) {
-	for _, c := range casework.Categories() {
+	for _, c := range domain.Categories() {
 		out = append(out, ui.Option{
 			Value: c.Code,
 			Label: c.Code + " " + c.Name.In(v.Lang),

@@ -5,7 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/web/internal/paths"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 

@@ -8,12 +8,12 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
-	"serasi/node/web/internal/paths"
-	"serasi/node/web/words"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/forms"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 )
 
 // MedicineTimes says when a medicine is taken, with its interval if it is not daily.
@@ -28,19 +28,19 @@ func (v *Visit) MedicineTimes(p care.Prescription) string {
 		for _, day := range p.Weekdays {
 			days = append(days, v.Code("medicine.weekday", day))
 		}
-		return words.Dotted(strings.Join(days, ", "), times)
+		return i18n.Dotted(strings.Join(days, ", "), times)
 	case p.EveryMonths > 0:
-		return words.Dotted(v.N("medicine.every.months", p.EveryMonths), times)
+		return i18n.Dotted(v.N("medicine.every.months", p.EveryMonths), times)
 	case p.HasInterval():
-		return words.Dotted(v.N("medicine.every.days", p.EveryDays), times)
+		return i18n.Dotted(v.N("medicine.every.days", p.EveryDays), times)
 	}
 	return times
 }
 
 // RisksOf returns the marks of those cases that the visitor may read.
-func (v *Visit) RisksOf(ids ...casework.CaseID) ([]caseload.Risk, error) {
-	ids = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id casework.CaseID) bool { return id == "" })
-	if len(ids) == 0 || !v.May(casework.ReadCase) {
+func (v *Visit) RisksOf(ids ...domain.CaseID) ([]caseload.Risk, error) {
+	ids = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id domain.CaseID) bool { return id == "" })
+	if len(ids) == 0 || !v.May(domain.ReadCase) {
 		return nil, nil
 	}
 	return v.site.cfg.Cases.Risks(v.Ctx, v.By, ids)
@@ -48,7 +48,7 @@ func (v *Visit) RisksOf(ids ...casework.CaseID) ([]caseload.Risk, error) {
 
 // RiskBands shows the risks on a page outside the case where somebody signs something about these people.
 // The page fails if they cannot be read.
-func (v *Visit) RiskBands(ids ...casework.CaseID) templ.Component {
+func (v *Visit) RiskBands(ids ...domain.CaseID) templ.Component {
 	risks, err := v.RisksOf(ids...)
 	if err != nil || len(risks) == 0 {
 		return templ.Raw("", err)
@@ -57,12 +57,12 @@ func (v *Visit) RiskBands(ids ...casework.CaseID) templ.Component {
 }
 
 // OfferedRiskBand is RiskBands for somebody whom another balai offers, as long as they have no case here.
-func (v *Visit) OfferedRiskBand(id casework.HandoffID, here casework.CaseID) templ.Component {
+func (v *Visit) OfferedRiskBand(id domain.HandoffID, here domain.CaseID) templ.Component {
 	if id == "" || here != "" {
 		return templ.NopComponent
 	}
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, id)
-	if errors.Is(err, casework.NotFound) || errors.Is(err, casework.Forbidden) {
+	if errors.Is(err, domain.NotFound) || errors.Is(err, domain.Forbidden) {
 		return templ.NopComponent
 	}
 	if err != nil || h.Summary == nil || len(h.Summary.Dangers) == 0 {

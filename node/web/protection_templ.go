@@ -10,10 +10,10 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"serasi/node/caseload"
-	"serasi/node/web/internal/paths"
+	"serasi/node/cases/caseload"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // protectionLinks lead to what other cases say of the person.
@@ -107,7 +107,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(words.Dotted(f.Names[s.By], v.NearMoment(s.At))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(i18n.Dotted(f.Names[s.By], v.NearMoment(s.At))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -119,7 +119,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Notice(ui.Wait, words.Dotted(v.T("sendback.was."+string(s.Subject)), s.Form)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Notice(ui.Wait, i18n.Dotted(v.T("sendback.was."+string(s.Subject)), s.Form)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -174,14 +174,14 @@ func riskBands(v *Visit, risks []caseload.Risk) templ.Component {
 					}
 					ctx = templ.InitializeContext(ctx)
 					if r.ID != "" {
-						templ_7745c5c3_Err = ui.More(paths.Case(r.ID, "bahaya"), words.Dotted(v.T("danger.title"), r.Number)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.More(paths.Case(r.ID, "bahaya"), i18n.Dotted(v.T("danger.title"), r.Number)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Alarm(words.Dotted(r.Name, v.DangerWarning(r.Kinds)), ui.AlarmProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Alarm(i18n.Dotted(r.Name, v.DangerWarning(r.Kinds)), ui.AlarmProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

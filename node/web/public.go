@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"serasi/node/web/internal/paths"
+	"serasi/node/web/parts/paths"
 )
 
 // Limits of the public port.

@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"serasi/node/web/internal/paths"
+	"serasi/node/web/parts/paths"
 )
 
 // A request without a turn would leave every goroutine blocked, which fails the test.

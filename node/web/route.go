@@ -8,16 +8,16 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // A Route is a page as it was declared. The use case behind it decides and writes the audit
 // line; its rights hide the links to it, and TestEveryDoorAsksItsRight holds them to the truth.
 type Route struct {
 	Method, Path string
-	Calls        string            // the REST calls that do the same; or, after a dash, why there is none
-	Rights       []casework.Action // a visitor needs one of them; "" is everybody's
-	Open         bool              // needs no account of the staff
+	Calls        string          // the REST calls that do the same; or, after a dash, why there is none
+	Rights       []domain.Action // a visitor needs one of them; "" is everybody's
+	Open         bool            // needs no account of the staff
 	PublicPort   bool
 }
 
@@ -36,7 +36,7 @@ const (
 )
 
 // NoRight is the right of a page that is for everybody, or only about the visitor's own account.
-const NoRight casework.Action = ""
+const NoRight domain.Action = ""
 
 // Routes returns the pages of the staff's port, and then those of the public port.
 func (s *Site) Routes() (all []Route) {
@@ -59,9 +59,9 @@ type routeKind struct {
 // noTimeLimit is the span of a file, which takes its time on a poor line.
 const noTimeLimit time.Duration = -1
 
-func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
+func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKind, right domain.Action, or ...domain.Action) {
 	method, path, _ := strings.Cut(pattern, " ")
-	s.pages[pattern] = Route{method, path, calls, append([]casework.Action{right}, or...), k.open, s.isPublic}
+	s.pages[pattern] = Route{method, path, calls, append([]domain.Action{right}, or...), k.open, s.isPublic}
 	if oneCommitPages[pattern] {
 		p = withOneAuditCommit(p)
 	}
@@ -90,7 +90,7 @@ func (v *Visit) Opens(href string) bool {
 // OpensUnder reports whether the reader of f may open a page under it. For the acts that not
 // all readers of a case may do, f knows better than the visitor's roles.
 func (v *Visit) OpensUnder(f CaseFile, href string) bool {
-	byCase := []casework.Action{casework.PrepareOffer, casework.ReadAudit, casework.WriteCase, casework.Assign}
+	byCase := []domain.Action{domain.PrepareOffer, domain.ReadAudit, domain.WriteCase, domain.Assign}
 	r, found := v.RouteOf(href)
-	return !found || slices.ContainsFunc(r.Rights, func(act casework.Action) bool { return f.Can(act) || !slices.Contains(byCase, act) })
+	return !found || slices.ContainsFunc(r.Rights, func(act domain.Action) bool { return f.Can(act) || !slices.Contains(byCase, act) })
 }

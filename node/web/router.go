@@ -3,8 +3,8 @@ package web
 import (
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -38,12 +38,12 @@ func (r Router[V]) Public() Router[V] {
 
 // Page adds a page for people who are signed in. The pattern is one of http.ServeMux with a
 // method; Route explains calls and rights.
-func (r Router[V]) Page(pattern string, serve func(V) error, calls string, right casework.Action, or ...casework.Action) {
+func (r Router[V]) Page(pattern string, serve func(V) error, calls string, right domain.Action, or ...domain.Action) {
 	r.add(pattern, unlessDead(pattern, r.handler(serve)), calls, routeKind{}, right, or...)
 }
 
 // Upload is Page for a handler that takes or sends a large file. It has no time limit.
-func (r Router[V]) Upload(pattern string, serve func(V) error, calls string, right casework.Action, or ...casework.Action) {
+func (r Router[V]) Upload(pattern string, serve func(V) error, calls string, right domain.Action, or ...domain.Action) {
 	r.add(pattern, r.handler(serve), calls, routeKind{body: maxUpload, span: noTimeLimit}, right, or...)
 }
 
@@ -58,7 +58,7 @@ func (r Router[V]) WithoutSession(pattern string, serve func(V) error, calls str
 }
 
 // LeadsTo keeps the address of a list that is now a part of a case's tab, such as "orang#tim".
-func (r Router[V]) LeadsTo(pattern, place, calls string, right casework.Action, or ...casework.Action) {
+func (r Router[V]) LeadsTo(pattern, place, calls string, right domain.Action, or ...domain.Action) {
 	tab, part, _ := strings.Cut(place, "#")
 	redirect := func(v *Visit) error {
 		to := paths.Case(v.CaseID(), tab)
@@ -92,7 +92,7 @@ func (r Router[V]) handler(serve func(V) error) func(*Visit) error {
 	return func(v *Visit) error { return serve(r.wrap(v)) }
 }
 
-func (r Router[V]) add(pattern string, serve func(*Visit) error, calls string, k routeKind, right casework.Action, or ...casework.Action) {
+func (r Router[V]) add(pattern string, serve func(*Visit) error, calls string, k routeKind, right domain.Action, or ...domain.Action) {
 	r.section.adds = append(r.section.adds, func(s *Site) {
 		if r.public {
 			s = s.public

@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -23,7 +23,7 @@ const withoutUndo = -1
 
 // NameInNotice makes the notice after this form begin with the person of a case, although the form's address is of no case.
 // The visitor must be allowed to read that case.
-func (v *Visit) NameInNotice(id casework.CaseID) { v.noticeCase = id }
+func (v *Visit) NameInNotice(id domain.CaseID) { v.noticeCase = id }
 
 // savedMark is "" unless the visitor has sent a form about one case.
 func (v *Visit) savedMark() string {
@@ -32,7 +32,7 @@ func (v *Visit) savedMark() string {
 	}
 	method, route, _ := strings.Cut(v.route, " ")
 	isOfCase := strings.HasPrefix(route, "/kasus/{id}") || strings.HasPrefix(route, "/dampingan/{id}") || route == "/wisma/{row}/obat/{id}"
-	if method != http.MethodPost || !isOfCase || !casework.IsID(string(v.CaseID())) {
+	if method != http.MethodPost || !isOfCase || !domain.IsID(string(v.CaseID())) {
 		return ""
 	}
 	var since int64
@@ -44,7 +44,7 @@ func (v *Visit) savedMark() string {
 
 // savedLinks reads what savedMark wrote.
 func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
-	var id casework.CaseID
+	var id domain.CaseID
 	var since int64
 	if _, err := fmt.Sscan(mark, &id, &since); err != nil {
 		return nil, undo
@@ -57,7 +57,7 @@ func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 	if !isThisCase {
 		subject = subjectOf(v, id)
 	}
-	if v.May(casework.ReadCase) {
+	if v.May(domain.ReadCase) {
 		href = paths.Case(id, "")
 	}
 	if name, _, _ := strings.Cut(subject, " · "); name != "" {
@@ -70,8 +70,8 @@ func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 }
 
 // subjectOf returns name and number of a case, or "" if the visitor may not know them.
-func subjectOf(v *Visit, id casework.CaseID) string {
-	if v.May(casework.ReadCase) {
+func subjectOf(v *Visit, id domain.CaseID) string {
+	if v.May(domain.ReadCase) {
 		o, err := v.site.cfg.Cases.Get(v.Ctx, v.By, id)
 		if err == nil {
 			return cmp.Or(o.Initials, o.Person.Name()) + " · " + o.Case.Number
@@ -87,8 +87,8 @@ func subjectOf(v *Visit, id casework.CaseID) string {
 }
 
 // NamePerson has a page that stands outside the frame of its case say whose that is, also to a carer.
-func (v *Visit) NamePerson(id casework.CaseID) {
-	if !v.May(casework.ReadCase) {
+func (v *Visit) NamePerson(id domain.CaseID) {
+	if !v.May(domain.ReadCase) {
 		v.Subject = subjectOf(v, id)
 	}
 }
@@ -96,7 +96,7 @@ func (v *Visit) NamePerson(id casework.CaseID) {
 // NamePerson calls the method of that name.
 //
 // Deprecated: use [Visit.NamePerson].
-func NamePerson(v *Visit, id casework.CaseID) {
+func NamePerson(v *Visit, id domain.CaseID) {
 	v.NamePerson(id)
 }
 
@@ -108,7 +108,7 @@ func (v *Visit) slipLink(p ui.PageProps) ui.NavItem {
 	if !isOfCase || p.Frame == nil || v.framed == nil || !showsResults || tabOf(page) == "berkas" {
 		return ui.NavItem{}
 	}
-	if f := *v.framed; f.Initials != "" || !f.Can(casework.AddToCase) && !f.Can(casework.Assign) {
+	if f := *v.framed; f.Initials != "" || !f.Can(domain.AddToCase) && !f.Can(domain.Assign) {
 		return ui.NavItem{}
 	}
 	return ui.NavItem{Href: v.CasePath("salah-input") + "?bagian=" + cmp.Or(tabOf(page), "ringkasan"), Label: v.T("undo.entry")}

@@ -3,9 +3,9 @@ package web
 import (
 	"slices"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -19,41 +19,41 @@ func settingsRoutes(r router) {
 // A settingLine leads to one setting of the balai, and is shown to those who have the right to change it.
 type settingLine struct {
 	group, words, href string
-	right              casework.Action
+	right              domain.Action
 }
 
 // settingLines are all that a balai sets, in the order of the page.
 func settingLines() []settingLine {
 	return []settingLine{
-		{"balai", "settings.profile", "/direktori/balai", casework.SetUp},
-		{"balai", "care.board", "/hunian/asrama", casework.SetUp},
-		{"balai", "settings.calendar", "/kalender", casework.SetUp},
-		{"balai", "settings.letters", "/surat/pengaturan", casework.Offer},
-		{"balai", "ownlists.title", "/daftar-balai", casework.SetUp},
-		{"balai", "expiry.title", "/masa-berlaku", casework.WriteReport},
-		{"balai", "merger.title", "/penggabungan", casework.SetUp},
-		{"staff", "settings.accounts", "/pengguna", casework.ManageUsers},
-		{"staff", "staff.title", "/pegawai", casework.WriteReport},
-		{"staff", "duty.nav", "/piket", casework.SetDuty},
-		{"staff", "settings.grants", "/izin", casework.Oversee},
+		{"balai", "settings.profile", "/direktori/balai", domain.SetUp},
+		{"balai", "care.board", "/hunian/asrama", domain.SetUp},
+		{"balai", "settings.calendar", "/kalender", domain.SetUp},
+		{"balai", "settings.letters", "/surat/pengaturan", domain.Offer},
+		{"balai", "ownlists.title", "/daftar-balai", domain.SetUp},
+		{"balai", "expiry.title", "/masa-berlaku", domain.WriteReport},
+		{"balai", "merger.title", "/penggabungan", domain.SetUp},
+		{"staff", "settings.accounts", "/pengguna", domain.ManageUsers},
+		{"staff", "staff.title", "/pegawai", domain.WriteReport},
+		{"staff", "duty.nav", "/piket", domain.SetDuty},
+		{"staff", "settings.grants", "/izin", domain.Oversee},
 		{"staff", "offline.rule", paths.FieldVisit, access.AllowOffline},
 		{"staff", "fieldwork.rule", "/lapangan/aturan", access.AllowOffline},
-		{"staff", "alerts.setting", "/akun/kabar", casework.ManageNode},
-		{"staff", "trust.setting", paths.Certificate, casework.ManageNode},
-		{"doors", "counter.title", "/loket/meja", casework.SetUp},
-		{"doors", "settings.public", paths.Requests + "/pengaturan", casework.SetUp},
-		{"doors", "settings.partners", "/mitra", casework.SetUp},
+		{"staff", "alerts.setting", "/akun/kabar", domain.ManageNode},
+		{"staff", "trust.setting", paths.Certificate, domain.ManageNode},
+		{"doors", "counter.title", "/loket/meja", domain.SetUp},
+		{"doors", "settings.public", paths.Requests + "/pengaturan", domain.SetUp},
+		{"doors", "settings.partners", "/mitra", domain.SetUp},
 		{"doors", "app.title", "/aplikasi", access.OpenPublicPort},
-		{"activities", "workshop.title", "/bengkel/janji", casework.SetUp},
+		{"activities", "workshop.title", "/bengkel/janji", domain.SetUp},
 		{"activities", "course.title", "/kursus", access.RunCourses},
 		{"activities", "trip.title", "/penjangkauan", access.Outreach},
-		{"data", "editor.title", "/susun-formulir", casework.SetUp},
-		{"data", "form.nav", "/formulir", casework.SetUp},
-		{"data", "circular.title", "/edaran", casework.SetUp},
-		{"data", "import.nav", "/impor", casework.PrepareImport},
-		{"data", "privacy.nav", "/privasi", casework.Oversee},
+		{"data", "editor.title", "/susun-formulir", domain.SetUp},
+		{"data", "form.nav", "/formulir", domain.SetUp},
+		{"data", "circular.title", "/edaran", domain.SetUp},
+		{"data", "import.nav", "/impor", domain.PrepareImport},
+		{"data", "privacy.nav", "/privasi", domain.Oversee},
 		{"data", "keepers.title", "/titipan", access.ChooseKeepers},
-		{"data", "console.backups", "/cadangan", casework.ManageNode},
+		{"data", "console.backups", "/cadangan", domain.ManageNode},
 	}
 }
 

@@ -7,10 +7,10 @@ import (
 	"net/url"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/trust"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/platform/certs"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -82,7 +82,7 @@ func (v *Visit) BrowserSecret() string {
 
 // findSession reads who the visitor is. If the session is over, the actor is zero.
 // An unattended request does not keep the session alive.
-func (v *Visit) findSession(isUnattended bool) (by casework.Actor, s access.Session, err error) {
+func (v *Visit) findSession(isUnattended bool) (by domain.Actor, s access.Session, err error) {
 	ctx := v.Ctx
 	if isUnattended {
 		ctx = access.Unattended(ctx)
@@ -93,13 +93,13 @@ func (v *Visit) findSession(isUnattended bool) (by casework.Actor, s access.Sess
 			continue
 		}
 		by, s, err = v.site.cfg.Sessions.Session(ctx, c.Value)
-		if errors.Is(err, casework.Unknown) {
+		if errors.Is(err, domain.Unknown) {
 			continue
 		}
 		v.cookie, v.shared = c.Value, name == v.site.sharedCookie()
 		return by, s, err
 	}
-	return casework.Actor{}, access.Session{}, nil
+	return domain.Actor{}, access.Session{}, nil
 }
 
 // Hidden fields of the sign-in page: where to go on, and what was being sent
@@ -184,7 +184,7 @@ func (v *Visit) signIn() error {
 		v.KeepCookie(v.site.cookieName()+BrowserCookie, in.Browser, CookieYear)
 	}
 	switch {
-	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
+	case errors.Is(err, domain.Unknown), errors.Is(err, domain.TooMany), errors.Is(err, domain.Invalid):
 		f.Words = v.ErrorText(err)
 		return v.showSignIn(f, http.StatusUnprocessableEntity)
 	case err != nil:
@@ -235,7 +235,7 @@ func (v *Visit) leave() error {
 // closedPage says nothing about what was on the screen.
 func (v *Visit) closedPage() error {
 	noSession := !v.SignedIn() && !v.PublicPort
-	v.By = casework.Actor{}
+	v.By = domain.Actor{}
 	if v.Query(querySession) != "" { // the script has left a page whose user is gone
 		return v.Show(ui.PageProps{Title: v.T("door.gone"), Lead: v.T("door.gone.why")}, ui.Buttons(ui.GoTo("/", v.T("door.gone.on")).Filled()))
 	}
@@ -252,7 +252,7 @@ func (v *Visit) first() error {
 	if v.MarkFaults(f, err) {
 		return v.showFirst(f)
 	}
-	if errors.Is(err, casework.Forbidden) || errors.Is(err, casework.TooMany) {
+	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.TooMany) {
 		f.Words = v.ErrorText(err)
 		return v.showFirst(f)
 	}
@@ -293,9 +293,9 @@ func (v *Visit) SessionPop(key string) (string, error) {
 }
 
 // Certificate describes the certificate of the staff's port.
-func (v *Visit) Certificate() trust.StaffCertificate {
+func (v *Visit) Certificate() certs.StaffCertificate {
 	if v.site.cfg.Certificate == nil {
-		return trust.StaffCertificate{Source: trust.PlainHTTP}
+		return certs.StaffCertificate{Source: certs.PlainHTTP}
 	}
 	return v.site.cfg.Certificate()
 }

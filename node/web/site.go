@@ -14,8 +14,8 @@ import (
 	"github.com/klauspost/compress/gzhttp"
 
 	"serasi/node/web/handbook"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 //go:embed static
@@ -24,7 +24,7 @@ var static embed.FS
 // Site serves the pages. It starts no background work.
 type Site struct {
 	cfg   Config
-	books words.Books
+	books i18n.Books
 	mux   *http.ServeMux
 	pages map[string]Route // by pattern
 	outer http.Handler
@@ -55,7 +55,7 @@ func New(cfg Config) (*Site, error) {
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
 	s.settings = map[string]func(*Visit) (ui.Setting, error){}
 	var err error
-	if s.books, err = words.OpenWithUnit(cfg.Zone, cfg.UnitName); err != nil {
+	if s.books, err = i18n.OpenWithUnit(cfg.Zone, cfg.UnitName); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}

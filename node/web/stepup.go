@@ -8,9 +8,9 @@ import (
 	"net/url"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -56,7 +56,7 @@ func (v *Visit) pendingActName() string {
 		id = "again.act." + id
 	case step != "" && strings.HasPrefix(v.route, "POST /rujukan/{id}"):
 		id = "handoff.step." + step
-		if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, casework.HandoffID(v.Part("id"))); err == nil {
+		if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id"))); err == nil {
 			about = v.NamedHandoffSubject(h)
 		}
 	case v.Request.Method == http.MethodGet:
@@ -132,7 +132,7 @@ func (v *Visit) again() error {
 		Source:   v.RemoteHost(),
 	})
 	switch {
-	case errors.Is(err, casework.Unknown), errors.Is(err, casework.TooMany), errors.Is(err, casework.Invalid):
+	case errors.Is(err, domain.Unknown), errors.Is(err, domain.TooMany), errors.Is(err, domain.Invalid):
 		f.Words = v.ErrorText(err)
 		return v.showStepUp(f)
 	case err != nil:

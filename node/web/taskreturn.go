@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"strings"
 
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/web/parts/paths"
 )
 
 // The link of a task names the task and the page that listed it. The frame passes both on through
@@ -29,7 +29,7 @@ func parseTaskRef(text string) taskRef {
 		return ""
 	}
 	ref := taskRef(text)
-	if !casework.IsID(ref.key()) || paths.Local(ref.origin()) != ref.origin() {
+	if !domain.IsID(ref.key()) || paths.Local(ref.origin()) != ref.origin() {
 		return ""
 	}
 	return ref

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/training"
-	"serasi/node/web/internal/sliceutil"
+	"serasi/node/domain"
+	"serasi/node/office/training"
+	"serasi/node/platform/access"
+	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -29,7 +29,7 @@ const (
 var realPages = []string{"latihan", "masuk", "keluar", "tutup", "awal", "akun", "tampilan", "aset"}
 
 func trainingRoutes(r router) {
-	r.Page("GET /latihan", (*Visit).trainingPage, "getTraining", casework.ReadStatus)
+	r.Page("GET /latihan", (*Visit).trainingPage, "getTraining", domain.ReadStatus)
 	r.Page("POST /latihan", (*Visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
 	r.Page("POST /latihan/peran", (*Visit).chooseTrainingRole, onlyPractice, NoRight)
 }
@@ -37,12 +37,12 @@ func trainingRoutes(r router) {
 func (s *Site) trainingCookie() string { return s.cookieName() + "-latihan" }
 
 // traineeRole returns the role in which a browser practises, or "".
-func (s *Site) traineeRole(r *http.Request) casework.Role {
+func (s *Site) traineeRole(r *http.Request) domain.Role {
 	c, err := r.Cookie(s.trainingCookie())
-	if err != nil || !slices.Contains(training.Roles, casework.Role(c.Value)) {
+	if err != nil || !slices.Contains(training.Roles, domain.Role(c.Value)) {
 		return ""
 	}
-	return casework.Role(c.Value)
+	return domain.Role(c.Value)
 }
 
 func isRealPage(path string) bool {
@@ -61,7 +61,7 @@ func (s *Site) WithTraining(pages http.Handler) http.Handler {
 			return
 		}
 		ground, err := s.cfg.Training.Ground(r.Context())
-		if err != nil && !errors.Is(err, casework.Conflict) {
+		if err != nil && !errors.Is(err, domain.Conflict) {
 			s.cfg.Log.Error("the practice ground could not be built", "err", err)
 		}
 		if err != nil && isUpdate { // the training is switched off, and its open tabs must still learn of a sign-out
@@ -144,9 +144,9 @@ func (v *Visit) checkFormOrigin() error {
 	}
 	sent.Del("_draf") // the error page would store it too
 	if v.Practice {
-		return casework.Conflict.Because("this form is from your real work, and you are in training now; leave the training and send it again")
+		return domain.Conflict.Because("this form is from your real work, and you are in training now; leave the training and send it again")
 	}
-	return casework.Conflict.Because("this form is from the training, which you have left; nothing was stored")
+	return domain.Conflict.Because("this form is from the training, which you have left; nothing was stored")
 }
 
 // practises reports whether a page bears the marks of training.
@@ -196,7 +196,7 @@ func (v *Visit) chooseTrainingRole() error {
 		v.leaveTraining()
 		return v.Done("/", v.T("training.left"))
 	}
-	if !slices.Contains(training.Roles, casework.Role(role)) {
+	if !slices.Contains(training.Roles, domain.Role(role)) {
 		return ErrNoPage
 	}
 	if _, err := v.site.cfg.Training.Ground(v.Ctx); err != nil {

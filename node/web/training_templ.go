@@ -10,7 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"serasi/node/access"
+	"serasi/node/platform/access"
 	"serasi/node/web/ui"
 )
 

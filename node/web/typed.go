@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 	"serasi/node/web/ui"
 )
 
@@ -76,11 +76,11 @@ func (v *Visit) keepRefused(why error) string {
 	if sent.Get("_draf") == "" || !v.SignedIn() || repeatable[v.route] {
 		return ""
 	}
-	if errors.Is(why, casework.Conflict) {
+	if errors.Is(why, domain.Conflict) {
 		sent.Del("_versi") // the writer has seen both texts and may now overwrite the newer one
 	}
 	if err := v.KeepDraft(sent, v.back()); err != nil {
 		return ""
 	}
-	return DraftPath(sent.Get("_draf"), casework.CaseID(sent.Get("_kasus")))
+	return DraftPath(sent.Get("_draf"), domain.CaseID(sent.Get("_kasus")))
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // An open page asks one address for all that can change: its session, the count of the inbox, and its live parts.
@@ -142,7 +142,7 @@ func (v *Visit) watchInbox(shown int) <-chan int {
 // pageSession reads the session again, and compares it with the one in which the asking page was drawn.
 func (v *Visit) pageSession(isUnattended bool) (sessionState, error) {
 	if v.SignedIn() || v.session.Locked {
-		if v.sessionUser() != casework.UserID(v.Query(queryUser)) {
+		if v.sessionUser() != domain.UserID(v.Query(queryUser)) {
 			return sessionGone, nil
 		}
 	}

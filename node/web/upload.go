@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // Upload is the file of a form as it comes in. The node streams it: a buffer would cost
@@ -38,12 +38,12 @@ func (v *Visit) parse() error {
 	case errors.As(err, &large), errors.Is(err, errLarge):
 		return errLarge
 	case err != nil:
-		return casework.Invalid.Because("what was sent is no form")
+		return domain.Invalid.Because("what was sent is no form")
 	}
 	for name, values := range v.Request.PostForm {
 		for i, s := range values {
 			if !slices.Contains(secretFields, name) {
-				values[i] = casework.StripInvisible(s)
+				values[i] = domain.StripInvisible(s)
 			}
 		}
 	}
@@ -53,7 +53,7 @@ func (v *Visit) parse() error {
 // secretFields hold a password, which is taken as it is.
 var secretFields = []string{"password", "again", "old"}
 
-var errLarge = casework.Invalid.Because("what was sent is too large")
+var errLarge = domain.Invalid.Because("what was sent is too large")
 
 func (v *Visit) parseParts() error {
 	parts, err := v.Request.MultipartReader()
@@ -93,8 +93,8 @@ type limitedUpload struct {
 func (s *limitedUpload) Read(b []byte) (int, error) {
 	n, err := s.Reader.Read(b)
 	var large *http.MaxBytesError
-	if s.n += n; s.n > casework.MaxDocument+64<<10 || errors.As(err, &large) {
-		err = casework.Faulty(casework.Fault{Field: "file", Words: "is larger than 25 MiB"})
+	if s.n += n; s.n > domain.MaxDocument+64<<10 || errors.As(err, &large) {
+		err = domain.Faulty(domain.Fault{Field: "file", Words: "is larger than 25 MiB"})
 	}
 	return n, err
 }

@@ -14,25 +14,25 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // A Visit is one request for a page: who asks, how they want the pages, and what was sent. It gives
 // a handler no service; the visit type of each area embeds it and adds those.
 type Visit struct {
 	Ctx       context.Context // with the words of the visitor's language
-	By        casework.Actor  // empty unless a member of staff is signed in
-	Lang      casework.Language
+	By        domain.Actor    // empty unless a member of staff is signed in
+	Lang      domain.Language
 	Request   *http.Request
 	Response  http.ResponseWriter
 	RequestID string  // stands in the log and on an error page
 	Upload    *Upload // the file of the form that was sent, or nil
 
 	// The site, as Config describes it.
-	Balai      casework.BalaiCode
+	Balai      domain.BalaiCode
 	SiteName   string
 	Zone       *time.Location
 	Log        *slog.Logger
@@ -51,10 +51,10 @@ type Visit struct {
 	balaiNamer
 	site     *Site
 	session  access.Session
-	partner  casework.UserID // the account of a partner who is signed in at the public port
-	cookie   string          // of a valid session
-	shared   bool            // it came under the name that all balai had once
-	display  casework.Display
+	partner  domain.UserID // the account of a partner who is signed in at the public port
+	cookie   string        // of a valid session
+	shared   bool          // it came under the name that all balai had once
+	display  domain.Display
 	route    string
 	task     taskRef   // that the visitor is working on
 	led      string    // where the answer leads to
@@ -66,10 +66,10 @@ type Visit struct {
 	drawnAt  time.Time // all lines of a page count from this one moment
 
 	// NameCase sets these for AgeWords.
-	subjectBorn      casework.Born
+	subjectBorn      domain.Born
 	subjectAgedUntil time.Time
 
-	noticeCase casework.CaseID // see NameInNotice
+	noticeCase domain.CaseID // see NameInNotice
 }
 
 func (s *Site) newVisit() *Visit {
@@ -98,8 +98,8 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 	}
 	v.Response, v.Request, v.display, v.began = w, r, v.site.displayOf(r), v.site.cfg.Clock()
 	v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
-	ctx = words.WithBalaiNames(ctx, v.site.cfg.Names)
-	v.Ctx = ui.WithLeads(words.WithNow(words.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
+	ctx = i18n.WithBalaiNames(ctx, v.site.cfg.Names)
+	v.Ctx = ui.WithLeads(i18n.WithNow(i18n.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
 	err := v.enter(k)
 	if err == nil {
 		v.task = v.taskOfRequest()
@@ -168,20 +168,20 @@ func (v *Visit) identify(k routeKind) error {
 }
 
 var (
-	errNobody = casework.Unknown.Because("sign in first")
-	errEnrol  = casework.Unknown.Because("set up the second factor first")
-	errLocked = casework.Unknown.Because("the session is locked; prove who you are")
+	errNobody = domain.Unknown.Because("sign in first")
+	errEnrol  = domain.Unknown.Because("set up the second factor first")
+	errLocked = domain.Unknown.Because("the session is locked; prove who you are")
 )
 
 // SignedIn reports whether the visitor is signed in.
 func (v *Visit) SignedIn() bool { return v.By.User != "" }
 
 // May reports whether the visitor may ever do act.
-func (v *Visit) May(act casework.Action) bool { return v.SignedIn() && v.site.cfg.Allowed(v.By, act) }
+func (v *Visit) May(act domain.Action) bool { return v.SignedIn() && v.site.cfg.Allowed(v.By, act) }
 
 // T and N are texts in the visitor's language.
-func (v *Visit) T(id string, pairs ...any) string        { return words.T(v.Ctx, id, pairs...) }
-func (v *Visit) N(id string, n int, pairs ...any) string { return words.N(v.Ctx, id, n, pairs...) }
+func (v *Visit) T(id string, pairs ...any) string        { return i18n.T(v.Ctx, id, pairs...) }
+func (v *Visit) N(id string, n int, pairs ...any) string { return i18n.N(v.Ctx, id, n, pairs...) }
 
 // TOf is a text about one value. Without the value it is "", which the parts of a page leave out.
 func (v *Visit) TOf(id, name, value string) string {
@@ -210,11 +210,11 @@ func (v *Visit) Now() time.Time {
 func (v *Visit) Part(name string) string { return v.Request.PathValue(name) }
 
 // CaseID is the {id} of the address.
-func (v *Visit) CaseID() casework.CaseID { return casework.CaseID(v.Request.PathValue("id")) }
+func (v *Visit) CaseID() domain.CaseID { return domain.CaseID(v.Request.PathValue("id")) }
 
 // Query is a field of a plain GET form.
 func (v *Visit) Query(name string) string {
-	return strings.TrimSpace(casework.StripInvisible(v.Request.URL.Query().Get(name)))
+	return strings.TrimSpace(domain.StripInvisible(v.Request.URL.Query().Get(name)))
 }
 
 // Show writes a page: 200, or 422 if its form must be mended.
@@ -259,7 +259,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.Ctx)
 	}
 	if number := caseNumberInSubject.FindStringSubmatch(v.Subject); number != nil && !strings.Contains(p.Title, number[1]) {
-		p.Title, p.Head = words.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
+		p.Title, p.Head = i18n.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)
 	}
 	if v.SignedIn() {
 		p.User, p.Live, p.Updates = v.By.Name, true, v.updatesAddress()
@@ -312,7 +312,7 @@ func (v *Visit) RemoteHost() string {
 
 // ErrorText is what the visitor may read of an error.
 func (v *Visit) ErrorText(err error) string {
-	_, said := casework.Say(v.Lang, err)
+	_, said := domain.Say(v.Lang, err)
 	return v.forReader(said)
 }
 

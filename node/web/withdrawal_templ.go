@@ -10,10 +10,10 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"serasi/node/casework"
-	"serasi/node/web/internal/paths"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // withdrawalNotice stands on every tab of a case until somebody has decided about a withdrawn consent to be served.
@@ -50,7 +50,7 @@ func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				if f.Can(casework.WriteCase) || v.May(casework.KeepPrivacy) {
+				if f.Can(domain.WriteCase) || v.May(domain.KeepPrivacy) {
 					templ_7745c5c3_Err = ui.More(decision, v.T("withdrawal.decide")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -58,7 +58,7 @@ func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("withdrawal.title"), v.T("withdrawal.due", "when", words.Time(ctx, f.Withdrawal.Due))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("withdrawal.title"), v.T("withdrawal.due", "when", i18n.Time(ctx, f.Withdrawal.Due))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -69,10 +69,10 @@ func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 
 // BasisWords name the legal basis of a case, and say so if that is a consent which was withdrawn or never asked for.
 func (v *Visit) BasisWords(f CaseFile) string {
-	if f.ConsentWithdrawn && f.Case.Basis == casework.ByConsent {
+	if f.ConsentWithdrawn && f.Case.Basis == domain.ByConsent {
 		return v.T("withdrawal.title")
 	}
-	if f.ConsentUnasked && f.Case.Basis == casework.ByConsent {
+	if f.ConsentUnasked && f.Case.Basis == domain.ByConsent {
 		return v.T("basis.unasked")
 	}
 	return v.Code("basis", string(f.Case.Basis))

@@ -6,27 +6,27 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/web/internal/format"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/format"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // Day writes a day of the calendar.
-func (v *Visit) Day(d casework.Day) string {
+func (v *Visit) Day(d domain.Day) string {
 	if !d.Valid() {
 		return ""
 	}
-	return words.Date(v.Ctx, d.In(v.Zone))
+	return i18n.Date(v.Ctx, d.In(v.Zone))
 }
 
 // DayOf is the day of t at this balai.
-func (v *Visit) DayOf(t time.Time) casework.Day {
+func (v *Visit) DayOf(t time.Time) domain.Day {
 	if t.IsZero() {
 		return ""
 	}
-	return casework.DayOf(t.In(v.Zone))
+	return domain.DayOf(t.In(v.Zone))
 }
 
 // Moment reads a day and a time of day, in the zone of the node. Without a day
@@ -39,16 +39,16 @@ func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
 	day, clock = cmp.Or(day, string(v.Today())), cmp.Or(clock, "12:00")
 	t, err := time.ParseInLocation("2006-01-02 15:04", day+" "+clock, v.Zone)
 	if err != nil {
-		return t, casework.Faulty(casework.Fault{Field: name, Words: "is not a day and a time such as 14.30"})
+		return t, domain.Faulty(domain.Fault{Field: name, Words: "is not a day and a time such as 14.30"})
 	}
-	if now := v.Now(); form.Trim(name+".t") == "" && t.After(now) && casework.Left(now, t) < 12*time.Hour {
+	if now := v.Now(); form.Trim(name+".t") == "" && t.After(now) && domain.Left(now, t) < 12*time.Hour {
 		t = now.UTC() // today, though it is not noon yet
 	}
 	return t, nil
 }
 
 // AgeWords is an age as far as it is known. That of the person of the page's case stops at their death.
-func (v *Visit) AgeWords(b casework.Born) string {
+func (v *Visit) AgeWords(b domain.Born) string {
 	at := v.Now().In(v.Zone)
 	if !v.subjectAgedUntil.IsZero() && b.First.Equal(v.subjectBorn.First) && b.Last.Equal(v.subjectBorn.Last) {
 		at = v.subjectAgedUntil
@@ -79,7 +79,7 @@ func (v *Visit) NearMoment(t time.Time) string {
 	case -1:
 		return v.T("today.yesterday")
 	}
-	day, _, _ := strings.Cut(words.Time(v.Ctx, t), ",")
+	day, _, _ := strings.Cut(i18n.Time(v.Ctx, t), ",")
 	return strings.TrimSuffix(day, " "+strconv.Itoa(v.Now().In(v.Zone).Year()))
 }
 
@@ -111,7 +111,7 @@ func (v *Visit) HandoffSubject(h referral.Handoff) string {
 // NamedHandoffSubject is HandoffSubject for a page about one handoff. It has the name if the case is here, which at the
 // destination is from the acceptance on, and the visitor may open it.
 func (v *Visit) NamedHandoffSubject(h referral.Handoff) string {
-	if h.Case == "" || h.Secret || !v.May(casework.ReadCase) {
+	if h.Case == "" || h.Secret || !v.May(domain.ReadCase) {
 		return v.HandoffSubject(h)
 	}
 	return cmp.Or(subjectOf(v, h.Case), v.HandoffSubject(h))
@@ -138,10 +138,10 @@ func (v *Visit) OfferedAge(band string, estimate referral.AgeEstimate) string {
 }
 
 // HasText reports whether the catalogue has a text.
-func (v *Visit) HasText(id string) bool { return words.Has(v.Ctx, id) }
+func (v *Visit) HasText(id string) bool { return i18n.Has(v.Ctx, id) }
 
 // AgeAndSex writes what a card says of them.
-func (v *Visit) AgeAndSex(c casework.Card) string {
+func (v *Visit) AgeAndSex(c domain.Card) string {
 	age := v.YearsOld(cmp.Or(c.Age, c.AgeBand))
 	if c.Sex != "L" && c.Sex != "P" {
 		return age
@@ -150,7 +150,7 @@ func (v *Visit) AgeAndSex(c casework.Card) string {
 }
 
 // Today is the day at the balai.
-func (v *Visit) Today() casework.Day { return casework.DayOf(v.Now().In(v.Zone)) }
+func (v *Visit) Today() domain.Day { return domain.DayOf(v.Now().In(v.Zone)) }
 
 // WordsIf is a text of the catalogue if the condition holds, and else "".
 func (v *Visit) WordsIf(condition bool, id string) string {
@@ -161,7 +161,7 @@ func (v *Visit) WordsIf(condition bool, id string) string {
 }
 
 // BriefDay fits into the narrow column of a line: "17 Nov", "kemarin".
-func (v *Visit) BriefDay(d casework.Day) string {
+func (v *Visit) BriefDay(d domain.Day) string {
 	if d == v.Today() {
 		return strings.ToLower(v.T("today.title"))
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/node/officer"
-	"serasi/node/vault"
+	"serasi/node/cluster/officer"
+	"serasi/node/platform/vault"
 )
 
 func (t Terminal) newCommand() *cobra.Command {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/node/officer"
+	"serasi/node/cluster/officer"
 )
 
 // usualKey is the key file of the guide, which needs no flag.

@@ -12,7 +12,7 @@ import (
 func TestAnswersAreReadByTheirClass(t *testing.T) {
 	reads, asks := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		if used.Pkg() == nil || !strings.HasSuffix(used.Pkg().Path(), "/node/casework/forms") || strings.HasPrefix(in, "forms.") {
+		if used.Pkg() == nil || !strings.HasSuffix(used.Pkg().Path(), "/node/domain/forms") || strings.HasPrefix(in, "forms.") {
 			return
 		}
 		isMemberOf := func(name string) bool {

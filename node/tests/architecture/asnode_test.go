@@ -10,19 +10,19 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // ways around the gate, by how the compiler names them. Peek asks the gate but leaves no line.
 var ways = map[string]string{
-	"serasi/node/casework/auditbatch.Write": "store",
-	"(serasi/node/casework.Store).View":     "store",
-	"(serasi/node/casework.Store).Update":   "store",
-	"(*serasi/node/store.DB).View":          "store",
-	"(*serasi/node/store.DB).Update":        "store",
-	"serasi/node/room.Change":               "store",
-	"serasi/node/casework.AsNode":           "node",
-	"(serasi/node/casework.Guard).Peek":     "peek",
+	"serasi/node/domain/data/auditbatch.Write": "store",
+	"(serasi/node/domain.Store).View":          "store",
+	"(serasi/node/domain.Store).Update":        "store",
+	"(*serasi/node/platform/store.DB).View":    "store",
+	"(*serasi/node/platform/store.DB).Update":  "store",
+	"serasi/node/platform/feature.Change":      "store",
+	"serasi/node/domain.AsNode":                "node",
+	"(serasi/node/domain.Guard).Peek":          "peek",
 }
 
 // The node also works while somebody asks: it looks for secret doubles, counts beds, follows a fact.
@@ -33,13 +33,13 @@ const (
 	withoutALine   = 15
 )
 
-// A use case gets its rows from a casework.Reader. The files in testdata/asnode list each function
+// A use case gets its rows from a domain.Reader. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why. "With an actor" is one that a request can reach.
 func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
 	beside, unrecorded := 0, 0
 	for line := range wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt")) {
 		switch way, in, _ := strings.Cut(line, " "); {
-		case strings.HasPrefix(in, "casework.Guard."):
+		case strings.HasPrefix(in, "domain.Guard."):
 		case way == "peek":
 			unrecorded++
 		case way == "node" || strings.HasSuffix(in, " with an actor"):
@@ -52,13 +52,13 @@ func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
 	}
 }
 
-// These make a standing.Release, or a recipient, that no restriction and no consent can stop.
+// These make a disclosure.Release, or a recipient, that no restriction and no consent can stop.
 func TestWhatLeavesUnaskedIsListed(t *testing.T) {
 	wantCallersListed(t, map[string]string{
-		"serasi/node/casework/standing.NothingOfAPerson": "nobody",
-		"serasi/node/casework/standing.WithoutCase":      "nocase",
-		"serasi/node/casework/standing.Custodian":        "custodian",
-		"serasi/node/casework/standing.ThePerson":        "person",
+		"serasi/node/domain/disclosure.NothingOfAPerson": "nobody",
+		"serasi/node/domain/disclosure.WithoutCase":      "nocase",
+		"serasi/node/domain/disclosure.Custodian":        "custodian",
+		"serasi/node/domain/disclosure.ThePerson":        "person",
 	}, filepath.Join("testdata", "unasked.txt"))
 }
 
@@ -128,7 +128,7 @@ func (s *source) calledForAnActor() map[ast.Decl]bool {
 func (s *source) takesActor(decl ast.Decl) bool {
 	fn, ok := decl.(*ast.FuncDecl)
 	return ok && slices.ContainsFunc(fn.Type.Params.List, func(f *ast.Field) bool {
-		return s.info.TypeOf(f.Type) != nil && s.info.TypeOf(f.Type).String() == "serasi/node/casework.Actor"
+		return s.info.TypeOf(f.Type) != nil && s.info.TypeOf(f.Type).String() == "serasi/node/domain.Actor"
 	})
 }
 
@@ -137,10 +137,10 @@ func TestWhoAsksNoConsentIsListed(t *testing.T) {
 	src, found := typed(t), map[string]bool{}
 	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
 		call, ok := n.(*ast.CallExpr)
-		if !ok || !slices.Contains([]string{"standing.Balai", "standing.Partner", "standing.Office"}, types.ExprString(call.Fun)) {
+		if !ok || !slices.Contains([]string{"disclosure.Balai", "disclosure.Partner", "disclosure.Office"}, types.ExprString(call.Fun)) {
 			return
 		}
-		if basis := src.info.Types[call.Args[len(call.Args)-1]].Value; basis != nil && constant.StringVal(basis) != string(casework.ByConsent) {
+		if basis := src.info.Types[call.Args[len(call.Args)-1]].Value; basis != nil && constant.StringVal(basis) != string(domain.ByConsent) {
 			found[in] = true
 		}
 	})

@@ -9,13 +9,13 @@ import (
 
 // plainRenames are the files that call os.Rename themselves, each with its reason.
 var plainRenames = map[string]string{
-	"node/internal/durable/durable.go":   "the one function",
-	"node/keeping/shelf.go":              "many pieces share one flush of their folder",
-	"node/store/restorefile.go":          "many documents share one flush of their folder",
-	"node/store/cachefile.go":            "flushes after it has released the lock that an erasure waits for",
-	"node/store/compact.go":              "must switch to the new file even if the flush fails",
-	"node/store/replay.go":               "moves documents that can be fetched again",
-	"replication/internal/disk/files.go": "lies below package node, and has the same three steps in Rename",
+	"node/platform/durable/durable.go":       "the one function",
+	"node/server/backup/peerbackup/shelf.go": "many pieces share one flush of their folder",
+	"node/platform/store/restorefile.go":     "many documents share one flush of their folder",
+	"node/platform/store/cachefile.go":       "flushes after it has released the lock that an erasure waits for",
+	"node/platform/store/compact.go":         "must switch to the new file even if the flush fails",
+	"node/platform/store/replay.go":          "moves documents that can be fetched again",
+	"replication/internal/disk/files.go":     "lies below package node, and has the same three steps in Rename",
 }
 
 func TestFilesAreRenamedDurably(t *testing.T) {

@@ -21,14 +21,14 @@ func TestEveryStoredEndDateHasAReminderOrAReason(t *testing.T) {
 	}
 	reminded := map[types.Object]bool{}
 	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
-		if strings.HasPrefix(in, "expiry.") {
+		if strings.HasPrefix(in, "expiry.") || strings.HasPrefix(in, "renewal.") {
 			reminded[used] = true
 		}
 	})
 	exempt := linesOf(t, "testdata/noreminder.txt")
 	for _, name := range slices.Sorted(maps.Keys(found.fields)) {
 		if reminded[found.fields[name]] == slices.Contains(exempt, name) {
-			t.Errorf("%s must be either read by node/internal/expiry, or listed with its reason in testdata/noreminder.txt", name)
+			t.Errorf("%s must be either read by node/office/renewal, or listed with its reason in testdata/noreminder.txt", name)
 		}
 	}
 	for _, name := range exempt {

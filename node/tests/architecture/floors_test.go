@@ -23,66 +23,66 @@ const top = "../../.."
 const cliDir = "cmd/serasi/internal/"
 
 // sideBySide calls etcd's API. It is no part of the program.
-const sideBySide = "cmd/sidebyside"
+const sideBySide = "cmd/tools/sidebyside"
 
-// caseworkParts are the ground floor beside node/casework itself.
+// caseworkParts are the ground floor beside node/domain itself.
 var caseworkParts = []string{
-	"node/internal/copies",
-	"node/internal/medchart",
-	"node/internal/inputlimit",
-	"node/internal/spelling",
-	"node/internal/namematch",
-	"node/internal/noteindex",
-	"node/internal/restorestate",
-	"node/internal/writehook",
-	"node/casework/auditbatch",
-	"node/casework/listing",
-	"node/casework/danger",
-	"node/casework/follow",
-	"node/casework/photo",
-	"node/casework/revocation",
-	"node/casework/standing",
-	"node/casework/stored",
-	"node/casework/care", "node/casework/forms", "node/casework/lists", "node/casework/referral", "node/casework/table",
+	"node/domain/copyrules",
+	"node/domain/care/medchart",
+	"node/domain/input/inputlimit",
+	"node/domain/input/spelling",
+	"node/domain/input/namematch",
+	"node/cases/caseload/noteindex",
+	"node/domain/data/restorestate",
+	"node/domain/data/writehook",
+	"node/domain/data/auditbatch",
+	"node/domain/data/paging",
+	"node/domain/danger",
+	"node/domain/data/rowcache",
+	"node/domain/input/photo",
+	"node/domain/revocation",
+	"node/domain/disclosure",
+	"node/domain/data/stored",
+	"node/domain/care", "node/domain/forms", "node/domain/refdata", "node/domain/referral", "node/domain/data/table",
 }
 
 // fences gives a library the only rooms it may be used in, so that replacing it
 // touches those rooms only. A path stands for itself and all below it.
-// node/trace uses gRPC because its exporter takes roots in no other form.
+// node/platform/telemetry uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
-	"github.com/go-json-experiment/json":  {"node/store"},
-	"go.etcd.io/bbolt":                    {"node/store", "replication/internal/fsm", "replication/internal/disk", "replication/pages"},
-	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/nodetest"}, // there to attack it
+	"github.com/go-json-experiment/json":  {"node/platform/store"},
+	"go.etcd.io/bbolt":                    {"node/platform/store", "replication/internal/fsm", "replication/internal/disk", "replication/pages"},
+	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/tests/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication/internal/storage"},
 	"github.com/hashicorp/memberlist":     {"federation"},
-	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/trace", sideBySide},
+	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/platform/telemetry", sideBySide},
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb", sideBySide},
-	"github.com/danielgtaylor/huma/v2":    {"node/api", "node/partnerapi"},
-	"github.com/prometheus/client_golang": {"node/health"},
-	"github.com/hashicorp/go-metrics":     {"node/health"},
+	"github.com/danielgtaylor/huma/v2":    {"node/api/staffapi", "node/api/partnerapi"},
+	"github.com/prometheus/client_golang": {"node/cluster/health"},
+	"github.com/hashicorp/go-metrics":     {"node/cluster/health"},
 	"github.com/pquerna/otp":              {}, // tests use it as the app
-	"golang.org/x/crypto/argon2":          {"node/access", "node/vault"},
-	"github.com/RoaringBitmap/roaring/v2": {"node/search", "node/internal/caselist"},
+	"golang.org/x/crypto/argon2":          {"node/platform/access", "node/platform/vault"},
+	"github.com/RoaringBitmap/roaring/v2": {"node/cases/search", "node/office/caselist"},
 	"github.com/a-h/templ":                {"node/web/..."},
-	"github.com/nicksnyder/go-i18n/v2":    {"node/web/words"},
+	"github.com/nicksnyder/go-i18n/v2":    {"node/web/i18n"},
 	"github.com/yuin/goldmark":            {"node/web/handbook"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
 	"github.com/andybalholm/brotli":       {"node/web/gen"},
-	"filippo.io/age":                      {"node/store"},
+	"filippo.io/age":                      {"node/platform/store"},
 	"github.com/xuri/excelize/v2":         {}, // tests read workbooks with it
-	"github.com/santhosh-tekuri":          {"node/internal/answerschema"},
-	"rsc.io/qr":                           {"node/web/ui", cliDir + "terminal"},
-	"github.com/alexedwards/scs/v2":       {"node/access"},
-	"go.opentelemetry.io/otel":            {"node/trace"},
-	"golang.org/x/crypto/acme":            {"node/port"},
-	"github.com/miekg/dns":                {"node/port", "node/nodetest/zone"},
-	"github.com/cloudflare/circl":         {"node/tracing/blind"},
-	"crypto/hpke":                         {"node/handoff", "node/handoff/internal/envelope", "node/handoff/internal/sealkeys"},
-	"github.com/google/uuid":              {"node/hsds"},
-	"github.com/standard-webhooks":        {"node/webhook"},
+	"github.com/santhosh-tekuri":          {"node/tests/nodetest/answerschema"},
+	"rsc.io/qr":                           {"node/web/ui", cliDir + "cli/terminal"},
+	"github.com/alexedwards/scs/v2":       {"node/platform/access"},
+	"go.opentelemetry.io/otel":            {"node/platform/telemetry"},
+	"golang.org/x/crypto/acme":            {"node/server/httpserver"},
+	"github.com/miekg/dns":                {"node/server/httpserver", "node/tests/nodetest/zone"},
+	"github.com/cloudflare/circl":         {"node/cases/familytracing/oprf"},
+	"crypto/hpke":                         {"node/referrals/handoff", "node/referrals/handoff/internal/packet/envelope", "node/referrals/handoff/internal/packet/sealkeys"},
+	"github.com/google/uuid":              {"node/api/hsds"},
+	"github.com/standard-webhooks":        {"node/api/webhook"},
 	"github.com/spf13/cobra":              {"cmd/..."},
-	"golang.org/x/term":                   {cliDir + "terminal", "cmd/serasi-officer"},
-	"go.yaml.in/yaml/v3":                  {"node/settings"},
+	"golang.org/x/term":                   {cliDir + "cli/terminal", "cmd/serasi-officer"},
+	"go.yaml.in/yaml/v3":                  {"node/server/settings"},
 	"go.etcd.io/etcd":                     {},
 	"github.com/hashicorp/raft-autopilot": {},
 	"github.com/hashicorp/raft-boltdb":    {},
@@ -90,7 +90,7 @@ var fences = map[string][]string{
 
 // pure rooms run the same everywhere, so they may not touch the world.
 var pure = append([]string{
-	"node/casework", "node/membership", "node/waits", "replication/ledger", "replication/participation",
+	"node/domain", "node/cluster/membership", "node/office/tasklist", "replication/ledger", "replication/participation",
 }, caseworkParts...)
 
 var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
@@ -125,22 +125,22 @@ func TestFloors(t *testing.T) {
 // A rule that never fails may not be looking.
 func TestFloorsNoticeFaults(t *testing.T) {
 	tests := map[string]struct{ room, src string }{
-		"an arrow up":             {"replication", `package p; import _ "serasi/node/store"`},
-		"an arrow sideways":       {"node/api", `package p; import _ "serasi/node/store"`},
-		"pages of another area":   {"node/web/letters", `package p; import _ "serasi/node/web/reports"`},
-		"a library out":           {"node/api", `package p; import _ "go.etcd.io/bbolt"`},
-		"a part of a library out": {"node/api", `package p; import _ "google.golang.org/grpc/codes"`},
+		"an arrow up":             {"replication", `package p; import _ "serasi/node/platform/store"`},
+		"an arrow sideways":       {"node/api/staffapi", `package p; import _ "serasi/node/platform/store"`},
+		"pages of another area":   {"node/web/cases/letterui", `package p; import _ "serasi/node/web/office/reportui"`},
+		"a library out":           {"node/api/staffapi", `package p; import _ "go.etcd.io/bbolt"`},
+		"a part of a library out": {"node/api/staffapi", `package p; import _ "google.golang.org/grpc/codes"`},
 		"a pure room's dice":      {"replication/ledger", `package p; import _ "crypto/rand"`},
-		"a pure room's clock":     {"node/casework", `package p; import "time"; var now = time.Now()`},
+		"a pure room's clock":     {"node/domain", `package p; import "time"; var now = time.Now()`},
 		"a pure room's goroutine": {"replication/ledger", `package p; func f() { go f() }`},
-		"an exit inside":          {"node/store", `package p; import "os"; func f() { os.Exit(1) }`},
-		"an init":                 {"node/store", `package p; func init() {}`},
-		"a second name for Node":  {"node", `package p; type door struct{ n *Node }`},
-		"a Node among others":     {"node", `package p; type machine struct{ *Node; version string }`},
-		"a type made of Member":   {"node/member", `package p; type own Member`},
-		"a wrapped Member":        {"node", `package p; type own struct{ m *member.Member }`},
-		"a wrapped Connection":    {"node/member", `package p; type gate struct{ c *Connection }`},
-		"a second opener":         {"node/member", `package p; var db, _ = store.Open(c)`},
+		"an exit inside":          {"node/platform/store", `package p; import "os"; func f() { os.Exit(1) }`},
+		"an init":                 {"node/platform/store", `package p; func init() {}`},
+		"a second name for Node":  {"node/server", `package p; type door struct{ n *Node }`},
+		"a Node among others":     {"node/server", `package p; type machine struct{ *Node; version string }`},
+		"a type made of Member":   {"node/server/member", `package p; type own Member`},
+		"a wrapped Member":        {"node/server", `package p; type own struct{ m *member.Member }`},
+		"a wrapped Connection":    {"node/server/member", `package p; type gate struct{ c *Connection }`},
+		"a second opener":         {"node/server/member", `package p; var db, _ = store.Open(c)`},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -262,7 +262,7 @@ func impurities(room string, file *ast.File) (all []string) {
 }
 
 // habits finds what no room may do: end the process (only cmd does), open the
-// database (only node/folder does), or run code by being imported.
+// database (only node/server/datadir does), or run code by being imported.
 func habits(room string, file *ast.File) (all []string) {
 	generated := ast.IsGenerated(file)
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -274,8 +274,8 @@ func habits(room string, file *ast.File) (all []string) {
 				all = append(all, room+" must not end the process: return the error")
 			}
 			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") &&
-				room != "node/folder" && room != "node/nodetest" {
-				all = append(all, room+" must not open the database: take a *folder.Folder")
+				room != "node/server/datadir" && room != "node/tests/nodetest" {
+				all = append(all, room+" must not open the database: take a *datadir.Folder")
 			}
 		case *ast.FuncDecl:
 			if n.Recv == nil && n.Name.Name == "init" && !generated {
@@ -291,7 +291,7 @@ func habits(room string, file *ast.File) (all []string) {
 // that only wraps a Member or a Connection. Such a type reaches everything, so a
 // reader cannot tell what it needs.
 func secondNames(room string, file *ast.File) (all []string) {
-	whole, checked := map[string]string{"node": "Node", "node/member": "Member"}[room]
+	whole, checked := map[string]string{"node/server": "Node", "node/server/member": "Member"}[room]
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.TypeSpec)
 		if !ok {

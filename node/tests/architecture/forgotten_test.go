@@ -3,6 +3,7 @@ package architecture_test
 import (
 	"go/ast"
 	"go/types"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,7 +17,7 @@ func TestWhoeverStoresAFileNamesIt(t *testing.T) {
 		switch {
 		case used.Name() == "PutBlob":
 			stores[room] = true
-		case used.Name() == "Files" && used.Pkg().Path() == "serasi/node/room":
+		case used.Name() == "Files" && used.Pkg().Path() == "serasi/node/platform/feature":
 			names[room] = true
 		}
 	})
@@ -35,13 +36,13 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 	quiet := linesOf(t, "testdata/quiet*.txt")
 	src, read := typed(t), map[string]bool{}
 	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
-		if (in == "waits" || in == "expiry") && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
+		if (in == "tasklist" || in == "renewal") && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
 			read[used.Name()] = true
 		}
 	})
 	for name := range src.tableNames() {
 		if read[name] == slices.Contains(quiet, name) {
-			t.Errorf("table.%s must be either in a list of node/waits, or in a file testdata/quiet*.txt", name)
+			t.Errorf("table.%s must be either in a list of node/office/tasklist, or in a file testdata/quiet*.txt", name)
 		}
 	}
 }
@@ -51,17 +52,17 @@ func TestEveryRoomAnswersTheFacts(t *testing.T) {
 	rooms, told := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
 		room := typed(t).featureOf(in)
-		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/room" && room != "folder" && !strings.HasPrefix(room, "room") {
+		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/platform/feature" && room != "datadir" && !strings.HasPrefix(room, "feature") {
 			rooms[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
-			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
-			told[strings.TrimPrefix(name, "internal/")] = true
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "server.rooms.all" {
+			name, _, _ := strings.Cut(filepath.Base(field.Type().String()), ".")
+			told[name] = true
 		}
 	})
 	for room := range rooms {
 		if !told[room] {
-			t.Errorf("%s has a room.Base, and is missing from rooms.all in node/rooms.go", room)
+			t.Errorf("%s has a feature.Base, and is missing from rooms.all in node/server/rooms.go", room)
 		}
 	}
 	if len(rooms) < 10 {

@@ -8,7 +8,7 @@ import (
 
 // Package node is where a reader begins, so it holds the wiring and no tests of whole nodes.
 func TestTheHallOnlyWires(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join(top, "node", "*.go"))
+	files, err := filepath.Glob(filepath.Join(top, "node", "server", "*.go"))
 	if err != nil || len(files) == 0 {
 		t.Fatal("package node was not found", err)
 	}

@@ -3,6 +3,7 @@ package architecture_test
 import (
 	"go/ast"
 	"go/types"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -10,12 +11,12 @@ import (
 
 // givesNothing are the rooms that ask about a balai or a partner, and leave nothing there that a wish could concern.
 var givesNothing = map[string]string{
-	"caseload":  "only asks whether there is a consent",
-	"directory": "a question for a place names nobody, and has no id of the case",
-	"letter":    "the record of a handover lies in the file",
-	"medicines": "the travel sheet goes to the destination of a transfer, which package handoff lists",
-	"waits":     "only asks whether the person has said stop",
-	"wishes":    "tells of what the others have given",
+	"caseload":   "only asks whether there is a consent",
+	"directory":  "a question for a place names nobody, and has no id of the case",
+	"letter":     "the record of a handover lies in the file",
+	"medicines":  "the travel sheet goes to the destination of a transfer, which package handoff lists",
+	"tasklist":   "only asks whether the person has said stop",
+	"datarights": "tells of what the others have given",
 }
 
 // Whoever got something of a person must hear when they withdraw, are corrected or are erased.
@@ -24,18 +25,18 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
 		room := typed(t).featureOf(in)
 		fn, isFunc := used.(*types.Func)
-		if isFunc && room != "standing" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/casework/standing.")) {
+		if isFunc && room != "disclosure" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/domain/disclosure.")) {
 			gives[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "node.rooms.all" {
-			name, _, _ := strings.Cut(strings.TrimPrefix(field.Type().String(), "*serasi/node/"), ".")
+		if field, ok := used.(*types.Var); ok && field.IsField() && in == "server.rooms.all" {
+			name, _, _ := strings.Cut(filepath.Base(field.Type().String()), ".")
 			shares, _, _ := types.LookupFieldOrMethod(field.Type(), true, nil, "Shares")
 			asked[name] = asked[name] || shares != nil
 		}
 	})
 	for room := range gives {
 		if asked[room] == (givesNothing[room] != "") {
-			t.Errorf("%s takes a release for a balai or a partner: make it a room.Sharer, or say here why it leaves nothing", room)
+			t.Errorf("%s takes a release for a balai or a partner: make it a feature.Sharer, or say here why it leaves nothing", room)
 		}
 	}
 	for room := range givesNothing {
@@ -47,5 +48,5 @@ func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 
 // One sentence for all events hides the event that a feature has forgotten.
 func TestOnlyFeaturesWithoutPersonalDataAnswerAllEventsAtOnce(t *testing.T) {
-	wantCallersListed(t, map[string]string{"serasi/node/room.NothingFollows": "impersonal"}, "testdata/impersonal.txt")
+	wantCallersListed(t, map[string]string{"serasi/node/platform/feature.NothingFollows": "impersonal"}, "testdata/impersonal.txt")
 }

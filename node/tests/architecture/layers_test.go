@@ -13,60 +13,58 @@ import (
 )
 
 // layers is ordered from the bottom. A package may import its own layer and lower ones.
-// The longest matching pattern decides, so a new package under node is a feature and needs no entry.
+// Each folder of node is one layer.
 var layers = []struct {
 	name     string
 	packages []string
 }{
 	{"network", []string{"federation/..."}},
 	{"replication", []string{"replication/..."}},
-	{"rules", append([]string{"node/casework/...", "node/membership"}, caseworkParts...)},
-	{"services", []string{
-		"node/store/...", "node/vault", "node/search", "node/derived", "node/room", "node/loop", "node/peer", "node/once",
-		"node/council", "node/settings", "node/trace", "node/trust", "node/client", "node/access",
-		"node/internal/durable", "node/internal/docarchive", "node/internal/schedule",
-	}},
-	{"features", []string{"node/...", "testdata"}},
-	{"interfaces", interfacePackages},
-	{"runtime", runtimePackages},
+	{"client", []string{"node/client", "testdata"}},
+	{"domain", []string{"node/domain/..."}},
+	{"platform", []string{"node/platform/..."}},
+	{"cluster", []string{"node/cluster/..."}},
+	{"cases", []string{"node/cases/..."}},
+	{"referrals", []string{"node/referrals/..."}},
+	{"care", []string{"node/care/..."}},
+	{"office", []string{"node/office/..."}},
+	{"api", []string{"node/api/..."}},
+	{"web", []string{"node/web/..."}},
+	{"server", []string{"node/server/..."}},
+	{"tests", []string{"node/tests/..."}},
 	{"commands", []string{"cmd/..."}},
 }
 
-var interfacePackages = []string{
-	"node/web/...", "node/api/...", "node/partnerapi", "node/fhir", "node/hsds", "node/webhook", "node/doorway",
-}
+var interfacePackages = []string{"node/web/...", "node/api/..."}
 
 // runtimePackages open the data folder, join the federation and start the other packages.
-var runtimePackages = []string{
-	"node", "node/folder", "node/member/...", "node/port", "node/backup", "node/keeping/...", "node/housekeeping",
-	"node/monitor/...", "node/bench", "node/nodetest/...", "node/internal/repair",
-}
+var runtimePackages = []string{"node/server/...", "node/tests/nodetest/..."}
 
 // protected names the only packages that may import the keys, the database, the ledger and the network.
 var protected = map[string][]string{
-	"node/vault": {
-		"node", "node/folder", "node/monitor", "node/officer", "node/bench", "node/nodetest",
-		"cmd/internal/officercmd", cliDir + "files",
+	"node/platform/vault": {
+		"node/server", "node/server/datadir", "node/server/monitor", "node/cluster/officer", "node/server/bench", "node/tests/nodetest",
+		"cmd/internal/officercmd", cliDir + "cli/files",
 	},
-	"node/store": {
-		"node", "node/folder", "node/backup", "node/keeping", "node/housekeeping", "node/monitor", "node/nodetest", "node/internal/repair",
+	"node/platform/store": {
+		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping", "node/server/monitor", "node/tests/nodetest", "node/server/backup/repair",
 	},
-	"node/folder": runtimePackages,
-	"node/member": runtimePackages,
-	"replication": {"node", "node/folder", "node/member", "node/handoff/internal/outbox", "node/monitor", "node/bench", "node/nodetest"},
+	"node/server/datadir": runtimePackages,
+	"node/server/member":  runtimePackages,
+	"replication":         {"node/server", "node/server/datadir", "node/server/member", "node/referrals/handoff/internal/outbox", "node/server/monitor", "node/server/bench", "node/tests/nodetest"},
 	"replication/ledger": append([]string{
-		"replication/...", "node/handoff/...", "node/internal/journey", "node/national", "node/custody", "node/officer",
+		"replication/...", "node/referrals/handoff/...", "node/cases/journey", "node/office/report/national", "node/referrals/custody", "node/cluster/officer",
 	}, runtimePackages...),
 	"federation/...": append([]string{"federation/..."}, runtimePackages...),
 }
 
 // standalone packages import nothing of ours. Other programs embed the client, sidebyside measures any release,
 // and the checkers of reports and medicine charts must share no code with what they check.
-var standalone = []string{"node/client", "node/internal/simyear/truth", "node/internal/medchart/chartcheck", sideBySide}
+var standalone = []string{"node/client", "node/server/bench/simyear/truth", "node/domain/care/medchart/chartcheck", sideBySide}
 
 // sharedByPages are the packages under node/web that any area of pages may import.
 var sharedByPages = []string{
-	"node/web", "node/web/internal/...", "node/web/ui", "node/web/words", "node/web/handbook", "node/web/voice",
+	"node/web", "node/web/parts/...", "node/web/ui", "node/web/i18n", "node/web/handbook",
 }
 
 // matches reads a pattern as the go command does: "a/..." is a and everything below it.
@@ -108,11 +106,11 @@ func layerFaults(pkg, imported string) (all []string) {
 	if slices.Contains(standalone, pkg) {
 		refuse("it stands alone")
 	}
-	isPages := matches("node/web/...", pkg) && pkg != "node/web/internal/webtest"
+	isPages := matches("node/web/...", pkg)
 	if isPages && matches("node/web/...", imported) && !matchesAny(sharedByPages, imported) && !matches(pkg+"/...", imported) {
-		refuse("areas of pages share code through node/web/internal")
+		refuse("areas of pages share code through node/web/parts")
 	}
-	if matches("cmd/...", pkg) && matchesAny([]string{"node/access", "node/caseload", "node/handoff"}, imported) {
+	if matches("cmd/...", pkg) && matchesAny([]string{"node/platform/access", "node/cases/caseload", "node/referrals/handoff"}, imported) {
 		refuse("commands reach cases through node/client")
 	}
 	return all
@@ -156,7 +154,7 @@ func TestInterfacesDoNotReachKeysStoreOrLedgerIndirectly(t *testing.T) {
 			return
 		}
 		seen[pkg] = true
-		if slices.Contains([]string{"node/vault", "node/store", "replication"}, pkg) {
+		if slices.Contains([]string{"node/platform/vault", "node/platform/store", "replication"}, pkg) {
 			t.Errorf("forbidden chain of imports: %s", chain)
 		}
 		for _, next := range graph[pkg] {
@@ -168,7 +166,7 @@ func TestInterfacesDoNotReachKeysStoreOrLedgerIndirectly(t *testing.T) {
 			follow(pkg, pkg)
 		}
 	}
-	if !seen["node/caseload"] {
+	if !seen["node/cases/caseload"] {
 		t.Error("the search followed no imports")
 	}
 }
@@ -178,18 +176,18 @@ func TestANewPackageGetsTheRulesOfItsFolder(t *testing.T) {
 		pkg, imported string
 		allowed       bool
 	}{
-		{"node/internal/new", "node/caseload", true},
-		{"node/web/new", "node/internal/new", true},
-		{"node/casework/new", "node/caseload", false},
-		{"node/internal/new", "node/web", false},
-		{"node/internal/new", "node", false},
-		{"node/internal/new", "node/vault", false},
-		{"node/internal/new", "node/store", false},
-		{"node/internal/new", "replication/ledger", false},
-		{"node/web/new", "node/web/reports", false},
-		{"federation/internal/new", "node/casework", false},
-		{cliDir + "new", "node/folder", false},
-		{cliDir + "new", "node/caseload", false},
+		{"node/care/new", "node/cases/caseload", true},
+		{"node/web/new", "node/care/new", true},
+		{"node/domain/new", "node/cases/caseload", false},
+		{"node/care/new", "node/web", false},
+		{"node/care/new", "node/server", false},
+		{"node/care/new", "node/platform/vault", false},
+		{"node/care/new", "node/platform/store", false},
+		{"node/care/new", "replication/ledger", false},
+		{"node/web/new", "node/web/office/reportui", false},
+		{"federation/internal/new", "node/domain", false},
+		{cliDir + "new", "node/server/datadir", false},
+		{cliDir + "new", "node/cases/caseload", false},
 	} {
 		if faults := layerFaults(tt.pkg, tt.imported); (len(faults) == 0) != tt.allowed {
 			t.Errorf("%s importing %s: allowed should be %t, got %q", tt.pkg, tt.imported, tt.allowed, faults)
@@ -199,13 +197,13 @@ func TestANewPackageGetsTheRulesOfItsFolder(t *testing.T) {
 
 // Nearly every page imports these packages. A feature that they import recompiles all pages at each change.
 func TestAChangeToAFeatureDoesNotRecompileAllPages(t *testing.T) {
-	shared := []string{"node/web", "node/web/ui", "node/web/words", "node/web/internal/parts", "node/web/internal/format"}
-	allowed := []string{"node/caseload/...", "node/letter", "node/directory", "node/courier", "node/training", "node/partner"}
+	shared := []string{"node/web", "node/web/ui", "node/web/i18n", "node/web/parts", "node/web/parts/format"}
+	allowed := []string{"node/cluster/peer", "node/cases/caseload/...", "node/cases/letter", "node/referrals/directory", "node/cluster/peerqueue", "node/office/training", "node/referrals/partner"}
 	graph := importGraph(t)
-	withCases := reachable(graph, "node/caseload")
+	withCases := reachable(graph, "node/cases/caseload")
 	for _, pkg := range shared {
 		for imported := range reachable(graph, pkg) {
-			isFeature := layers[layerOf(imported)].name == "features"
+			isFeature := matchesAny([]string{"node/cluster/...", "node/cases/...", "node/referrals/...", "node/care/...", "node/office/..."}, imported)
 			if isFeature && !withCases[imported] && !matchesAny(allowed, imported) {
 				t.Errorf("%s depends on %s: give it an interface instead, or move the code to a package of fewer pages", pkg, imported)
 			}

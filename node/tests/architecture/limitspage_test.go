@@ -11,7 +11,7 @@ import (
 	"text/template"
 	"time"
 
-	"serasi/node/nodetest/guidepage"
+	"serasi/node/tests/nodetest/guidepage"
 )
 
 var update = flag.Bool("update", false, "rewrite deploy/guide/reference/limits.md and node/README.md")

@@ -17,25 +17,20 @@ import (
 	"testing/fstest"
 )
 
-// areas are the sections of node/README.md. Their patterns are relative to node/, and the longest match decides.
-// A new package under node/internal therefore counts as casework until another area names it.
+// areas are the sections of node/README.md: the folders of node, from the lowest layer up.
 var areas = []struct{ name, about, patterns string }{
-	{"Casework", "These features work within one balai.", `caseload/... counter district exchange/... inbox internal/... letter outreach
-		partner partnerapp programme report request training waits`},
-	{"Shared work", "These features need other balai.", `circular custody directory handoff/... internal/carers internal/journey
-		internal/merger national tracing/... wishes workshop`},
-	{"Interfaces", "These serve other programs and the HTTP ports. They hold no business rules.", `api/... client doorway fhir hsds once
-		partnerapi port webhook`},
-	{"Pages", "These are the interface for people. Each package serves one subject, and `web/internal` has what they share.", `web/...`},
-	{"Rules and storage", "Every feature builds on these.", `access casework/... derived folder internal/copies internal/durable
-		internal/inputlimit internal/noteindex internal/schedule internal/spelling internal/writehook loop room search store/... vault`},
-	{"Federation", "These manage the members, and the messages between them.", `council courier member/... membership
-		officer peer spread`},
-	{"Operations", "These configure, monitor, back up and upgrade a node.", `alert backup health housekeeping internal/docarchive
-		internal/releases internal/restorestate internal/setaside keeping/... monitor/... recoverysheet settings trace trust upgrade`},
-	{"Tests and benchmarks", "Other tests lie beside the code that they test.", `bench/... casework/caseworktest
-		internal/answerschema
-		internal/medchart/chartcheck internal/simyear/... nodetest/... room/roomtest tests/... upgrade/upgradetest web/internal/webtest`},
+	{"client", "The Go client. No other package is public.", "client"},
+	{"domain", "The types and rules that all features share. They use no clock, disk or network.", "domain/..."},
+	{"platform", "What every feature runs on: the database, access control and background jobs.", "platform/..."},
+	{"cluster", "Members, messages between balai, health and upgrades.", "cluster/..."},
+	{"cases", "The case file.", "cases/..."},
+	{"referrals", "Moving a person to another balai or a partner, and taking one in.", "referrals/..."},
+	{"care", "Daily work with the people whom a balai serves.", "care/..."},
+	{"office", "Desk work across many cases: tasks, lists, reports and imports.", "office/..."},
+	{"api", "The interfaces for programs. They hold no business rules.", "api/..."},
+	{"web", "The pages, grouped like the features. `web/parts` has what they share.", "web/..."},
+	{"server", "Opens the data directory, joins the federation, and starts everything else.", "server/..."},
+	{"tests", "Tests of whole nodes, and their tools. Other tests lie beside the code.", "tests/..."},
 }
 
 const packageListHead = `# The packages of a node
@@ -44,7 +39,7 @@ const packageListHead = `# The packages of a node
 
 A *node* is the server of one *balai*, a social-rehabilitation centre. A *handoff* transfers a case to another balai,
 and the *ledger* is the replicated log of who is responsible for it.
-Package ` + "`node`" + ` connects and starts the packages below.
+Package ` + "`server`" + ` connects and starts the packages below.
 [Architecture](../deploy/guide/development/architecture.md) shows how the areas call each other,
 and [the glossary](../deploy/guide/reference/glossary.md) explains other words.
 `
@@ -77,11 +72,11 @@ func TestPackageListIsCurrent(t *testing.T) {
 
 func TestANewPackageIsListedOrRefused(t *testing.T) {
 	for _, tt := range []struct{ file, comment, want string }{
-		{"internal/loans/a.go", "// Package loans lends\n// things. It has more.", "one balai.\n\n- `internal/loans` lends things.\n"},
+		{"care/loans/a.go", "// Package loans lends\n// things. It has more.", "a balai serves.\n\n- `care/loans` lends things.\n"},
 		{"web/loans/a_test.go", "// Package loans tests pages.", "they share.\n\n- `web/loans` tests pages.\n"},
 		{"loans/a.go", "// Package loans lends things.", "node/loans has no area"},
-		{"internal/loans/a.go", "", "node/internal/loans needs a comment"},
-		{"internal/loans/a.go", "// Package loans names the keepers.", `the glossary's term for "keepers"`},
+		{"care/loans/a.go", "", "node/care/loans needs a comment"},
+		{"care/loans/a.go", "// Package loans names the keepers.", `the glossary's term for "keepers"`},
 	} {
 		sentences, err := firstSentences(fstest.MapFS{tt.file: {Data: []byte(tt.comment + "\npackage loans")}})
 		if err != nil {

@@ -15,12 +15,12 @@ import (
 // A room that looks into a cursor has a pager of its own, and those lost rows when the list changed.
 func TestOnlyListingReadsACursor(t *testing.T) {
 	exempt := []string{
-		"search",  // a promised package, with sort keys of its own
-		"monitor", // its cursor is an event of the ledger
+		"cases/search",   // a promised package, with sort keys of its own
+		"server/monitor", // its cursor is an event of the ledger
 	}
 	for room := range importGraph(t) {
 		name, ours := strings.CutPrefix(room, "node/")
-		if !ours || name == "casework/listing" || slices.Contains(exempt, name) {
+		if !ours || name == "domain/data/paging" || slices.Contains(exempt, name) {
 			continue
 		}
 		files, _ := filepath.Glob(filepath.Join(top, room, "*.go")) // TestEveryRoomSaysItsJob finds them
@@ -30,7 +30,7 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, found := range cursorsRead(file) {
-				t.Errorf("%s: %s: give the cursor to listing.Cut", path, found)
+				t.Errorf("%s: %s: give the cursor to paging.Cut", path, found)
 			}
 		}
 	}
@@ -38,12 +38,12 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 
 func TestAPagerByHandIsNoticed(t *testing.T) {
 	for src, noticed := range map[string]bool{
-		`strconv.Atoi(cmp.Or(q.Cursor, "0"))`:    true,
-		`strconv.Atoi(v.Query("dari"))`:          true,
-		`string(r.ID) == q.Cursor`:               true,
-		`key > cursor`:                           true,
-		`q.Cursor != ""`:                         false,
-		`listing.Cut(all, key, cursor, q.Limit)`: false,
+		`strconv.Atoi(cmp.Or(q.Cursor, "0"))`:   true,
+		`strconv.Atoi(v.Query("dari"))`:         true,
+		`string(r.ID) == q.Cursor`:              true,
+		`key > cursor`:                          true,
+		`q.Cursor != ""`:                        false,
+		`paging.Cut(all, key, cursor, q.Limit)`: false,
 	} {
 		expr, err := parser.ParseExpr(src)
 		if err != nil || len(cursorsRead(expr)) > 0 != noticed {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework/table"
+	"serasi/node/domain/data/table"
 )
 
 // A room that read another's rows through a struct of its own would count zero, and still compile,
@@ -56,7 +56,7 @@ func TestOnlyAccessOpensACode(t *testing.T) {
 	tables := src.tableNames()
 	src.eachCall(func(call *ast.CallExpr) {
 		fun := types.ExprString(call.Fun)
-		if strings.Contains(src.fset.Position(call.Pos()).Filename, "node/casework/table/") { // it only declares
+		if strings.Contains(src.fset.Position(call.Pos()).Filename, "node/domain/data/table/") { // it only declares
 			return
 		}
 		for _, arg := range call.Args {
@@ -71,7 +71,7 @@ func TestOnlyAccessOpensACode(t *testing.T) {
 // tableNames gives the stored name of each variable of package table.
 func (s *source) tableNames() map[string]table.Name {
 	names := map[string]table.Name{}
-	for _, file := range s.files["serasi/node/casework/table"] {
+	for _, file := range s.files["serasi/node/domain/data/table"] {
 		ast.Inspect(file, func(n ast.Node) bool {
 			spec, ok := n.(*ast.ValueSpec)
 			if !ok || len(spec.Values) != 1 {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework/table"
+	"serasi/node/domain/data/table"
 )
 
 // The store refuses an undeclared setting only when it is written, which may be at a restore years later.
@@ -58,5 +58,5 @@ func (s *source) settingID(call *ast.CallExpr) string {
 
 func (s *source) isFolderMethod(call *ast.CallExpr) bool {
 	method, ok := call.Fun.(*ast.SelectorExpr)
-	return ok && s.info.TypeOf(method.X) != nil && s.info.TypeOf(method.X).String() == "*serasi/node/folder.Folder"
+	return ok && s.info.TypeOf(method.X) != nil && s.info.TypeOf(method.X).String() == "*serasi/node/server/datadir.Folder"
 }

@@ -44,9 +44,9 @@ var readSource = sync.OnceValues(func() (*source, error) {
 	list := func(args ...string) ([]byte, error) {
 		return exec.CommandContext(context.Background(), "go", append([]string{"list"}, args...)...).Output()
 	}
-	libraries, err := list("-deps", "-f", "{{if or .Standard (not .Module.Main)}}{{.ImportPath}}{{end}}", "serasi/node")
+	libraries, err := list("-deps", "-f", "{{if or .Standard (not .Module.Main)}}{{.ImportPath}}{{end}}", "serasi/node/server")
 	exports, err1 := list(append([]string{"-export", "-f", "{{.ImportPath}} {{.Export}}"}, strings.Fields(string(libraries))...)...)
-	out, err2 := list("-deps", "-json=ImportPath,Dir,GoFiles", "serasi/node")
+	out, err2 := list("-deps", "-json=ImportPath,Dir,GoFiles", "serasi/node/server")
 	if err := errors.Join(err, err1, err2); err != nil {
 		return nil, err
 	}
@@ -86,8 +86,8 @@ var readSource = sync.OnceValues(func() (*source, error) {
 		}
 		checked.own[p.ImportPath] = pkg
 		feature, _, isPart := strings.Cut(strings.TrimPrefix(p.ImportPath, "serasi/node/"), "/internal/")
-		if isPart && feature != "web" && !strings.Contains(feature, "/") {
-			s.features[pkg.Name()] = feature
+		if isPart {
+			s.features[pkg.Name()] = filepath.Base(feature)
 		}
 		for _, name := range pkg.Scope().Names() {
 			s.named[pkg.Name()+"."+name] = pkg.Scope().Lookup(name).Type()

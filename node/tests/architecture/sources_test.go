@@ -16,8 +16,8 @@ type cache struct {
 var caches = []cache{
 	{
 		name:    "tasks",
-		reads:   []string{"waits.reader.reread", "waits.readStaff", "caseload.Cases.duesIn", "caseload.Cases.Unasked"},
-		follows: []string{"waits.Index.Wrote", "waits.caseTables", "waits.standaloneTables", "waits.signedReports", "expiry.Sources"},
+		reads:   []string{"tasklist.reader.reread", "tasklist.readStaff", "caseload.Cases.duesIn", "caseload.Cases.Unasked"},
+		follows: []string{"tasklist.Index.Wrote", "tasklist.caseTables", "tasklist.standaloneTables", "tasklist.signedReports", "renewal.Sources"},
 	},
 	{
 		name:    "report",
@@ -31,8 +31,8 @@ var caches = []cache{
 	},
 	{
 		name:    "tracing",
-		reads:   []string{"tracing.readKeys"},
-		follows: []string{"tracing.Service.Wrote"},
+		reads:   []string{"familytracing.readKeys"},
+		follows: []string{"familytracing.Service.Wrote"},
 	},
 	{
 		name:    "workshop",
@@ -121,7 +121,7 @@ func (g referenceGraph) find(t *testing.T, name string) types.Object {
 	return g.byName[name]
 }
 
-const tablePackage = "serasi/node/casework/table"
+const tablePackage = "serasi/node/domain/data/table"
 
 func isOfTablePackage(o types.Object) bool { return o.Pkg() != nil && o.Pkg().Path() == tablePackage }
 

@@ -51,7 +51,7 @@ func TestReplacedTermsAreNoticed(t *testing.T) {
 
 // Every error and finding that a person reads is a key of the translation tables.
 func TestErrorsAndFindingsUseTheUsualTerms(t *testing.T) {
-	files, err := filepath.Glob("../../casework/say/*.json")
+	files, err := filepath.Glob("../../domain/say/*.json")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no translation tables: %v", err)
 	}

@@ -13,7 +13,7 @@ func TestEveryPagerGivesTheTotal(t *testing.T) {
 		"list.templ":    "the total stands above the cases",
 		"batch.templ":   "a batch gives its counts above its people",
 	}
-	files, err := filepath.Glob(filepath.Join(top, "node/web/*/*.templ"))
+	files, err := filepath.Glob(filepath.Join(top, "node/web/*/*ui/*.templ"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no templates: %v", err)
 	}

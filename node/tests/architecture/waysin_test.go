@@ -39,7 +39,7 @@ func TestEveryWayInIsKnown(t *testing.T) {
 
 func testSources(t *testing.T) string {
 	var all strings.Builder
-	for _, pattern := range []string{"../*/*_test.go", "../../*/*_test.go", "../../internal/*/*_test.go"} {
+	for _, pattern := range []string{"../*/*_test.go", "../../*/*_test.go", "../../*/*/*_test.go", "../../*/*/*/*_test.go"} {
 		files, _ := filepath.Glob(pattern) // the patterns are valid
 		for _, file := range files {
 			text, err := os.ReadFile(file)

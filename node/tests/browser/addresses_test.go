@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 var namedHole = regexp.MustCompile(`\{\w+\}`)

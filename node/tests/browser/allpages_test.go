@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

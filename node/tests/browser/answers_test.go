@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 )
 
 // declined is a handoff that comes back with a reason, and a case that goes on.
@@ -103,7 +103,7 @@ func (p *tab) sendOpenAnswer() {
 
 // tenAtOnce is one letter for ten people, and an answer for each of them.
 func (d *day) tenAtOnce() {
-	var ids []casework.CaseID
+	var ids []domain.CaseID
 	for i := range 10 {
 		ids = append(ids, d.here.Open(fmt.Sprintf("Orang %c Contoh", 'A'+i), nil).ID)
 	}
@@ -126,7 +126,7 @@ func (d *day) tenAtOnce() {
 	from.see("Rujukan kolektif untuk 10 orang")
 	var group string
 	from.must(`new URLSearchParams(location.search).get("kelompok")`, &group)
-	var made []casework.HandoffID
+	var made []domain.HandoffID
 	from.must(`[...document.querySelectorAll('main .rows h3 a')].map(a => a.pathname.split('/')[2])`, &made)
 	if len(made) != len(ids) {
 		d.Fatalf("one letter for %d people makes %d handoffs", len(ids), len(made))
@@ -189,7 +189,7 @@ func (d *day) onwardAndBack() {
 	there.submit()
 	there.proveAgain()
 	there.see("Rujukan Anda tersimpan")
-	on := casework.HandoffID(there.part(2))
+	on := domain.HandoffID(there.part(2))
 	d.beyond.WaitStage(on, "offered")
 	beyond.visit("/rujukan/" + string(on))
 	beyond.see("bengkel alat bantu hanya ada di sana", "kursi roda")
@@ -205,7 +205,7 @@ func (d *day) onwardAndBack() {
 	beyond.submit()
 	beyond.proveAgain()
 	beyond.see("Rujukan Anda tersimpan")
-	back := casework.HandoffID(beyond.part(2))
+	back := domain.HandoffID(beyond.part(2))
 	d.there.WaitStage(back, "offered")
 	there.takeIn(d.beyond, back)
 	d.beyond.WaitStage(back, "received")
@@ -221,7 +221,7 @@ func (d *day) onwardAndBack() {
 }
 
 // takeIn accepts a handoff and signs the handover. Without the departure, the sender would get an urgent task.
-func (p *tab) takeIn(from *nodetest.Balai, id casework.HandoffID) {
+func (p *tab) takeIn(from *nodetest.Balai, id domain.HandoffID) {
 	p.t.Helper()
 	at := "/rujukan/" + string(id)
 	p.visit(at)

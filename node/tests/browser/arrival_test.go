@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

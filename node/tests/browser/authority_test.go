@@ -21,9 +21,9 @@ import (
 	"github.com/chromedp/cdproto/security"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node"
-	"serasi/node/nodetest"
-	"serasi/node/trust"
+	"serasi/node/platform/certs"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -70,9 +70,9 @@ func (p *tab) refusal(address string) string {
 }
 
 // forge serves a name with a certificate that the stolen key of an authority has signed.
-func forge(t *testing.T, stolen trust.Pair, name string) (address string) {
+func forge(t *testing.T, stolen certs.Pair, name string) (address string) {
 	authority, _ := stolen.TLS()
-	key, _, _ := trust.NewKey()
+	key, _, _ := certs.NewKey()
 	der, err := x509.CreateCertificate(rand.Reader, &x509.Certificate{
 		DNSNames: []string{name}, NotBefore: time.Now().AddDate(0, 0, -1), NotAfter: time.Now().AddDate(0, 0, 9), ExtKeyUsage: authority.Leaf.ExtKeyUsage,
 	}, authority.Leaf, &key.PublicKey, authority.PrivateKey)
@@ -98,7 +98,7 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 		t.Skip("not tried, for want of the true date, by which Chromium checks certificates: the authority of a balai in a browser")
 	}
 	var origin string
-	b := nodetest.Start(t, func(cfg *node.Config) {
+	b := nodetest.Start(t, func(cfg *server.Config) {
 		origin = "https://" + strings.Replace(cfg.People, "127.0.0.1", "serasi.balai.test", 1)
 		cfg.InsecureHTTP, cfg.PeopleURL = false, origin
 	}, "SRK").Of("SRK")
@@ -109,8 +109,8 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 	}
 
 	downloaded := b.Page("/sertifikat/balai.crt")
-	stolen, _ := trust.NewAuthority("MGL", []string{"magelang.test"}, time.Now())
-	other, _ := trust.OpenAuthority(stolen)
+	stolen, _ := certs.NewAuthority("MGL", []string{"magelang.test"}, time.Now())
+	other, _ := certs.OpenAuthority(stolen)
 	p := openIn(t, browserThatTrusts(t, string(downloaded), other.Describe().PEM), origin)
 	for name, opens := range map[string]bool{"magelang.test": true, "bank.test": false, "bank.magelang.test": false} {
 		if why := p.refusal(forge(t, stolen, name)); strings.Contains(why, "ERR_CERT") == opens {
@@ -147,7 +147,7 @@ func TestTheHeadReadsTheRiskOfACarrierAndAcceptsIt(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
-	b := nodetest.Start(t, func(cfg *node.Config) {
+	b := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.InsecureHTTP, cfg.Public.Carrier, cfg.Public.URL = false, "MGL", "https://layanan.balai.test"
 	}, "SRK").Of("SRK")
 	b.PublicURL()

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
+	"serasi/node/platform/access"
 	"serasi/testdata/long"
 )
 

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -98,7 +98,7 @@ func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
 	c := startChecked(t, "KPG")
 	kpg := c.Of("KPG")
 	openVillagers(kpg, "Oesao", 60)
-	colleagues := []casework.UserID{kpg.Hire("ayu", casework.Worker), kpg.Hire("bayu", casework.Worker)}
+	colleagues := []domain.UserID{kpg.Hire("ayu", domain.Worker), kpg.Hire("bayu", domain.Worker)}
 	p := open(t, kpg).withoutScript()
 	p.signIn("supervisor")
 	p.visit("/")
@@ -114,7 +114,7 @@ func TestSixtyCasesAreSharedOutInEightClicks(t *testing.T) {
 	p.submit()
 	p.awaitBatch(c, id, "60 dari 60 kasus tersimpan")
 	p.wantClicks(8)
-	cases := map[casework.UserID]int{}
+	cases := map[domain.UserID]int{}
 	for _, card := range kpg.Cases() {
 		cases[card.Lead]++
 	}
@@ -135,7 +135,7 @@ func TestEveryActionOnASelection(t *testing.T) {
 	plu.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Dinsos Contoh", "kind": "dinsos"}, nil)
 	var course struct{ ID string }
 	plu.Must("head", http.MethodPost, "/courses", map[string]any{
-		"name": "Menjahit", "trade": care.Trades[0], "from": casework.DayOf(now), "until": casework.DayOf(now).Plus(30), "places": 2,
+		"name": "Menjahit", "trade": care.Trades[0], "from": domain.DayOf(now), "until": domain.DayOf(now).Plus(30), "places": 2,
 	}, &course)
 	p := open(t, plu)
 	p.signIn("worker")
@@ -201,7 +201,7 @@ func TestEveryActionOnASelection(t *testing.T) {
 	save("2", "Menjahit", "Tidak diikutkan")
 
 	begin("/kasus", "close")
-	p.pick("closure.reason", casework.EndedHere)
+	p.pick("closure.reason", domain.EndedHere)
 	p.pick("closure.outcome", care.Outcomes[0])
 	p.fill("closure.destination", "Rumah")
 	p.submit()

@@ -26,8 +26,8 @@ import (
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // chromium is the one browser of this test binary. Its allocator is nil where none

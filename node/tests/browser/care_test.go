@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node"
-	"serasi/node/circular"
-	"serasi/node/council"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
+	"serasi/node/cluster/membership"
+	"serasi/node/cluster/multisig"
+	"serasi/node/office/circular"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -32,7 +32,7 @@ func TestTwoOfficersPublishThroughThePages(t *testing.T) {
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
-	second, _ := node.NewOfficerKey()
+	second, _ := server.NewOfficerKey()
 	before, _ := srk.As("admin").ListCirculars(t.Context())
 	c.DecideMatter(srk, membership.Matter{Act: "council", Terms: &membership.MotionTerms{K: 2, Officers: append(before.Council.Officers, hex.EncodeToString(second.Public()))}})
 	admin := open(t, srk)
@@ -69,7 +69,7 @@ func TestTwoOfficersPublishThroughThePages(t *testing.T) {
 	admin.shootAs("circular-gathering")
 
 	paper = admin.paperFrom("fetch(document.querySelector('a[href*=petugas]').href)")
-	paper.Approval = new(second.SignText(council.Text{Federation: paper.Federation, Purpose: circular.Purpose, Body: paper.Text}))
+	paper.Approval = new(second.SignText(multisig.Text{Federation: paper.Federation, Purpose: circular.Purpose, Body: paper.Text}))
 	admin.click("Unggah tanda tangan admin pusat")
 	handIn(paper)
 	admin.see("Edaran sudah terbit", "2 dari 2")

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -20,7 +20,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	var dir string
 	c := nodetest.Start(t, nodetest.Keeping(200*time.Millisecond), "SRK", "MGL")
 	srk, ctx := c.Of("SRK"), t.Context()
-	srk.Adjust(func(cfg *node.Config) { dir = cfg.Dir })
+	srk.Adjust(func(cfg *server.Config) { dir = cfg.Dir })
 	require := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -55,12 +55,12 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	// The new admin asks once for a recovery key. The head's click starts the backup and the backup peer.
 	agus := srk.As("")
 	agus.Token = admitted.SignedIn.Token
-	recipient, _, err := node.NewRecoveryKey()
+	recipient, _, err := server.NewRecoveryKey()
 	require(err)
 	_, err = agus.SetBackupKey(ctx, client.SetBackupKeyInput{Recipient: recipient})
 	require(err)
 	head.visit("/penegasan")
-	head.see(node.KeyFingerprint(recipient))
+	head.see(server.KeyFingerprint(recipient))
 	head.submit()
 	c.WaitFor("a backup that was read back, and a copy at the peer", func() bool {
 		backups, _ := agus.Backups(ctx)
@@ -83,7 +83,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 func TestAnExpiredPasswordLeadsToItsForm(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
-	srk := nodetest.Start(t, func(cfg *node.Config) { cfg.PasswordDays = 1 }, "SRK").Of("SRK")
+	srk := nodetest.Start(t, func(cfg *server.Config) { cfg.PasswordDays = 1 }, "SRK").Of("SRK")
 	srk.SetClock(25 * time.Hour)
 	p := open(t, srk)
 	p.signIn("worker")

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/nodetest"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -14,7 +14,7 @@ func TestTheConsoleIsLive(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second }, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	p := open(t, srk)
 	p.signIn("admin")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // unseen are routes of GET that show no page of their own.

@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

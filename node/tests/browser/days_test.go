@@ -3,9 +3,9 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -53,7 +53,7 @@ func TestDaysOfEachRole(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	for _, b := range c.Balai {
 		b.HireConfirmed("asing")
-		b.Hire("auditor", casework.Auditor)
+		b.Hire("auditor", domain.Auditor)
 	}
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	for name, d := range map[string]*day{

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -37,7 +37,7 @@ func TestTheFirstScreenOfTheDayHoldsRows(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
-	today := casework.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
+	today := domain.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
 	b.Open("Ani Contoh", map[string]any{"urgency": "24h"})
 	b.Open("Budi Contoh", map[string]any{"urgency": "3d"})
 	for name, days := range map[string]int{"Citra": -3, "Darmi": -2, "Eko": -1, "Fitri": 0, "Gunawan": 0, "Hasan": 20} {

@@ -7,7 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

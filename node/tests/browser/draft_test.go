@@ -3,7 +3,7 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

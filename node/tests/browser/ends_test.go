@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -43,7 +43,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 			{"offered", mgl, "redirect", body{"reason": "penuh", "redirect": "GWA"}},
 		}},
 	}
-	var ids []casework.HandoffID
+	var ids []domain.HandoffID
 	for _, end := range ends {
 		id := srk.Offer(srk.Open(end.name, nil).ID, "MGL", end.terms).ID
 		ids = append(ids, id)

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -118,7 +118,7 @@ func (p *tab) lookForCoveredControls(t *testing.T, w *world) {
 	}
 }
 
-func (p *tab) registerAndUpload() casework.CaseID {
+func (p *tab) registerAndUpload() domain.CaseID {
 	p.visit("/loket")
 	p.fill("name", "Sulastri Contoh")
 	p.fill("need", "Kursi roda")
@@ -138,7 +138,7 @@ func (p *tab) registerAndUpload() casework.CaseID {
 }
 
 func (p *tab) chooseFromTheList() {
-	ids := map[string]casework.CaseID{}
+	ids := map[string]domain.CaseID{}
 	for _, name := range []string{"Ani Contoh", "Budi Contoh", "Citra Contoh"} {
 		ids[name] = p.b.Open(name, nil).ID
 	}
@@ -200,7 +200,7 @@ func (p *tab) visitOffline(t *testing.T) {
 	}
 }
 
-func (p *tab) transfer(from, to *nodetest.Balai, id casework.CaseID) {
+func (p *tab) transfer(from, to *nodetest.Balai, id domain.CaseID) {
 	p.become(from, "head")
 	p.visit("/kasus/" + string(id) + "/rujuk")
 	p.pickTransfer("0")

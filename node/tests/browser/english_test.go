@@ -15,7 +15,7 @@ import (
 // many.
 func catalogue(t testing.TB, lang string) map[string][]string {
 	t.Helper()
-	files, err := filepath.Glob("../../web/words/catalogue/*." + lang + ".json")
+	files, err := filepath.Glob("../../web/i18n/catalogue/*." + lang + ".json")
 	if err != nil || len(files) == 0 {
 		t.Fatal(files, err)
 	}

@@ -9,16 +9,16 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/nodetest"
+	"serasi/node/care/fieldwork"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/tests/nodetest"
 	"serasi/node/web"
 	"serasi/testdata/long"
 )
 
-func reportViolence(b *nodetest.Balai, id casework.CaseID) {
+func reportViolence(b *nodetest.Balai, id domain.CaseID) {
 	in := map[string]string{"event": "kekerasan", "account": "Dipukul tamu"}
 	b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/incident-reports", in, nil)
 }
@@ -41,7 +41,7 @@ func TestADangerFromTheOfficeReachesThePhoneAtItsNextContact(t *testing.T) {
 	b := nodetest.Start(t, nil, "TMG").Of("TMG")
 	b.AllowFieldWork()
 	first, second := b.Open("Paimin", nil).ID, b.Open("Tukiyem", nil).ID
-	var note casework.Note
+	var note domain.Note
 	b.Must("worker", http.MethodPost, "/cases/"+string(second)+"/notes", map[string]string{"kind": "visit", "text": "Salah orang"}, &note)
 	network := startFieldNetwork(t, b)
 	var unattended atomic.Int32
@@ -141,7 +141,7 @@ func TestAPhoneMarksDangerAndListsItsEntries(t *testing.T) {
 	p.tap("Isian saya: 4", "Menunggu keputusan")
 	p.await("Masuk berkas")
 	p.inspect("entries")
-	waiting, _ := casework.First(b.WaitingEntries("worker"), func(e fieldwork.WaitingEntry) bool { return e.Kind == fieldwork.KindPerson })
+	waiting, _ := domain.First(b.WaitingEntries("worker"), func(e fieldwork.WaitingEntry) bool { return e.Kind == fieldwork.KindPerson })
 	b.Must("worker", http.MethodPost, "/field/entries/"+waiting.ID+"/discard", nil, nil)
 	p.connect()
 	p.await("Dibuang")
@@ -224,7 +224,7 @@ func TestADangerOfANewPersonIsSentWithTheirRegistration(t *testing.T) {
 	p.beginPerson("Wagiman")
 	p.tick("keselamatan.ancaman-yes")
 	p.tap("Benar, beri tahu balai sekarang", "Laporan ini sudah sampai di balai")
-	card, _ := casework.First(b.Cases(), func(c casework.Card) bool { return c.Name == "Wagiman" })
+	card, _ := domain.First(b.Cases(), func(c domain.Card) bool { return c.Name == "Wagiman" })
 	var mark caseload.DangerView
 	b.Must("head", http.MethodGet, "/cases/"+string(card.ID)+"/danger", nil, &mark)
 	if len(mark.Mark.Signs) == 0 {

@@ -19,7 +19,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // A fieldNetwork lies between a phone and its node.

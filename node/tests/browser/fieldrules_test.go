@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/fieldwork"
+	"serasi/node/care/fieldwork"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
 	"serasi/testdata/long"
 )
 
@@ -131,7 +131,7 @@ func officeVerdict(form forms.Form, trial formTrial) (lines []string) {
 
 func randomTraits(random *rand.Rand, whom forms.Whom) fieldwork.FieldTraits {
 	ages := []int{0, 0, 4, 5, 8, 9, 10, 16, 17, 18, 22, 59, 60, 80}
-	traits := fieldwork.FieldTraits{Sex: []string{"", "L", "P", casework.NotYet}[random.IntN(4)], Youngest: ages[random.IntN(len(ages))]}
+	traits := fieldwork.FieldTraits{Sex: []string{"", "L", "P", domain.NotYet}[random.IntN(4)], Youngest: ages[random.IntN(len(ages))]}
 	traits.Oldest = traits.Youngest + random.IntN(2)
 	switch random.IntN(8) {
 	case 0:
@@ -147,7 +147,7 @@ func randomTraits(random *rand.Rand, whom forms.Whom) fieldwork.FieldTraits {
 }
 
 var oddAnswers = []string{
-	"", " ", casework.NotYet, "a\r\nb", "a\u202eb", "\x07", "1,5", "1e2", ".5", "+3", "NaN", "0x10", "-2.5", "9999", " 2 ",
+	"", " ", domain.NotYet, "a\r\nb", "a\u202eb", "\x07", "1,5", "1e2", ".5", "+3", "NaN", "0x10", "-2.5", "9999", " 2 ",
 	"2023-02-29", "2024-02-29", "1879-12-31", "2200-12-31", "2026-1-1", strings.Repeat("x", 501), "😀" + strings.Repeat("x", 499),
 }
 

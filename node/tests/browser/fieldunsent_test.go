@@ -15,8 +15,8 @@ import (
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

@@ -3,8 +3,8 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/nodetest"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -12,9 +12,9 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/tests/nodetest"
 	"serasi/node/web"
 	"serasi/testdata/long"
 )
@@ -34,7 +34,7 @@ func TestAWeekInTheVillages(t *testing.T) {
 	b.AllowFieldWork()
 	for _, name := range takenNames {
 		id := b.Open(name, map[string]any{"at": b.Now().AddDate(0, -1, 0), "alert": "Ada anjing galak di halaman"}).ID
-		b.Claim(id, casework.ClaimDomicile, "Dusun Krajanqux RT 2", casework.Stated, "")
+		b.Claim(id, domain.ClaimDomicile, "Dusun Krajanqux RT 2", domain.Stated, "")
 	}
 	network, profile := startFieldNetwork(t, b), phoneProfile(t)
 	p := startPhone(t, profile, network.url)
@@ -193,7 +193,7 @@ func checkWeek(t *testing.T, b *nodetest.Balai) {
 		got["cases"]++
 		for _, n := range b.Notes(c.ID) {
 			got["visits"]++
-			distinct[string(c.ID)+string(casework.DayOf(n.At))] = true
+			distinct[string(c.ID)+string(domain.DayOf(n.At))] = true
 		}
 		for _, d := range b.Documents(c.ID) {
 			got[d.Kind]++
@@ -219,7 +219,7 @@ func TestAPhoneLocksAndForgetsButKeepsUnsentWork(t *testing.T) {
 	stays, hidden := b.Open("Paimin", nil), b.Open("Tukiyem", nil)
 	p := fieldPhone{tab: open(t, b)}
 	p.takeAll()
-	b.Edit(hidden, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+	b.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
 	p.waitFor("the recall", "dispatchEvent(new Event('online')) && document.body.innerText.includes('PM di telepon ini: 1')")
 
 	pass := func(minutes int) {

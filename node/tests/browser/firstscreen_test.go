@@ -11,9 +11,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -68,7 +68,7 @@ func TestTheCaseListFillsItsFirstScreenWithPeople(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
-	b.Hire("ratna.kusuma", casework.Worker)
+	b.Hire("ratna.kusuma", domain.Worker)
 	b.RunImport(b.Upload(registerOfThirty()))
 	task := map[string]string{"what": longTask, "due": time.Now().In(jakarta).Format(time.DateOnly)}
 	b.Must("worker", http.MethodPost, "/cases/"+string(b.Open("Marsinah Contoh", nil).ID)+"/tasks", task, nil)

@@ -6,8 +6,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/node/casework"
-	"serasi/node/letter"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
 	"serasi/testdata/long"
 )
 
@@ -17,7 +17,7 @@ func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 	needBrowser(t)
 	srk := startChecked(t, "SRK", "MGL", "GWA", "BTR", "BKS").Of("SRK")
 	const sentence = "Perlu latihan berjalan dan pendampingan keluarga setiap hari. "
-	c := srk.Edit(srk.Open("Wagiyo Contoh", map[string]any{"need": sentence}), casework.Patch{Alert: new("Mudah kejang.")})
+	c := srk.Edit(srk.Open("Wagiyo Contoh", map[string]any{"need": sentence}), domain.Patch{Alert: new("Mudah kejang.")})
 	p := open(t, srk)
 	p.signIn("head")
 	p.visit("/kasus/" + string(c.ID) + "/rujuk")
@@ -32,7 +32,7 @@ func TestAReferralIsOneShortPageAndItsLetterOneSheet(t *testing.T) {
 		h := srk.Offer(srk.Open("Wagiyo Contoh", nil).ID, "BTR", map[string]any{
 			"reason": text, "wanted": text, "given": text, "health": text, "journey": text,
 		})
-		var letters casework.Page[letter.Card]
+		var letters domain.Page[letter.Card]
 		srk.Must("head", "GET", "/letters?handoff="+string(h.ID), nil, &letters)
 		p.visit("/surat/" + string(letters.Items[0].ID))
 		p.endsAbove(sheetHeight, ".letter > :nth-last-child(1 of :not(.annex))")

@@ -14,9 +14,9 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const urlEncoded = "application/x-www-form-urlencoded"

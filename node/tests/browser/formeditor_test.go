@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/formedit"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/office/formedit"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -161,7 +161,7 @@ func wantNewQuestionCountedAndTransferred(t *testing.T, c *nodetest.Cluster) {
 	kpg.Must("head", http.MethodGet, at, nil, &list)
 	kpg.Must("head", http.MethodGet, at+"/"+string(list.Sheets[0].Sheet.ID), nil, &sheet)
 	there, _ := sheet.Form.Sections[1].Field(question.Key)
-	if got := sheet.Form.Read(there, sheet.Sections[1].Answer.Values, casework.Indonesian); got != "Sumur gali" {
+	if got := sheet.Form.Read(there, sheet.Sections[1].Answer.Values, domain.Indonesian); got != "Sumur gali" {
 		t.Errorf("the next balai reads %q", got)
 	}
 }

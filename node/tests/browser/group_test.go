@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -38,7 +38,7 @@ func newGroupScene(t *testing.T, size int) groupScene {
 		house.Beds = append(house.Beds, client.Bed{Name: strconv.Itoa(i + 1)})
 	}
 	s.kpg.Must("head", http.MethodPost, "/houses", house, nil)
-	var ids []casework.CaseID
+	var ids []domain.CaseID
 	for i := range size {
 		name, age := fmt.Sprintf("Warga %c", 'A'+i), 25+2*i
 		if i == 1 {

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/hosts"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // A pilot is the smallest federation that the guide allows, on machines that share only a network.

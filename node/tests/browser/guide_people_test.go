@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/cdproto/security"
 	"github.com/pquerna/otp/totp"
 
-	"serasi/node/nodetest/hosts"
+	"serasi/node/tests/nodetest/hosts"
 )
 
 // The people of a pilot know only what a screen or a paper has told them.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // The operator's guide is typed as printed, on the Debian package under its systemd unit, with the shipped

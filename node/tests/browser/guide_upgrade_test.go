@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/security"
 
-	"serasi/node/nodetest/release"
+	"serasi/node/tests/nodetest/release"
 	"serasi/testdata/long"
 )
 

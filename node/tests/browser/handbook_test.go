@@ -11,8 +11,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/node/casework"
 	"serasi/node/client"
+	"serasi/node/domain"
 	"serasi/node/web/handbook"
 	"serasi/testdata/long"
 )
@@ -251,7 +251,7 @@ func TestAPartOfTheHandbookPrints(t *testing.T) {
 	ask(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	var sheets int
 	p.must("[...document.querySelectorAll('article')].filter(e => getComputedStyle(e).breakBefore === 'page').length", &sheets)
-	if tasks := handbook.ReaderWith([]casework.Role{casework.FrontDesk}).Tasks(); sheets != len(tasks) || p.says("Semua panduan") {
+	if tasks := handbook.ReaderWith([]domain.Role{domain.FrontDesk}).Tasks(); sheets != len(tasks) || p.says("Semua panduan") {
 		t.Errorf("%d of %d tasks begin a sheet; on paper it says:\n%.300s", sheets, len(tasks), p.text())
 	}
 	p.quiet()

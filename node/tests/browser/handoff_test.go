@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -23,7 +23,7 @@ func (w *world) handOn(id string) {
 	w.srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
 	letter := map[string]string{"partner": "M00001", "reason": "demam", "wanted": "rawat inap", "basis": "vital interest", "basisWhy": "darurat"}
 	w.srk.Must("head", http.MethodPost, "/cases/"+id+"/outside", letter, &outside)
-	made := w.srk.OfferGroup([]casework.CaseID{w.srk.Open("Gita Contoh", nil).ID, w.srk.Open("Hadi Contoh", nil).ID}, "MGL", nil)
+	made := w.srk.OfferGroup([]domain.CaseID{w.srk.Open("Gita Contoh", nil).ID, w.srk.Open("Hadi Contoh", nil).ID}, "MGL", nil)
 	w.mgl.WaitStage(made[0].ID, "offered")
 	w.mgl.Must("head", http.MethodPost, "/handoffs/"+string(made[0].ID)+"/accept", map[string]any{}, nil)
 	w.srk.WaitStage(made[0].ID, "accepted")
@@ -67,9 +67,9 @@ func handoffInFewClicks(t *testing.T, script bool) {
 		t.Errorf("handing over took %d clicks", clicks)
 	}
 	id := string(srk.Handoffs("out", "")[0].ID)
-	mgl.WaitStage(casework.HandoffID(id), "offered")
+	mgl.WaitStage(domain.HandoffID(id), "offered")
 
-	var letters casework.Page[letter.Card]
+	var letters domain.Page[letter.Card]
 	srk.Must("head", http.MethodGet, "/letters?handoff="+id, nil, &letters)
 	if len(letters.Items) != 1 || !letters.Items[0].State.Final() {
 		t.Errorf("after the signature the letters are %+v", letters.Items)
@@ -85,14 +85,14 @@ func handoffInFewClicks(t *testing.T, script bool) {
 		to.click("Terima")
 	})
 	to.see("Rujukan diterima")
-	srk.WaitStage(casework.HandoffID(id), "accepted")
+	srk.WaitStage(domain.HandoffID(id), "accepted")
 	from.visit("/rujukan/" + id)
 	from.see("Diterima", "Giliran Sentra Antasena")
-	mgl.WaitStage(casework.HandoffID(id), "accepted")
+	mgl.WaitStage(domain.HandoffID(id), "accepted")
 	to.fromToday(2, "/rujukan/"+id+"/serah-terima", to.submit)
-	srk.WaitStage(casework.HandoffID(id), "received")
-	mgl.WaitStage(casework.HandoffID(id), "received")
-	if here, err := mgl.Case(mgl.Handoff(casework.HandoffID(id)).Case); err != nil || here.Case.Lead != mgl.Worker() {
+	srk.WaitStage(domain.HandoffID(id), "received")
+	mgl.WaitStage(domain.HandoffID(id), "received")
+	if here, err := mgl.Case(mgl.Handoff(domain.HandoffID(id)).Case); err != nil || here.Case.Lead != mgl.Worker() {
 		t.Errorf("who looks after the person at MGL: %+v, %v", here.Case, err)
 	}
 	to.visit("/rujukan/" + id)
@@ -233,7 +233,7 @@ func TestPreparedForTheHead(t *testing.T) {
 	head.submit()
 	head.proveAgain()
 	head.see("Ditandatangani")
-	c.Of("MGL").WaitStage(casework.HandoffID(head.part(2)), "offered")
+	c.Of("MGL").WaitStage(domain.HandoffID(head.part(2)), "offered")
 }
 
 // A letter to a hospital is answered by the hospital, which has no account.

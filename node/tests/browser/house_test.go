@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -35,7 +35,7 @@ func (h *fullHouse) path(part string) string { return "/wisma/" + string(h.house
 func (h *fullHouse) admit(bed int) {
 	id := string(h.Open(fmt.Sprintf("Warga %c%c Contoh", 'Z'-bed%26, 'a'+bed/26), nil).ID)
 	now := time.Now().In(time.FixedZone("WIB", 7*3600))
-	h.Must("worker", http.MethodPost, "/cases/"+id+"/stays", care.Admission{Bed: h.house.Beds[bed].ID, From: casework.DayOf(now)}, nil)
+	h.Must("worker", http.MethodPost, "/cases/"+id+"/stays", care.Admission{Bed: h.house.Beds[bed].ID, From: domain.DayOf(now)}, nil)
 	for _, name := range []string{"Amlodipin 5 mg", "Metformin 500 mg", "Fenitoin 100 mg"} {
 		h.Must("worker", http.MethodPost, "/cases/"+id+"/medicines", tablet(name, h.roundTime), nil)
 	}
@@ -97,7 +97,7 @@ func TestTheShiftOfAHouse(t *testing.T) {
 func (h *fullHouse) assignNine() {
 	var staff []string
 	for i := range 9 {
-		role := []casework.Role{access.Nurse, access.Carer, access.Carer}[i/3]
+		role := []domain.Role{access.Nurse, access.Carer, access.Carer}[i/3]
 		staff = append(staff, string(h.Hire(fmt.Sprint("petugas", i), role))+"."+string(role))
 	}
 	p := h.phone("supervisor")
@@ -117,7 +117,7 @@ func (h *fullHouse) choosePortrait(p *tab) {
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
 		h.t.Fatal(err)
 	}
-	h.Document(casework.CaseID(h.people[0]), "photo", "Wajah", picture.String())
+	h.Document(domain.CaseID(h.people[0]), "photo", "Wajah", picture.String())
 	h.Must("worker", http.MethodPut, "/cases/"+h.people[0]+"/allergies", nodetest.At{Body: map[string]string{"to": "penisilin"}}, nil)
 	p.visit("/kasus/" + h.people[0] + "/berkas")
 	p.click("Jadikan foto pengenal")
@@ -209,7 +209,7 @@ func (h *fullHouse) grantEndsDuringTheRound() {
 	nurse := access.Assignee{User: h.Hire("malam", access.Nurse), As: access.Nurse}
 	h.Must("head", http.MethodPost, "/workplaces/"+string(h.house.ID)+"/staff", access.NewAssignments{Staff: []access.Assignee{nurse}}, nil)
 	var grant access.Grant
-	in := access.NewGrant{User: nurse.User, Group: casework.SecretHIV, Until: time.Now().AddDate(0, 0, 1), Why: "bertugas malam"}
+	in := access.NewGrant{User: nurse.User, Group: domain.SecretHIV, Until: time.Now().AddDate(0, 0, 1), Why: "bertugas malam"}
 	h.Must("head", http.MethodPost, "/grants", in, &grant)
 	p := h.phone("malam")
 	p.visit(h.path("/obat"))
@@ -343,7 +343,7 @@ func (h *fullHouse) findOldNote(p *tab) {
 	seizure := map[string]any{"kind": "progress", "text": "Kejang dua menit", "at": time.Now().AddDate(0, 0, -700)}
 	h.Must("worker", http.MethodPost, "/cases/"+id+"/notes", seizure, nil)
 	for i := range 30 {
-		h.Note(casework.CaseID(id), "progress", fmt.Sprint("Tenang, hari ke-", i))
+		h.Note(domain.CaseID(id), "progress", fmt.Sprint("Tenang, hari ke-", i))
 	}
 	p.visit("/kasus/" + id + "?jenis=")
 	p.lacks("Kejang")

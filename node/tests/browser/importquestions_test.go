@@ -8,7 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

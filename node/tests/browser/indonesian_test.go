@@ -25,7 +25,7 @@ var english = sync.OnceValue(func() map[string]bool {
 			}
 		}
 	}
-	files, _ := filepath.Glob("../../casework/say/*.json")
+	files, _ := filepath.Glob("../../domain/say/*.json")
 	for _, file := range files {
 		var said map[string]string
 		if b, err := os.ReadFile(file); err == nil && json.Unmarshal(b, &said) == nil {

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -29,7 +29,7 @@ func newFurnisher(b *nodetest.Balai) furnisher {
 }
 
 // open makes a case with an approved plan, a bed, a device, a place in a course, a signed proposal and a task.
-func (b furnisher) open(name string) casework.CaseID {
+func (b furnisher) open(name string) domain.CaseID {
 	id := b.Open(name, nil).ID
 	at, day := "/cases/"+string(id), daysFromNow(-2)
 	var plan care.Record[care.Plan]
@@ -52,7 +52,7 @@ func (b furnisher) open(name string) casework.CaseID {
 		}
 	}
 	b.Must("worker", http.MethodPost, "/proposals", map[string]any{
-		"programme": "PKH", "partner": "M00001", "cases": []casework.CaseID{id}, "basis": "vital interest", "basisWhy": "tidak punya penghasilan",
+		"programme": "PKH", "partner": "M00001", "cases": []domain.CaseID{id}, "basis": "vital interest", "basisWhy": "tidak punya penghasilan",
 	}, &proposals)
 	made := proposals.Items[0]
 	b.Must("head", http.MethodPost, "/proposals/"+made.ID+"/sign", nodetest.At{Version: made.Version, Body: map[string]any{}}, nil)
@@ -62,7 +62,7 @@ func (b furnisher) open(name string) casework.CaseID {
 func daysFromNow(n int) string { return time.Now().AddDate(0, 0, n).Format(time.DateOnly) }
 
 // accepted offers a case with a bed, and waits until the other balai has its file.
-func accepted(from, to *nodetest.Balai, id casework.CaseID) referral.Handoff {
+func accepted(from, to *nodetest.Balai, id domain.CaseID) referral.Handoff {
 	h := from.Offer(id, to.Code, map[string]any{"residential": true})
 	to.WaitStage(h.ID, "offered")
 	to.Act(h.ID, "accept", map[string]any{"worker": to.Worker()})

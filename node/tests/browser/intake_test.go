@@ -6,7 +6,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // From the knock on the door to the comprehensive assessment, in a browser, with

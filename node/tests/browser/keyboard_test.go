@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -140,7 +140,7 @@ func TestAHandoffByKeyboardInEnglish(t *testing.T) {
 	from.key("Send")
 	from.proveByKey()
 	from.see("Your referral is saved")
-	h := casework.HandoffID(from.part(2))
+	h := domain.HandoffID(from.part(2))
 	mgl.WaitStage(h, "offered")
 
 	to.visit("/")

@@ -9,8 +9,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/node/letter"
-	"serasi/node/nodetest"
+	"serasi/node/cases/letter"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -8,15 +8,15 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"serasi/node"
-	"serasi/node/nodetest"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 )
 
 // link gives one of the people of a balai a link for their account, and the code of who
 // confirmed it.
-func link(t testing.TB, b *nodetest.Balai, login string) (l node.AccountLink, code string) {
+func link(t testing.TB, b *nodetest.Balai, login string) (l server.AccountLink, code string) {
 	t.Helper()
-	var all struct{ Items []node.User }
+	var all struct{ Items []server.User }
 	b.Must("admin", http.MethodGet, "/users", nil, &all)
 	for _, u := range all.Items {
 		if u.Login == login {

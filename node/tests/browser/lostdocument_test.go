@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -23,8 +23,8 @@ func TestAMissedVisitIsOnThePhonesFirstScreen(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	tmg := startChecked(t, "TMG").Of("TMG")
-	plan := func(id casework.CaseID, what string, days int) {
-		tmg.Must("worker", "POST", "/cases/"+string(id)+"/tasks", care.Task{What: what, Due: casework.DayOf(tmg.Now()).Plus(days)}, nil)
+	plan := func(id domain.CaseID, what string, days int) {
+		tmg.Must("worker", "POST", "/cases/"+string(id)+"/tasks", care.Task{What: what, Due: domain.DayOf(tmg.Now()).Plus(days)}, nil)
 	}
 	for i := range 60 {
 		id := tmg.Open(fmt.Sprintf("Warga %c%c", 'A'+i/26, 'a'+i%26), nil).ID
@@ -57,7 +57,7 @@ func TestAMissedVisitIsOnThePhonesFirstScreen(t *testing.T) {
 		var rows, red int
 		p.must("document.querySelectorAll('main .rows > li').length", &rows)
 		p.must(rowsWithRed, &red)
-		if rows > waits.UsualRows || red != 1 {
+		if rows > tasklist.UsualRows || red != 1 {
 			t.Errorf("the %s has %d rows, %d of them with red", name, rows, red)
 		}
 		p.shootBoth("morning-" + name)

@@ -10,11 +10,11 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/exchange"
-	"serasi/node/nodetest"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/importexport"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -45,9 +45,9 @@ func TestABalaiMovesInWith600Clients(t *testing.T) {
 	long.Test(t)
 	needBrowser(t)
 	tmg := nodetest.Start(t, nil, "TMG").Of("TMG")
-	logins, accounts := strings.Fields("sri ani budi citra dedi eka fajar gita hadi indah"), map[string]casework.UserID{}
+	logins, accounts := strings.Fields("sri ani budi citra dedi eka fajar gita hadi indah"), map[string]domain.UserID{}
 	for _, login := range logins {
-		accounts[login] = tmg.Hire(login, casework.Worker, "read")
+		accounts[login] = tmg.Hire(login, domain.Worker, "read")
 	}
 	head := open(t, tmg)
 	head.signIn("head")
@@ -60,12 +60,12 @@ func TestABalaiMovesInWith600Clients(t *testing.T) {
 	head.pick("answers.1", "33.08")
 	head.submit()
 	id := head.part(2)
-	tmg.Imported(exchange.ImportID(id))
+	tmg.Imported(importexport.ImportID(id))
 	head.visit("/impor/" + id) // as the page does by itself
 	head.see("menghitung 600 orang")
 	head.click("Buka 630 kasus")
 	head.proveAgain()
-	tmg.Imported(exchange.ImportID(id))
+	tmg.Imported(importexport.ImportID(id))
 	t.Logf("%d clicks", head.clicks)
 	if head.clicks > 20 {
 		t.Errorf("%d clicks from the register to every worker having their people", head.clicks)
@@ -79,10 +79,10 @@ func TestABalaiMovesInWith600Clients(t *testing.T) {
 		}
 	}
 	for _, login := range []string{"head", "supervisor", "sri"} {
-		var tasks waits.Errands
+		var tasks tasklist.Errands
 		tmg.Must(login, "GET", "/errands", nil, &tasks)
 		for _, e := range tasks.Items {
-			if e.Case != "" || e.Kind == waits.MonthToSign {
+			if e.Case != "" || e.Kind == tasklist.MonthToSign {
 				t.Fatalf("on the first day, %s has the task %q", login, e.Kind)
 			}
 		}

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/exchange"
+	"serasi/node/domain"
+	"serasi/node/office/importexport"
+	"serasi/node/platform/access"
 )
 
 // emergency is a case that somebody else opens in an emergency: everybody who
@@ -180,7 +180,7 @@ func (d *day) copied() {
 	head := d.at(d.here, "head")
 	head.visit("/kasus/" + string(c.ID) + "/arsip")
 	var got struct{ Status, Size int }
-	head.must(`fetch(location.pathname, {method: 'POST', body: new URLSearchParams({kind: '`+exchange.SubjectCopy+`'})}).then(async r => ({Status: r.status, Size: (await r.arrayBuffer()).byteLength}))`, &got)
+	head.must(`fetch(location.pathname, {method: 'POST', body: new URLSearchParams({kind: '`+importexport.SubjectCopy+`'})}).then(async r => ({Status: r.status, Size: (await r.arrayBuffer()).byteLength}))`, &got)
 	if got.Status != http.StatusOK || got.Size < 500 {
 		d.Errorf("the copy answers %+v", got)
 	}
@@ -248,7 +248,7 @@ func (d *day) administrator() {
 	admin.click("Pengguna baru")
 	admin.fill("login", "tini")
 	admin.fill("name", "Tini Contoh")
-	admin.pick("roles", string(casework.FrontDesk))
+	admin.pick("roles", string(domain.FrontDesk))
 	admin.fill("password", "tiga kucing di atap")
 	admin.submit()
 	admin.proveAgain()

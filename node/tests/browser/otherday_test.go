@@ -7,7 +7,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 )
 
-// clockShift is the seconds by which cmd/otherday has moved the clock of the nodes, or "".
+// clockShift is the seconds by which cmd/tools/otherday has moved the clock of the nodes, or "".
 var clockShift = os.Getenv("OTHERDAY_SHIFT")
 
 const shiftedDate = `Date = class extends Date {

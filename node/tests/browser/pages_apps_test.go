@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
-	"serasi/node/partnerapp"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -1,6 +1,6 @@
 package browser_test
 
-import "serasi/node/circular"
+import "serasi/node/office/circular"
 
 var circularPages = []pageRow{
 	{name: "circulars", as: "head", path: "/edaran", says: "Libur nasional 2040"},

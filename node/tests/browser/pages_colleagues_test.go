@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
-	"serasi/node/nodetest"
-	"serasi/node/report"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/forms"
+	"serasi/node/office/report"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -37,7 +37,7 @@ var colleaguePages = []pageRow{
 }
 
 // nurseServed gives the case that is served a medicine, and asks the nurse for a section.
-func (w *world) nurseServed(nurse casework.UserID) {
+func (w *world) nurseServed(nurse domain.UserID) {
 	at := "/cases/" + w.ids["served"]
 	var medicine care.Record[care.Medicine]
 	var sheet forms.Sheet
@@ -85,7 +85,7 @@ func TestColleaguesDoTheirOwnPart(t *testing.T) {
 	c.Check()
 }
 
-func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id casework.CaseID) {
+func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
 	b.Hire("maya", access.Psychologist)
 	var sheet forms.Sheet
 	at := "/cases/" + string(id) + "/forms"
@@ -107,7 +107,7 @@ func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id casewor
 	maya.fill("trauma", "Murung sejak stroke")
 	maya.click("Simpan dan tanda tangani")
 	maya.see("Ada yang perlu diperbaiki")
-	maya.must(`document.querySelectorAll('main input[name$="._belum"], main input[value="`+casework.NotYet+`"]').forEach(e => e.checked = e.name !== 'trauma._belum')`, nil)
+	maya.must(`document.querySelectorAll('main input[name$="._belum"], main input[value="`+domain.NotYet+`"]').forEach(e => e.checked = e.name !== 'trauma._belum')`, nil)
 	maya.click("Simpan dan tanda tangani")
 	maya.see("Bagian Anda sudah ditandatangani")
 	maya.lacks("Slamet Contoh")
@@ -128,8 +128,8 @@ func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id casewor
 	}
 }
 
-func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id casework.CaseID) {
-	at, today := "/cases/"+string(id), casework.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
+func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
+	at, today := "/cases/"+string(id), domain.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
 	joinTeam(b, "bayu", access.Therapist, id)
 	var plan care.Record[care.Plan]
 	for _, g := range [][3]string{{"Berjalan sendiri ke kamar mandi", "K4a", "fisioterapi"}, {"Lebih tenang menghadapi sakitnya", "K4b", "konseling"}} {
@@ -164,7 +164,7 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Ca
 	worker.click("Tandai salah input")
 	var month report.Report
 	b.Must("head", "GET", "/reports/"+string(today[:7]), nil, &month)
-	if f, _ := casework.First(month.Figures, func(f report.Figure) bool { return f.Code == "k4" }); f.Value != 1 {
+	if f, _ := domain.First(month.Figures, func(f report.Figure) bool { return f.Code == "k4" }); f.Value != 1 {
 		t.Errorf("the month counts %+v", f)
 	}
 	bayu.visit("/laporan/saya?bulan=" + string(today[:7]))
@@ -173,7 +173,7 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Ca
 	}
 }
 
-func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.CaseID) {
+func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
 	joinTeam(b, "yanti", access.Nurse, id)
 	joinTeam(b, "wulan", access.Nurse, id)
 	now := time.Now().In(time.FixedZone("WIB", 7*3600))
@@ -231,7 +231,7 @@ func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id casework.Cas
 }
 
 // planChange doubles a daily dose from the day after tomorrow.
-func planChange(p *tab, id casework.CaseID, due time.Time) {
+func planChange(p *tab, id domain.CaseID, due time.Time) {
 	p.visit("/dampingan/" + string(id) + "/obat")
 	p.click("Ubah atau hentikan : Metformin")
 	p.fill("dose", "2 tablet")
@@ -247,7 +247,7 @@ func planChange(p *tab, id casework.CaseID, due time.Time) {
 	p.see("1 tablet, sesudah makan, pukul", ": Metformin 500 mg, 2 tablet")
 }
 
-func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id casework.CaseID) {
+func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id domain.CaseID) {
 	h := b.Offer(id, "MGL", nil)
 	next.WaitStage(h.ID, "offered")
 	next.Act(h.ID, "accept", nil)

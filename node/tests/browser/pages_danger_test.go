@@ -4,11 +4,11 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -27,10 +27,10 @@ var dangerPages = []pageRow{
 // endanger gives the world somebody with a serious incident.
 func (w *world) endanger() {
 	id := w.srk.Open("Gita Contoh", nil).ID
-	var team casework.Page[access.TeamMember]
+	var team domain.Page[access.TeamMember]
 	var incident struct{ ID string }
 	w.srk.Must("head", "GET", "/cases/"+w.ids["case"]+"/team", nil, &team)
-	nurse, _ := casework.First(team.Items, func(m access.TeamMember) bool { return m.As == "perawat" })
+	nurse, _ := domain.First(team.Items, func(m access.TeamMember) bool { return m.As == "perawat" })
 	w.srk.Must("head", "POST", "/cases/"+string(id)+"/team", access.NewTeamMember{User: nurse.User, As: nurse.As}, nil)
 	w.srk.Must("worker", "POST", "/cases/"+string(id)+"/incident-reports", map[string]string{"event": "kekerasan", "account": "Dipukul tamunya."}, &incident)
 	w.ids["endangered"], w.ids["reported"] = string(id), incident.ID
@@ -40,7 +40,7 @@ const suicidePlan = "Risiko tinggi: punya rencana bunuh diri"
 
 // watchOver puts somebody on duty who reads no case, and opens a tab for each of those who must know.
 func watchOver(t *testing.T, b *nodetest.Balai) (worker, supervisor, duty *tab) {
-	b.Must("head", "PUT", "/duty", access.Duty{Users: []casework.UserID{b.Hire("piket", casework.Worker)}}, nil)
+	b.Must("head", "PUT", "/duty", access.Duty{Users: []domain.UserID{b.Hire("piket", domain.Worker)}}, nil)
 	worker, supervisor, duty = open(t, b), open(t, b).withoutScript(), open(t, b)
 	worker.signIn("worker")
 	supervisor.signIn("supervisor")

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -67,8 +67,8 @@ func TestTheHeadClosesADayThatIsBooked(t *testing.T) {
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
-	day := string(care.DefaultCalendar().After(casework.DayOf(time.Now()).Plus(2), 0))
-	b.Must("head", "PUT", "/duty", map[string]any{"users": []casework.UserID{b.Worker()}}, nil)
+	day := string(care.DefaultCalendar().After(domain.DayOf(time.Now()).Plus(2), 0))
+	b.Must("head", "PUT", "/duty", map[string]any{"users": []domain.UserID{b.Worker()}}, nil)
 	b.Must("worker", "POST", "/cases/"+string(b.Open("Karsono Contoh", nil).ID)+"/tasks", map[string]any{"what": "antar", "due": day, "at": "09:00"}, nil)
 	asked, err := b.As("desk").TakeDownPublicRequest(t.Context(), client.Submission{Need: "tongkat", Reach: "0800 0000 0177"})
 	if err == nil {

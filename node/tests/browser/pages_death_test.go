@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -3,10 +3,10 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/nodetest"
+	"serasi/node/care/fieldwork"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -36,7 +36,7 @@ func TestPeopleDecideAboutALostPhoneAndItsEntries(t *testing.T) {
 	inspect("rule")
 
 	known := b.Open("Paimin Wiryo", nil)
-	b.Claim(known.ID, casework.ClaimNIK, "7271010101500001", casework.Stated, "")
+	b.Claim(known.ID, domain.ClaimNIK, "7271010101500001", domain.Stated, "")
 	phone := b.TakeAlong("worker", known.ID)
 	p.visit("/privasi/telepon/" + phone.Device)
 	p.click("Laporkan hilang")

@@ -7,9 +7,9 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/access"
-	"serasi/node/national"
-	"serasi/node/nodetest"
+	"serasi/node/office/report/national"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

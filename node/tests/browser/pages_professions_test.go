@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -25,7 +25,7 @@ var professionPages = []pageRow{
 }
 
 // joinTeam hires somebody of a profession and gives them a task in a case.
-func joinTeam(b *nodetest.Balai, login string, role casework.Role, id casework.CaseID) casework.UserID {
+func joinTeam(b *nodetest.Balai, login string, role domain.Role, id domain.CaseID) domain.UserID {
 	user, at := b.Hire(login, role), "/cases/"+string(id)
 	b.Must("head", "POST", at+"/team", access.NewTeamMember{User: user, As: string(role)}, nil)
 	b.Must("worker", "POST", at+"/tasks", map[string]any{"what": "Tengok", "for": user, "due": time.Now().AddDate(0, 0, 9).Format(time.DateOnly)}, nil)

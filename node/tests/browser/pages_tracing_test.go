@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 var tracingPages = []pageRow{

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -24,13 +24,13 @@ func (w *world) wishOf(b *nodetest.Balai, kind string) string {
 	var found client.Wish
 	w.c.WaitFor("a wish at "+b.Code, func() (there bool) {
 		b.Must("dpo", http.MethodGet, "/wishes", nil, &list)
-		found, there = casework.First(list.Items, func(one client.Wish) bool { return one.Kind == kind })
+		found, there = domain.First(list.Items, func(one client.Wish) bool { return one.Kind == kind })
 		return there
 	})
 	return found.ID
 }
 
-func (w *world) writeToHospital(id casework.CaseID) {
+func (w *world) writeToHospital(id domain.CaseID) {
 	letter := map[string]string{"partner": "M00001", "reason": "demam", "wanted": "periksa", "basis": "vital interest", "basisWhy": "darurat"}
 	w.srk.Must("head", http.MethodPost, "/cases/"+string(id)+"/outside", letter, nil)
 }

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -37,12 +37,12 @@ func TestOneWheelchairTakesAtMostFifteenClicks(t *testing.T) {
 	p.see("Kasus selesai di tempat")
 	p.wantClicks(15)
 
-	var services casework.Page[care.Record[care.Service]]
+	var services domain.Page[care.Record[care.Service]]
 	tmg.Must("worker", http.MethodGet, "/cases/"+id+"/services", nil, &services)
 	if got := services.Items; len(got) != 1 || got[0].Data.Item != "Kursi roda" || got[0].Data.Value != 1_850_000 {
 		t.Errorf("the services are %+v", got)
 	}
-	var day waits.Day
+	var day tasklist.Day
 	tmg.Must("worker", http.MethodGet, "/day", nil, &day)
 	if len(day.Rows) > 0 || day.CaseTasks > 0 {
 		t.Errorf("the worker is left with %+v", day)

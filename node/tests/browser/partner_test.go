@@ -5,11 +5,11 @@ import (
 	"reflect"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
-	"serasi/node/partner"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/partner"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -21,7 +21,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 	c := startChecked(t, "SRK", "BTR")
 	srk := c.Of("SRK")
 	offer := map[string]any{
-		"kind": "transfer", "cases": []casework.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR",
+		"kind": "transfer", "cases": []domain.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR",
 		"reason": "salah ketik", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "tidak dapat menyatakan kehendak",
 	}
 	var p referral.Prepared
@@ -107,7 +107,7 @@ func (d *day) partnerThroughBothDoors() {
 		switch value.Interface() {
 		case "":
 			value.SetString("isi " + field.Name)
-		case casework.Day(""):
+		case domain.Day(""):
 			value.SetString("2028-02-29")
 		case false:
 			value.SetBool(true)

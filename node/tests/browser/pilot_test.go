@@ -15,12 +15,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/exchange/sheet"
-	"serasi/node/nodetest"
-	"serasi/node/report"
+	"serasi/node/domain"
+	"serasi/node/office/importexport/sheet"
+	"serasi/node/office/report"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -112,7 +112,7 @@ func (b *firstBalai) setUpHead() {
 	b.head.submit()
 	b.head.see("Hari ini", "Uji head")
 
-	recipient, _, err := node.NewRecoveryKey()
+	recipient, _, err := server.NewRecoveryKey()
 	b.must(err)
 	key, err := b.SignIn("admin").SetBackupKey(b.t.Context(), client.SetBackupKeyInput{Recipient: recipient})
 	if err != nil || !key.Waits {
@@ -127,13 +127,13 @@ func (b *firstBalai) createAccounts() {
 	admin.visit("/pengguna/baru")
 	admin.fill("name", "Sri Rekaan")
 	admin.fill("login", "sri")
-	admin.pick("roles", string(casework.Worker))
+	admin.pick("roles", string(domain.Worker))
 	admin.fill("password", nodetest.Password)
 	admin.submit()
 	admin.visit("/pengguna/baru")
 	admin.fill("name", "Tuti Rekaan")
 	admin.fill("login", "tuti")
-	admin.pick("roles", string(casework.Supervisor))
+	admin.pick("roles", string(domain.Supervisor))
 	admin.submit()
 	second := b.confirm()
 	l, err := b.SignIn("admin").LinkUser(b.t.Context(), b.account("tuti").ID)
@@ -164,7 +164,7 @@ func (b *firstBalai) enterSettings() {
 func (b *firstBalai) grantAllGroups() {
 	b.openSetting("Izin kasus rahasia")
 	head := b.account("head").ID
-	for _, group := range casework.Secrecies {
+	for _, group := range domain.Secrecies {
 		b.head.fill("user", head)
 		b.head.pick("group", string(group))
 		b.head.date("until", b.Now().AddDate(0, 0, 80))
@@ -234,7 +234,7 @@ func (b *firstBalai) workerGivesAidAndRefers() {
 	p.see("Tersimpan", "Kasur")
 
 	p.visit(b.cases["Wagiman"] + "/terminasi")
-	p.fill("reason", casework.EndedReferred)
+	p.fill("reason", domain.EndedReferred)
 	p.fill("outcome", "tercapai")
 	p.fill("destination", "Panti Contoh, surat 12/2026")
 	p.submit()

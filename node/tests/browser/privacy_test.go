@@ -3,8 +3,8 @@ package browser_test
 import (
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // guarded adds what the desk of the data protection officer shows: an emergency,
@@ -13,7 +13,7 @@ import (
 func (w *world) guarded(id string) {
 	at := "/cases/" + id
 	w.srk.HireConfirmed("asing", "read", "write", "stepup")
-	head := string(w.srk.Hire("kepala2", casework.Head))
+	head := string(w.srk.Hire("kepala2", domain.Head))
 	var glass, request, erasure, incident, complaint struct{ ID string }
 	w.srk.Must("asing", "POST", at+"/break-glass", map[string]string{"reason": "keadaan darurat", "why": "anak demam tinggi malam ini"}, &glass)
 	w.srk.Must("supervisor", "POST", at+"/requests", map[string]string{"kind": "salinan", "from": "wali", "words": "minta salinan berkas anak"}, &request)
@@ -32,8 +32,8 @@ func (w *world) guarded(id string) {
 	w.srk.Upload("Nama;L/P\nGani Contoh;L\nGANI CONTOH;L\n")
 	w.srk.Must("head", "POST", "/cases/"+string(closed.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &erasure)
 	w.srk.Must("head", "POST", "/grants", map[string]any{"user": head, "group": "HIV", "until": now.AddDate(0, 1, 0), "why": "mendampingi pengobatan"}, nil)
-	w.srk.Must("head", "PUT", "/duty", access.Duty{Users: []casework.UserID{casework.UserID(head)}}, nil)
-	var unled struct{ Case casework.Case }
+	w.srk.Must("head", "PUT", "/duty", access.Duty{Users: []domain.UserID{domain.UserID(head)}}, nil)
+	var unled struct{ Case domain.Case }
 	w.srk.Must("desk", "POST", "/cases", map[string]any{"urgency": "24h", "basis": "vital interest", "ppks": []string{"18"}}, &unled)
 	w.ids["unled"] = string(unled.Case.ID)
 	w.ids["glass"], w.ids["request"], w.ids["erasure"], w.ids["incident"], w.ids["user"] = glass.ID, request.ID, erasure.ID, incident.ID, head

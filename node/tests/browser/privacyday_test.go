@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -17,7 +17,7 @@ var _ = addRows([]pageRow{
 })
 
 // openAndWithdraw opens the case of somebody who agrees to be served and then takes that back.
-func openAndWithdraw(b *nodetest.Balai, name string) casework.Case {
+func openAndWithdraw(b *nodetest.Balai, name string) domain.Case {
 	c := b.Open(name, map[string]string{"basis": "consent"})
 	at := "/cases/" + string(c.ID) + "/consents"
 	var consent struct{ ID string }
@@ -96,7 +96,7 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 
 	dpo.click("Putuskan")
 	look("dasar", stays.Number)
-	dpo.pick("basis", string(casework.ByLegalDuty))
+	dpo.pick("basis", string(domain.ByLegalDuty))
 	dpo.fill("why", "penetapan pengadilan nomor 7")
 	dpo.submit()
 	dpo.click("Privasi")

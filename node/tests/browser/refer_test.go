@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -73,7 +73,7 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	head.see("Perlu tempat tidur")
 
 	bks.WaitStage(later.ID, "offered")
-	bks.WaitStage(casework.HandoffID(id), "offered")
+	bks.WaitStage(domain.HandoffID(id), "offered")
 	newest := srk.Offer(srk.Open("Citra Contoh", nil).ID, "BKS", nil)
 	bks.WaitStage(newest.ID, "offered")
 	there.signIn("head")
@@ -89,13 +89,13 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	there.see("Perlu tempat tidur")
 	there.click("Terima")
 	there.proveAgain()
-	srk.WaitStage(casework.HandoffID(id), "accepted")
+	srk.WaitStage(domain.HandoffID(id), "accepted")
 	c.WaitFor("the driver's sheet to have the street", func() bool {
 		head.visit("/rujukan/pengantar/" + id)
 		return head.says("Jalan Contoh 5, Kota Bekasi")
 	})
-	srk.Act(casework.HandoffID(id), "depart", nil)
-	bks.WaitStage(casework.HandoffID(id), "departed")
+	srk.Act(domain.HandoffID(id), "depart", nil)
+	bks.WaitStage(domain.HandoffID(id), "departed")
 	there.visit("/rujukan/" + id + "/serah-terima")
 	there.shootAs("serah-terima")
 	var dates int

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 )
 
 var (
@@ -29,7 +29,7 @@ const alike = 4
 // opens the address of each form, too: whoever follows a link or comes back to a form is
 // never told that they may not.
 func (w *world) ledIntoNoRefusal(t *testing.T) {
-	w.srk.Hire("auditor", casework.Auditor, "read")
+	w.srk.Hire("auditor", domain.Auditor, "read")
 	logins := []string{"desk", "worker"}
 	if proof {
 		logins = append(logins, "supervisor", "head", "dpo", "auditor", "admin")

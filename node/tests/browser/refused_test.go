@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -21,8 +21,8 @@ var anID = regexp.MustCompile(`[0-9a-f]{32}`)
 // A walker follows every link on the pages of one case, and sends every form.
 type walker struct {
 	formClient
-	fresh func() casework.CaseID // makes a case in the state that is walked
-	tried map[string]int         // the status of each answer
+	fresh func() domain.CaseID // makes a case in the state that is walked
+	tried map[string]int       // the status of each answer
 }
 
 // accepted counts the forms that the node took as they were filled in.
@@ -36,7 +36,7 @@ func (w walker) accepted() (n int) {
 }
 
 // pages returns the forms of all pages of a case, and of those that they lead to.
-func (w walker) pages(id casework.CaseID) (forms [][2]string) {
+func (w walker) pages(id domain.CaseID) (forms [][2]string) {
 	// Each role has its own way in, and may be refused the others.
 	entrances := []string{"/kasus/" + string(id), "/kasus/" + string(id) + "/privasi", "/dampingan/" + string(id)}
 	seen, from := map[string]bool{entrances[0]: true}, map[string]string{}
@@ -66,7 +66,7 @@ func (w walker) pages(id casework.CaseID) (forms [][2]string) {
 }
 
 // standing is what a form may change so that the rest of the walk needs another case.
-func (w walker) standing(id casework.CaseID) string {
+func (w walker) standing(id domain.CaseID) string {
 	o, err := w.at.Case(id)
 	return fmt.Sprint(o.Case.State, o.Case.Died, o.Case.Lead, o.Case.Secrecy, err)
 }
@@ -101,13 +101,13 @@ func TestNoPageOffersWhatMustBeRefused(t *testing.T) {
 func testNoPageOffersWhatMustBeRefused(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := newFurnisher(c.Of("SRK")), c.Of("MGL")
-	nurses := map[*nodetest.Balai]casework.UserID{srk.Balai: srk.Hire("nurse", "perawat"), mgl: mgl.Hire("nurse", "perawat")}
-	withNurse := func(b *nodetest.Balai, id casework.CaseID) casework.CaseID {
+	nurses := map[*nodetest.Balai]domain.UserID{srk.Balai: srk.Hire("nurse", "perawat"), mgl: mgl.Hire("nurse", "perawat")}
+	withNurse := func(b *nodetest.Balai, id domain.CaseID) domain.CaseID {
 		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/team", access.NewTeamMember{User: nurses[b], As: "perawat"}, nil)
 		return id
 	}
 	var people byte
-	opened := func() casework.CaseID {
+	opened := func() domain.CaseID {
 		people++ // no two have a like name, or a form of the walk would join them
 		name := strings.Map(func(r rune) rune { return 'a' + r%26 }, fmt.Sprintf("%x", sha256.Sum256([]byte{people}))[:12])
 		id := withNurse(srk.Balai, srk.open(name))
@@ -118,7 +118,7 @@ func testNoPageOffersWhatMustBeRefused(t *testing.T) {
 		srk.Must("worker", http.MethodPost, at+"/members", map[string]any{"since": daysFromNow(-1), "name": "Sumi", "role": "spouse"}, nil)
 		return id
 	}
-	moved := func() (here, there casework.CaseID) {
+	moved := func() (here, there domain.CaseID) {
 		here = opened()
 		h := accepted(srk.Balai, mgl, here)
 		handOver(srk.Balai, mgl, h)
@@ -127,14 +127,14 @@ func testNoPageOffersWhatMustBeRefused(t *testing.T) {
 	states := []struct {
 		name  string
 		at    *nodetest.Balai
-		fresh func() casework.CaseID
+		fresh func() domain.CaseID
 	}{
 		{"open", srk.Balai, opened},
-		{"on offer", srk.Balai, func() casework.CaseID { return srk.Offer(opened(), "MGL", nil).Case }},
-		{"arriving", mgl, func() casework.CaseID { return accepted(srk.Balai, mgl, opened()).Case }},
-		{"inherited", mgl, func() casework.CaseID { _, there := moved(); return there }},
-		{"handed over", srk.Balai, func() casework.CaseID { here, _ := moved(); return here }},
-		{"closed", srk.Balai, func() casework.CaseID {
+		{"on offer", srk.Balai, func() domain.CaseID { return srk.Offer(opened(), "MGL", nil).Case }},
+		{"arriving", mgl, func() domain.CaseID { return accepted(srk.Balai, mgl, opened()).Case }},
+		{"inherited", mgl, func() domain.CaseID { _, there := moved(); return there }},
+		{"handed over", srk.Balai, func() domain.CaseID { here, _ := moved(); return here }},
+		{"closed", srk.Balai, func() domain.CaseID {
 			o, err := srk.Case(opened())
 			if err != nil {
 				t.Fatal(err)

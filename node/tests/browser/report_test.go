@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
-	"serasi/node/report"
+	"serasi/node/office/report"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

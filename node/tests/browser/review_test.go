@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -21,7 +21,7 @@ func TestTwoPeopleReviewARestore(t *testing.T) {
 	plain := b.Open("Ani Contoh", nil)
 	secret := b.Open("Budi Contoh", map[string]any{"secrecy": []string{"TPPO"}, "alert": "Alergi penisilin"})
 	joinTeam(b, "nurse", "perawat", plain.ID)
-	grant := client.NewGrant{User: string(b.Hire("joko", casework.Worker, "read")), Group: "TPPO", Until: time.Now().AddDate(0, 1, 0), Why: "mendampingi korban"}
+	grant := client.NewGrant{User: string(b.Hire("joko", domain.Worker, "read")), Group: "TPPO", Until: time.Now().AddDate(0, 1, 0), Why: "mendampingi korban"}
 	b.Must("head", http.MethodPost, "/grants", grant, nil)
 	saved := b.Backup()
 	b.Stop()

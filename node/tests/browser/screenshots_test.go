@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // TestScreenshots takes the pictures of the README from the demo of PROGRAM, into SCREENSHOTS.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 	"serasi/testdata/long"
 )
 
@@ -18,7 +18,7 @@ func TestSearchShowsOwnCasesFirstAndSaysWhomToAsk(t *testing.T) {
 		b.Open(fmt.Sprintf("Karni %c%c", 'A'+i%26, 'a'+i/26), nil)
 	}
 	b.Open("Paimin Wiryo", nil)
-	colleague := b.Hire("asing", casework.Worker)
+	colleague := b.Hire("asing", domain.Worker)
 	b.Open("Sri Karnie Lestari", map[string]any{"lead": colleague})
 	p := open(t, b)
 	p.signIn("asing")

@@ -9,8 +9,8 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/node/access"
-	"serasi/node/nodetest"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

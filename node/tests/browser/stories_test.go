@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 

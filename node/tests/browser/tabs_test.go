@@ -17,10 +17,10 @@ import (
 	"github.com/chromedp/cdproto/target"
 	"github.com/chromedp/chromedp"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -149,7 +149,7 @@ func TestAnOpenPageOutlastsAProxysErrorsAndStopsAtARefusal(t *testing.T) {
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	otherLead := mgl.Hire("rekan", casework.Worker)
+	otherLead := mgl.Hire("rekan", domain.Worker)
 	h := srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", nil)
 	mgl.WaitStage(h.ID, "offered")
 	node, err := url.Parse(mgl.URL())
@@ -187,9 +187,9 @@ func TestAnOpenPageOutlastsAProxysErrorsAndStopsAtARefusal(t *testing.T) {
 		p.must(seemVisible, nil)
 		c.WaitFor("the page to ask again", func() bool { return p.asksForUpdates() >= 2*asked })
 	}
-	var trail struct{ Items []casework.Line }
+	var trail struct{ Items []domain.Line }
 	mgl.Must("dpo", http.MethodGet, "/audit?limit=100&user="+string(mgl.Worker()), nil, &trail)
-	if refusals := slices.DeleteFunc(trail.Items, func(l casework.Line) bool { return l.Outcome == casework.Done }); len(refusals) != 1 {
+	if refusals := slices.DeleteFunc(trail.Items, func(l domain.Line) bool { return l.Outcome == domain.Done }); len(refusals) != 1 {
 		t.Errorf("the open page has caused %d refusals: %+v", len(refusals), refusals)
 	}
 }
@@ -198,8 +198,8 @@ func TestAnOpenPageOutlastsAProxysErrorsAndStopsAtARefusal(t *testing.T) {
 type sharedDesk struct {
 	*nodetest.Balai
 	t        *testing.T
-	nurse    casework.UserID
-	resident casework.CaseID
+	nurse    domain.UserID
+	resident domain.CaseID
 	brief    string // the page that colleagues have of the resident
 	first    *tab
 	clock    time.Duration

@@ -5,7 +5,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -87,7 +87,7 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 	worker.fill("reason", "banjir")
 	worker.fill("wanted", "tempat")
 	worker.axe("light")
-	for id, giver := range map[casework.CaseID]string{mother: "person", child: "guardian"} {
+	for id, giver := range map[domain.CaseID]string{mother: "person", child: "guardian"} {
 		worker.pick("setuju."+string(id)+".givenBy", giver)
 	}
 	worker.pick("setuju."+string(mother)+".how", "spoken")
@@ -106,7 +106,7 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 		t.Fatalf("%d are referred:\n%s", len(sent), head.text())
 	}
 	for _, h := range sent {
-		if h.Summary.Basis != casework.ByConsent {
+		if h.Summary.Basis != domain.ByConsent {
 			t.Errorf("one is sent on the basis %q", h.Summary.Basis)
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/exchange"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/office/importexport"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -43,11 +43,11 @@ type sent struct {
 }
 
 // done is the last thing that somebody changed or looked at, beside this question.
-func done(b *nodetest.Balai, who casework.UserID) uint64 {
-	var page struct{ Items []casework.Line }
+func done(b *nodetest.Balai, who domain.UserID) uint64 {
+	var page struct{ Items []domain.Line }
 	b.Must("dpo", http.MethodGet, "/audit?limit=50&user="+string(who), nil, &page)
 	for _, l := range page.Items {
-		if l.Act != string(casework.ReadAudit) {
+		if l.Act != string(domain.ReadAudit) {
 			return l.Seq
 		}
 	}
@@ -65,7 +65,7 @@ func TestEveryFormCountsOnce(t *testing.T) {
 	w := newWorld(t)
 	routes := map[string]bool{}
 	for _, login := range []string{"desk", "worker", "supervisor", "dpo", "head", "admin"} {
-		var me struct{ User casework.UserID }
+		var me struct{ User domain.UserID }
 		w.srk.Must(login, http.MethodGet, "/me", nil, &me)
 		p, who := open(t, w.srk), me.User
 		p.signIn(login)
@@ -89,7 +89,7 @@ func TestEveryFormCountsOnce(t *testing.T) {
 				// An import that runs, or is undone, goes on writing to the audit trail.
 				rest, isImport := strings.CutPrefix(form.To, "/impor/")
 				if id, act, _ := strings.Cut(rest, "/"); isImport && first.Led && act != "buang" {
-					w.srk.Imported(exchange.ImportID(id))
+					w.srk.Imported(importexport.ImportID(id))
 				}
 				before := done(w.srk, who)
 				p.must("ready["+quote(n)+"].send()", &second)

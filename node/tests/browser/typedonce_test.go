@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -66,9 +66,9 @@ func TestNoFactIsTypedTwiceFromCounterToArrival(t *testing.T) {
 	head.visit(worker.where())
 	head.submit()
 	head.proveAgain()
-	id := casework.HandoffID(head.part(2))
+	id := domain.HandoffID(head.part(2))
 	mgl.WaitStage(id, "offered")
-	var letters casework.Page[letter.Card]
+	var letters domain.Page[letter.Card]
 	srk.Must("head", http.MethodGet, "/letters?handoff="+string(id), nil, &letters)
 	head.visit("/surat/" + string(letters.Items[0].ID))
 	head.see("Segera", "menyediakan satu tempat tidur", "Rujukan ini mendesak", "sekitar 36 tahun", "Perempuan", factMedicine)

@@ -17,7 +17,7 @@ import (
 	"syscall"
 	"testing"
 
-	"serasi/node/nodetest/wait"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // A webDriver steers WebKit or Firefox by the commands of the WebDriver standard. It has one window and one set of cookies.

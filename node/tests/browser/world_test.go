@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 )
 
 // jakarta is the zone of SRK and MGL, whose day and month may not be those of this machine.
@@ -98,6 +98,6 @@ func (w *world) fileOf(id string) {
 		"scope": "sharing", "recipient": "BTR", "purpose": "fisioterapi", "how": "thumbprint", "givenBy": "guardian", "witness": "TKSK",
 	}, &consent)
 	w.srk.Must("worker", "POST", at+"/notes", map[string]string{"kind": "incident", "text": "Demam sejak pagi.", "event": "sakit", "followUp": "ke puskesmas"}, nil)
-	w.srk.Document(casework.CaseID(id), "medical", "Hasil fisioterapi", "Perlu kursi roda.")
+	w.srk.Document(domain.CaseID(id), "medical", "Hasil fisioterapi", "Perlu kursi roda.")
 	w.ids["sheet"], w.ids["intake"], w.ids["consent"] = sheet.ID, intake.ID, consent.ID
 }

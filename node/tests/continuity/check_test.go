@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/internal/shift"
-	"serasi/node/waits"
+	"serasi/node/care/shift"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/office/tasklist"
 )
 
 const unheardArrival = "an arrival that the sender cannot hear of"
@@ -21,10 +21,10 @@ type item struct{ kind, id string }
 
 // pages are what the staff of a balai read on one morning.
 type pages struct {
-	residents map[casework.CaseID]shift.Resident // the nurse's round and roll call
-	given     map[casework.CaseID]bool           // who got yesterday's dose
-	noGrant   bool                               // the round says that her grant has ended
-	tasks     map[string][]waits.Errand          // by login
+	residents map[domain.CaseID]shift.Resident // the nurse's round and roll call
+	given     map[domain.CaseID]bool           // who got yesterday's dose
+	noGrant   bool                             // the round says that her grant has ended
+	tasks     map[string][]tasklist.Errand     // by login
 }
 
 // A round is a morning on which a nurse's pages showed a person.
@@ -43,7 +43,7 @@ func (w *world) read(b *balai) pages {
 	if b.lastDose == w.day-1 {
 		b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
 	}
-	out := pages{map[casework.CaseID]shift.Resident{}, map[casework.CaseID]bool{}, now.GrantNotice != nil, map[string][]waits.Errand{}}
+	out := pages{map[domain.CaseID]shift.Resident{}, map[domain.CaseID]bool{}, now.GrantNotice != nil, map[string][]tasklist.Errand{}}
 	for _, row := range now.Residents {
 		out.residents[row.Person.Case] = row
 	}
@@ -56,8 +56,8 @@ func (w *world) read(b *balai) pages {
 	return out
 }
 
-func (b *balai) tasksOf(login string) []waits.Errand {
-	var list waits.Errands
+func (b *balai) tasksOf(login string) []tasklist.Errand {
+	var list tasklist.Errands
 	b.Must(login, http.MethodGet, "/errands", nil, &list)
 	return list.Items
 }
@@ -108,19 +108,19 @@ func (w *world) itemsOf(p *person, b *balai, row shift.Resident) map[item]bool {
 
 // has reports whether a user has a task of one of these kinds. With a person, it must name her.
 func (g pages) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e waits.Errand) bool {
+	return slices.ContainsFunc(g.tasks[login], func(e tasklist.Errand) bool {
 		isHers := p == nil || e.Name == p.name
 		return isHers && slices.Contains(kinds, e.Kind)
 	})
 }
 
 func (g pages) hasKey(login, key string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e waits.Errand) bool { return e.Key == key })
+	return slices.ContainsFunc(g.tasks[login], func(e tasklist.Errand) bool { return e.Key == key })
 }
 
 // isNewToday reports whether a user has a new task of a kind, which need not name anybody.
 func (b *balai) isNewToday(login, kind string) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool { return e.Kind == kind && !b.yesterday.hasKey(login, e.Key) })
+	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.Errand) bool { return e.Kind == kind && !b.yesterday.hasKey(login, e.Key) })
 }
 
 // isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
@@ -138,9 +138,9 @@ func (b *balai) isToldSinceShown(login string, p *person) bool {
 }
 
 func (b *balai) isToldSince(before pages, login string, p *person) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e waits.Errand) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.Errand) bool {
 		isOld := before.hasKey(login, e.Key)
-		return !isOld && e.Name == p.name && waits.KindOf(e.Kind).Harm == waits.HarmSafety
+		return !isOld && e.Name == p.name && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety
 	})
 }
 
@@ -237,7 +237,7 @@ func (w *world) doseStays(p *person, b *balai, was item) bool {
 // her arrival must be phoned.
 func (w *world) checkNowhereElse(p *person, b *balai) {
 	isUnheard := p.transfer != nil && !w.inTouch(p.transfer)
-	if isUnheard && b.today.has(lead, p, waits.NoteUnheard) {
+	if isUnheard && b.today.has(lead, p, tasklist.NoteUnheard) {
 		w.counts[unheardArrival]++
 		return
 	}
@@ -260,7 +260,7 @@ func (w *world) checkDose(p *person, b *balai, row shift.Resident) {
 		return
 	}
 	roundAsks := !status.BackAt.IsZero()
-	if !roundAsks && !b.today.has(nurse, p, waits.ToCheckMedicines, waits.MedicinesHeld) {
+	if !roundAsks && !b.today.has(nurse, p, tasklist.ToCheckMedicines, tasklist.MedicinesHeld) {
 		w.breach(p, "%s offers no dose, and its nurse is not told: %+v", b.Code, dosesOf(row))
 	}
 }
@@ -310,12 +310,12 @@ func (w *world) want(p *person, b *balai, login string, kinds ...string) {
 func (w *world) checkTransferInOutage(p *person) {
 	switch x := p.transfer; p.place() {
 	case lapsedThere:
-		w.want(p, x.to, head, waits.LapsedHere, waits.CancelledHere)
+		w.want(p, x.to, head, tasklist.LapsedHere, tasklist.CancelledHere)
 	case lapsedOnRoad:
-		w.want(p, x.from, lead, waits.ToLocate)
+		w.want(p, x.from, lead, tasklist.ToLocate)
 	case onTheRoad:
 		if w.day > x.departed+2 {
-			w.want(p, x.from, lead, waits.ArrivalLate, waits.ToLocate)
+			w.want(p, x.from, lead, tasklist.ArrivalLate, tasklist.ToLocate)
 		}
 	}
 }
@@ -338,8 +338,8 @@ func (w *world) checkTransfer(p *person) {
 	case !w.inTouch(x):
 		w.checkTransferInOutage(p)
 	case x.isCancelled && x.arrived != 0:
-		want(x.from, lead, waits.ToBringBack)
-		want(x.to, head, waits.CancelledHere)
+		want(x.from, lead, tasklist.ToBringBack)
+		want(x.to, head, tasklist.CancelledHere)
 	case x.lapsed != 0 && x.arrived != 0:
 		want(x.from, head, "offer again")
 		want(x.to, head, "lapsed here")
@@ -355,7 +355,7 @@ func (w *world) checkTransfer(p *person) {
 			want(x.to, head, "handover late")
 		}
 	case x.departed != 0:
-		want(x.to, lead, waits.Travels)
+		want(x.to, lead, tasklist.Travels)
 		if w.day > x.departed+2 {
 			want(x.from, lead, "arrival late")
 			want(x.to, lead, "arrival late")

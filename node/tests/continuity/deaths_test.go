@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/room"
-	"serasi/node/waits"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/feature"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const deathUndone = "undoes the death"
@@ -18,7 +18,7 @@ const deathUndone = "undoes the death"
 // A death stops the steps of a transfer until staff undo it, or end the case.
 type death struct {
 	at        *balai // which has recorded it
-	day       casework.Day
+	day       domain.Day
 	isMistake bool
 	due       int  // the day of the next step
 	isShared  bool // both balai of the transfer have been in touch since
@@ -122,7 +122,7 @@ func (w *world) undoStaleDeath(p *person) {
 // agreeToDeath lets the balai that once had her record the death too. Nobody there reads the correction.
 func (w *world) agreeToDeath(p *person) {
 	for _, b := range w.formerBalai(p) {
-		if id, found := b.waitingNotice(p, room.Died); found {
+		if id, found := b.waitingNotice(p, feature.Died); found {
 			b.Must(head, http.MethodPost, "/wishes/"+id+"/decision", object{}, nil)
 			w.record(p, b, "records the death in its old copy")
 		}
@@ -186,7 +186,7 @@ func (w *world) checkDead(p *person) {
 	}
 	b := p.sleepsAt
 	wasOnRound := isNews && p.isInCare() && p.shownAt == b
-	if wasOnRound && b != d.at && !(b.isNewToday(nurse, waits.Removed+"care") && b.isToldToday(lead, p)) {
+	if wasOnRound && b != d.at && !(b.isNewToday(nurse, tasklist.Removed+"care") && b.isToldToday(lead, p)) {
 		w.breach(p, "a death from %s takes her off the round at %s, and nurse and lead are not told", d.at.Code, b.Code)
 	}
 	if w.outage == nil {
@@ -209,7 +209,7 @@ func (w *world) checkUnheardDeath(p *person) {
 	}
 	known := b.Handoff(x.id)
 	isCountedOn := known.Ended.IsZero() || known.CareContinues()
-	if isCountedOn && !b.today.has(head, p, waits.ToTellOfDeath) && !b.today.has(lead, p, waits.RecordUnheard) {
+	if isCountedOn && !b.today.has(head, p, tasklist.ToTellOfDeath) && !b.today.has(lead, p, tasklist.RecordUnheard) {
 		w.breach(p, "the other balai has not heard of her death, and nobody at %s is asked to tell it", b.Code)
 	}
 }
@@ -218,13 +218,13 @@ func (w *world) checkUnheardDeath(p *person) {
 func (w *world) checkEndIsAsked(p *person) {
 	x := p.transfer
 	if x != nil && x.isAccepted {
-		w.want(p, x.from, head, waits.ToTellOfDeath)
-		w.want(p, x.to, head, waits.ToTellOfDeath)
+		w.want(p, x.from, head, tasklist.ToTellOfDeath)
+		w.want(p, x.to, head, tasklist.ToTellOfDeath)
 		return
 	}
-	w.want(p, p.responsible, lead, waits.ToCloseAfterDeath)
+	w.want(p, p.responsible, lead, tasklist.ToCloseAfterDeath)
 	if p.place() == lapsedThere {
-		w.want(p, x.to, head, waits.ToTellOfDeath)
+		w.want(p, x.to, head, tasklist.ToTellOfDeath)
 	}
 }
 
@@ -249,10 +249,10 @@ func (w *world) checkOutOfCare(p *person, b *balai) {
 
 // asksForCare is false for the tasks that end a case, tell another balai of its end, or ask whether it is the right person.
 func asksForCare(kind string) bool {
-	endsCare := []string{waits.ToCloseAfterDeath, waits.ToTellOfDeath, waits.RecordUnheard, waits.NoteUnheard, waits.NoDeparture}
-	if slices.Contains(endsCare, kind) || strings.HasPrefix(kind, waits.ToKnow) || kind == waits.Removed+"care" {
+	endsCare := []string{tasklist.ToCloseAfterDeath, tasklist.ToTellOfDeath, tasklist.RecordUnheard, tasklist.NoteUnheard, tasklist.NoDeparture}
+	if slices.Contains(endsCare, kind) || strings.HasPrefix(kind, tasklist.ToKnow) || kind == tasklist.Removed+"care" {
 		return false
 	}
-	harm := waits.KindOf(kind).Harm
-	return harm == waits.HarmSafety || harm == waits.HarmCare
+	harm := tasklist.KindOf(kind).Harm
+	return harm == tasklist.HarmSafety || harm == tasklist.HarmCare
 }

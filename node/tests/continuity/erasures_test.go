@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/room"
-	"serasi/node/wishes"
+	"serasi/node/cases/datarights"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
 )
 
 const (
@@ -57,7 +57,7 @@ func (w *world) erase(p *person, b *balai) {
 func (w *world) confirmErasure(p *person, b *balai) {
 	b.SignInAgain(dpo, "read", "write", "stepup")
 	w.grant(b, b.idOf(dpo), w.day+2)
-	var all casework.Page[access.Erasure]
+	var all domain.Page[access.Erasure]
 	b.Must(dpo, http.MethodGet, "/erasures", nil, &all)
 	b.Must(dpo, http.MethodPost, "/erasures/"+all.Items[0].ID+"/confirm", nil, nil)
 	p.isErasedAt[b] = true
@@ -70,7 +70,7 @@ func (w *world) followErasure(p *person) {
 		return
 	}
 	for _, b := range w.formerBalai(p) {
-		id, found := b.waitingNotice(p, room.Erasure)
+		id, found := b.waitingNotice(p, feature.Erasure)
 		if !found {
 			w.breach(p, "%s has a copy, and is not asked to erase it", b.Code)
 			p.isLost = true
@@ -84,11 +84,11 @@ func (w *world) followErasure(p *person) {
 }
 
 // waitingNotice returns the id of what another balai has told about p, if nobody here has decided it.
-func (b *balai) waitingNotice(p *person, kind room.WishKind) (id string, found bool) {
-	var all casework.Page[wishes.Wish]
+func (b *balai) waitingNotice(p *person, kind feature.WishKind) (id string, found bool) {
+	var all domain.Page[datarights.Wish]
 	b.Must(head, http.MethodGet, "/wishes", nil, &all)
-	notice, found := casework.First(all.Items, func(n wishes.Wish) bool {
-		return n.Case == p.cases[b] && n.Kind == kind && n.State == wishes.Waiting
+	notice, found := domain.First(all.Items, func(n datarights.Wish) bool {
+		return n.Case == p.cases[b] && n.Kind == kind && n.State == datarights.Waiting
 	})
 	return notice.ID, found
 }

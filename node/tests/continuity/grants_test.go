@@ -3,7 +3,7 @@ package continuity
 import (
 	"net/http"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 const (
@@ -11,13 +11,13 @@ const (
 	hiddenByGrant = "is hidden from the nurse, whose grant has ended"
 )
 
-func (w *world) grant(b *balai, to casework.UserID, ends int) {
-	midnight := casework.DayOf(morningOf(ends)).In(firstMorning.Location())
+func (w *world) grant(b *balai, to domain.UserID, ends int) {
+	midnight := domain.DayOf(morningOf(ends)).In(firstMorning.Location())
 	b.Must(head, http.MethodPost, "/grants", object{"user": to, "group": group, "until": midnight, "why": "merawat penghuni wisma"}, nil)
 }
 
-func (b *balai) idOf(login string) casework.UserID {
-	var me struct{ User casework.UserID }
+func (b *balai) idOf(login string) domain.UserID {
+	var me struct{ User domain.UserID }
 	b.Must(login, http.MethodGet, "/me", nil, &me)
 	return me.User
 }

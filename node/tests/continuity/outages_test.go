@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const (
@@ -157,8 +157,8 @@ func (w *world) enterAgain(o *outage) {
 
 // isWarnedOfRestore reports whether a user has a new task that leads to the times whose work may be lost.
 func (b *balai) isWarnedOfRestore(login string) bool {
-	return slices.ContainsFunc(b.tasksOf(login), func(e waits.Errand) bool {
-		return e.Path == "/server-lama" && waits.KindOf(e.Kind).Harm == waits.HarmSafety && !b.today.hasKey(login, e.Key)
+	return slices.ContainsFunc(b.tasksOf(login), func(e tasklist.Errand) bool {
+		return e.Path == "/server-lama" && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety && !b.today.hasKey(login, e.Key)
 	})
 }
 

@@ -5,12 +5,12 @@ import (
 	"net/http"
 	"slices"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/internal/medchart"
-	"serasi/node/internal/medicines"
-	"serasi/node/nodetest"
+	"serasi/node/care/medicines"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/care/medchart"
+	"serasi/node/tests/nodetest"
 )
 
 const orderTakenBack = "takes back an order on which the destination has built"
@@ -61,7 +61,7 @@ func (b *balai) step(p *person, line medchart.LineStatus, action string, body an
 
 // takeBack marks an entry as entered in error. It reports whether there was one.
 func (b *balai) takeBack(p *person, id care.ID) bool {
-	var entries casework.Page[caseload.FileEntry]
+	var entries domain.Page[caseload.FileEntry]
 	b.Must(head, http.MethodGet, p.path(b, "/entries?id="+string(id)), nil, &entries)
 	if len(entries.Items) == 0 {
 		return false

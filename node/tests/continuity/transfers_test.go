@@ -3,10 +3,10 @@ package continuity
 import (
 	"net/http"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/internal/journey"
-	"serasi/node/nodetest"
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
 )
 
 const (
@@ -17,7 +17,7 @@ const (
 
 // A transfer has one next step. Staff take it on the day due, unless the deadline comes first.
 type transfer struct {
-	id       casework.HandoffID
+	id       domain.HandoffID
 	from, to *balai
 	next     func(*person)
 	due      int

@@ -13,13 +13,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -165,7 +165,7 @@ type world struct {
 type balai struct {
 	*nodetest.Balai
 	house     care.House
-	nurse     casework.UserID
+	nurse     domain.UserID
 	grantEnds int            // the first day on which the nurse has no grant
 	lastDose  int            // the day on which she last recorded one
 	sheet     nodetest.Saved // has the recovery key
@@ -178,7 +178,7 @@ type person struct {
 	number       int
 	name         string
 	confidential bool
-	cases        map[*balai]casework.CaseID
+	cases        map[*balai]domain.CaseID
 	responsible  *balai
 	sleepsAt     *balai // nil on the road
 	isRecorded   bool   // staff there have recorded that she has come
@@ -210,7 +210,7 @@ func (p *person) path(b *balai, rest string) string { return "/cases/" + string(
 func newWorld(t *testing.T, r run) *world {
 	w := &world{T: t, random: rand.New(rand.NewPCG(r.seed, 0)), counts: map[string]int{}, run: r}
 	w.reported = map[string]bool{}
-	w.cluster = nodetest.Start(t, func(cfg *node.Config) {
+	w.cluster = nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
 		if r.hasFaults {
 			nodetest.WithBackupPeers(cfg)
@@ -249,7 +249,7 @@ func (w *world) register(number int, b *balai) *person {
 	if p.confidential {
 		intake["secrecy"] = []string{group}
 	}
-	p.cases = map[*balai]casework.CaseID{b: b.Open(p.name, intake).ID}
+	p.cases = map[*balai]domain.CaseID{b: b.Open(p.name, intake).ID}
 	p.decided, p.built, p.awaited, p.uncopied = map[item]bool{}, map[item]bool{}, map[item]bool{}, map[item]bool{}
 	p.isErasedAt = map[*balai]bool{}
 	w.giveBed(p)
@@ -272,8 +272,8 @@ func (w *world) replace(p *person) {
 	w.gone = append(w.gone, p)
 }
 
-func morningOf(day int) time.Time   { return firstMorning.AddDate(0, 0, day) }
-func (w *world) date() casework.Day { return casework.DayOf(morningOf(w.day)) }
+func morningOf(day int) time.Time { return firstMorning.AddDate(0, 0, day) }
+func (w *world) date() domain.Day { return domain.DayOf(morningOf(w.day)) }
 
 // beginDay skips the night.
 func (w *world) beginDay() {

@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestImportingTheOwnExportChangesNothing(t *testing.T) {
@@ -50,7 +50,7 @@ func TestTheSenderRecordsItsServiceAfterTheHandover(t *testing.T) {
 		c := nodetest.Start(t, nil, "SRK", "MGL", "TMG")
 		sender, destination := c.Of("SRK"), c.Of("MGL")
 		id := sender.Open("Paimin Sutarjo", nil).ID
-		transfer := func(from, to *nodetest.Balai, id casework.CaseID) casework.CaseID {
+		transfer := func(from, to *nodetest.Balai, id domain.CaseID) domain.CaseID {
 			h := from.Offer(id, to.Code, nil).ID
 			to.WaitStage(h, "offered")
 			to.Act(h, "accept", nil)
@@ -61,8 +61,8 @@ func TestTheSenderRecordsItsServiceAfterTheHandover(t *testing.T) {
 			return to.Handoff(h).Case
 		}
 		there := transfer(sender, destination, id)
-		day := casework.DayOf(sender.Now().In(time.FixedZone("WIB", 7*3600)))
-		add := func(day casework.Day) error {
+		day := domain.DayOf(sender.Now().In(time.FixedZone("WIB", 7*3600)))
+		add := func(day domain.Day) error {
 			aid := care.Service{Day: day, Component: "K1", Activity: "bantuan", Base: "harian", Item: "kasur", Value: 650_000}
 			return sender.Do("worker", http.MethodPost, "/cases/"+string(id)+"/services", aid, nil)
 		}

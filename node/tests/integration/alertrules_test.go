@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // loadAlerts are those that a busy test machine can cause.

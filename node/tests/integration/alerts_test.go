@@ -14,11 +14,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -39,8 +39,8 @@ func testAnUrgentOfferCausesOneCall(t *testing.T) {
 		}
 		calls <- call
 	}))
-	c := nodetest.Start(t, func(cfg *node.Config) {
-		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.Start(t, func(cfg *server.Config) {
+		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
 		cfg.Tuning.Patience = time.Millisecond
 	}, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
@@ -51,11 +51,11 @@ func testAnUrgentOfferCausesOneCall(t *testing.T) {
 			t.Fatalf("want %q to %s, got %v", text, to, got)
 		}
 	}
-	offer := func(name string, u casework.Urgency) {
+	offer := func(name string, u domain.Urgency) {
 		urgency := map[string]any{"urgency": u}
 		mgl.WaitStage(srk.Offer(srk.Open(name, urgency).ID, "MGL", nil).ID, "offered")
 	}
-	offer("Ani Contoh", casework.NotUrgent)
+	offer("Ani Contoh", domain.NotUrgent)
 	number := access.AlertAddress{Phone: "+6280000000001"}
 	if mgl.Do("admin", http.MethodPut, "/me/alerts", number, nil) == nil {
 		t.Fatal("a token without step-up redirects the alerts")
@@ -69,9 +69,9 @@ func testAnUrgentOfferCausesOneCall(t *testing.T) {
 	})
 
 	down.Store(true)
-	offer("Kanari Contoh", casework.Within24h)
+	offer("Kanari Contoh", domain.Within24h)
 	c.WaitFor("the admin to be told", func() bool { return mgl.Checkup().Has("alert.unsent") })
-	if report := mgl.Checkup().Report(casework.English, time.UTC); strings.Contains(report, "+628") {
+	if report := mgl.Checkup().Report(domain.English, time.UTC); strings.Contains(report, "+628") {
 		t.Errorf("the report names the number: %s", report)
 	}
 	down.Store(false)
@@ -119,7 +119,7 @@ func TestTracesThatDoNotArriveAreTold(t *testing.T) {
 	collector.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
 	collector.StartTLS() // with a certificate that nobody trusts
 	t.Cleanup(collector.Close)
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Traces, cfg.Tuning.Patience = collector.URL, time.Millisecond }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Traces, cfg.Tuning.Patience = collector.URL, time.Millisecond }, "SRK", "MGL")
 	srk := c.Of("SRK")
 	c.Of("MGL").WaitStage(srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", nil).ID, "offered")
 	c.WaitFor("the admin to be told", func() bool { return srk.Checkup().Has("traces.unsent") })

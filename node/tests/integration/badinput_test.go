@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -151,7 +151,7 @@ func (w *sweep) operation(method, path string, s *schema) {
 }
 
 // idsOf fills in the parameters of a path. Those that it is not given name nothing.
-func idsOf(id casework.CaseID, handoff casework.HandoffID, act string) *strings.Replacer {
+func idsOf(id domain.CaseID, handoff domain.HandoffID, act string) *strings.Replacer {
 	pairs := []string{
 		"/cases/{id}", "/cases/" + string(id), "/assisted/{id}", "/assisted/" + string(id), "/handoffs/{id}", "/handoffs/" + string(handoff),
 		"/members/{id}", "/members/MGL", "{month}", "2026-01", "{act}", act,
@@ -221,7 +221,7 @@ func testBadInputChangesNothing(t *testing.T) {
 	if tally(srk) == before {
 		t.Error("the tally does not notice a note")
 	}
-	if over, err := srk.Case(opened.ID); err != nil || over.Case.State != casework.Open {
+	if over, err := srk.Case(opened.ID); err != nil || over.Case.State != domain.Open {
 		t.Errorf("the case is %s: %v", over.Case.State, err)
 	}
 	c.Check()

@@ -5,15 +5,15 @@ import (
 	"net/url"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/table"
+	"serasi/node/cases/caseload"
 	"serasi/node/client"
-	"serasi/node/folder"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/office/tasklist"
+	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -22,14 +22,14 @@ func TestAMemberIsAskedOnceForItsName(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		r := wishRound{nodetest.Start(t, nil, "TMG", nodetest.Unnamed), t}
 		tmg, unnamed := r.Of("TMG"), r.Of(nodetest.Unnamed)
-		r.hasTasks(tmg, "head", waits.BalaiUnnamed, 0)
-		form, page := r.hasTasks(unnamed, "head", waits.BalaiUnnamed, 1), r.pagesOf(unnamed, "head")
+		r.hasTasks(tmg, "head", tasklist.BalaiUnnamed, 0)
+		form, page := r.hasTasks(unnamed, "head", tasklist.BalaiUnnamed, 1), r.pagesOf(unnamed, "head")
 		page(form, url.Values{"sentra": {"3"}}, "sudah memakai nama ini")
 		page(form, url.Values{"sentra": {"23"}}, "sekarang bernama Sentra Efata")
 		r.WaitForName(unnamed.Code, "Sentra Efata")
 		unnamed.Stop()
 		unnamed.Start()
-		r.hasTasks(unnamed, "head", waits.BalaiUnnamed, 0)
+		r.hasTasks(unnamed, "head", tasklist.BalaiUnnamed, 0)
 
 		found, err := tmg.As("head").Directory(t.Context(), client.DirectoryQuery{Q: "Efata"})
 		if err != nil || len(found.Items) != 1 || !found.Items[0].Connected {
@@ -74,7 +74,7 @@ func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
 		page("/direktori?cari=efata", nil, "Sentra Cendana", "Kupang")
 		page("/nasional", nil, "Cendana")
 		r.pagesOf(tmg, "admin")("/pantau", nil, "Cendana", "Kupang")
-		r.hasTasks(tmg, "head", waits.NewLetterhead, 0)
+		r.hasTasks(tmg, "head", tasklist.NewLetterhead, 0)
 		r.Check()
 	})
 }
@@ -84,18 +84,18 @@ func TestAFolderWithoutAProfileKeepsItsNameOrAsksForOne(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		r := wishRound{nodetest.Start(t, nil, "MGL", "TMG"), t}
-		dropProfile := func(tx casework.Tx) error { return tx.Delete(table.Settings, casework.NodeOwner, caseload.ProfileRow) }
+		dropProfile := func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, caseload.ProfileRow) }
 		for _, b := range r.Balai {
 			b.Stop()
-			b.Adjust(func(cfg *node.Config) {
-				r.ok(errOf(folder.Use(*cfg, func(f *folder.Folder) (any, error) { return nil, f.DB.Update(t.Context(), dropProfile) })))
+			b.Adjust(func(cfg *server.Config) {
+				r.ok(errOf(datadir.Use(*cfg, func(f *datadir.Folder) (any, error) { return nil, f.DB.Update(t.Context(), dropProfile) })))
 			})
 			b.Start()
 		}
 		r.WaitForName("TMG", "TMG")
 		r.WaitForName("MGL", "Sentra Antasena")
-		r.hasTasks(r.Of("MGL"), "head", waits.BalaiUnnamed, 0)
-		r.hasTasks(r.Of("TMG"), "head", waits.BalaiUnnamed, 1)
+		r.hasTasks(r.Of("MGL"), "head", tasklist.BalaiUnnamed, 0)
+		r.hasTasks(r.Of("TMG"), "head", tasklist.BalaiUnnamed, 1)
 		r.Check()
 	})
 }

@@ -3,10 +3,10 @@ package integration_test
 import (
 	"testing"
 
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	reports "serasi/node/report"
+	"serasi/node/domain/referral"
+	reports "serasi/node/office/report"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

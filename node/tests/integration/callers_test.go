@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"serasi/federation/rpc"
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -32,7 +32,7 @@ func testOldMachine(t *testing.T, fromFile bool) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	erased, restricted, lifted := mgl.Open("Dihapus", nil), mgl.Open("Dibatasi", nil), mgl.Open("Dicabut", nil)
-	restriction := func(of casework.Case) string { return "/cases/" + string(of.ID) + "/restriction" }
+	restriction := func(of domain.Case) string { return "/cases/" + string(of.ID) + "/restriction" }
 	why := map[string]string{"why": "diminta oleh orangnya"}
 	mgl.Must("head", http.MethodPut, restriction(lifted), why, nil)
 	how := nodetest.Comeback{Key: mgl.Backup(), WithFile: fromFile}
@@ -74,7 +74,7 @@ func testOldMachine(t *testing.T, fromFile bool) {
 	if _, err := mgl.Case(erased.ID); err != nil || mgl.Checkup().Has("ledger.replaced") {
 		t.Errorf("the working balai: %v, %v", err, mgl.Checkup().Codes())
 	}
-	for id, want := range map[casework.CaseID]bool{restricted.ID: false, lifted.ID: true} {
+	for id, want := range map[domain.CaseID]bool{restricted.ID: false, lifted.ID: true} {
 		if got, _ := mgl.As("head").GetRestriction(t.Context(), string(id)); got.Since.IsZero() == want {
 			t.Errorf("restricted since %v, want %v", got.Since, want)
 		}
@@ -93,7 +93,7 @@ func waitKeptAgain(b *nodetest.Balai) {
 	b.WaitKept()
 }
 
-func checkReplaced(t *testing.T, old *nodetest.Balai, late casework.Case) {
+func checkReplaced(t *testing.T, old *nodetest.Balai, late domain.Case) {
 	t.Helper()
 	if found := old.Checkup(); !slices.Equal(found.Codes(), []string{"ledger.replaced"}) || found.Worst() != health.Grave {
 		t.Fatalf("the old machine finds %v", found.Codes())
@@ -142,7 +142,7 @@ func TestAMemberThatLiesAndFloodsStopsNobody(t *testing.T) {
 }
 
 func testLiar(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second
 	}, "SRK", "MGL", "GWA")

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

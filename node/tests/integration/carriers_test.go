@@ -9,21 +9,21 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // behindRouters makes some balai hang up on whoever dials them.
-func behindRouters(codes ...string) func(*node.Config) {
-	return func(cfg *node.Config) { cfg.RefuseDials = slices.Contains(codes, filepath.Base(cfg.Dir)) }
+func behindRouters(codes ...string) func(*server.Config) {
+	return func(cfg *server.Config) { cfg.RefuseDials = slices.Contains(codes, filepath.Base(cfg.Dir)) }
 }
 
 // handOver brings a case from one balai to another, and returns its id there.
-func handOver(from, to *nodetest.Balai, id casework.CaseID) casework.CaseID {
+func handOver(from, to *nodetest.Balai, id domain.CaseID) domain.CaseID {
 	h := from.Offer(id, to.Code, nil)
 	to.WaitStage(h.ID, "offered")
 	to.Act(h.ID, "accept", nil)
@@ -34,7 +34,7 @@ func handOver(from, to *nodetest.Balai, id casework.CaseID) casework.CaseID {
 	return to.Handoff(h.ID).Case
 }
 
-func waitCarriedBy(c *nodetest.Cluster, seenAt *nodetest.Balai, code string, carriers ...casework.BalaiCode) {
+func waitCarriedBy(c *nodetest.Cluster, seenAt *nodetest.Balai, code string, carriers ...domain.BalaiCode) {
 	c.T.Helper()
 	c.WaitFor(code+" to have its carriers", func() bool {
 		m := seenAt.Member(code)
@@ -84,7 +84,7 @@ func TestALeaderLosesItsWayIn(t *testing.T) {
 }
 
 func testALeaderLosesItsWayIn(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.NoCases = filepath.Base(cfg.Dir) == "BTR"
 	}, "SRK", "MGL", "GWA", "BTR")
 	shut := c.Leader()
@@ -128,7 +128,7 @@ func testALeaderLosesItsWayIn(t *testing.T) {
 	c.Check()
 
 	rest[0].Stop()
-	rest[0].Adjust(func(cfg *node.Config) { cfg.NoCases = true })
+	rest[0].Adjust(func(cfg *server.Config) { cfg.NoCases = true })
 	if err := rest[0].TryStart(); err == nil || !strings.Contains(err.Error(), "this folder holds some") {
 		t.Errorf("a balai with cases starts with no-cases: %v", err)
 	}

@@ -17,12 +17,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/trust"
-	"serasi/node/vault"
+	"serasi/node/cluster/health"
+	"serasi/node/platform/certs"
+	"serasi/node/platform/vault"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/replication"
 	"serasi/testdata/long"
 )
@@ -30,28 +30,28 @@ import (
 // These tests run on the wall clock: they use TLS clients on real sockets.
 
 // foundedAlone returns the settings of a node that has not run yet.
-func foundedAlone(t *testing.T) node.Config {
+func foundedAlone(t *testing.T) server.Config {
 	t.Helper()
 	home := t.TempDir()
-	cfg := node.Config{
+	cfg := server.Config{
 		Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"),
 		Listen: nodetest.FreePort(t), People: "127.0.0.1:0", Profile: replication.LAN,
-		Version: "test", Tuning: node.Tuning{MinFree: 1, LetAnybodyKey: true},
+		Version: "test", Tuning: server.Tuning{MinFree: 1, LetAnybodyKey: true},
 	}
-	officer, err := node.NewOfficerKey()
+	officer, err := server.NewOfficerKey()
 	if err = errors.Join(err, vault.NewFile(filepath.Join(home, "root"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
+	if _, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 		t.Fatal(err)
 	}
 	return cfg
 }
 
 // keepOwnCertificate leaves a node with a self-signed certificate, as earlier releases made it, for these days from now.
-func keepOwnCertificate(t *testing.T, cfg node.Config, from, until int) (fingerprint string) {
+func keepOwnCertificate(t *testing.T, cfg server.Config, from, until int) (fingerprint string) {
 	t.Helper()
-	key, stored, err := trust.NewKey()
+	key, stored, err := certs.NewKey()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,7 +82,7 @@ func TestAnUnfitCertificateStaysAndIsTold(t *testing.T) {
 		"of a clock that ran ahead": {300, 1100, "not valid yet"},
 	} {
 		kept := keepOwnCertificate(t, cfg, tt.from, tt.until)
-		n, err := node.Open(cfg)
+		n, err := server.Open(cfg)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -108,7 +108,7 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	cfg := foundedAlone(t)
 	keepOwnCertificate(t, cfg, -780, 20)
 	cfg.Certificate, cfg.CertKey = filepath.Join(cfg.Dir, "people.crt"), filepath.Join(cfg.Dir, "people.key")
-	n, err := node.Open(cfg)
+	n, err := server.Open(cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,7 +120,7 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	}
 }
 
-func withHTTPS(cfg *node.Config) { cfg.InsecureHTTP = false }
+func withHTTPS(cfg *server.Config) { cfg.InsecureHTTP = false }
 
 // trusts reports whether a program that trusts only the certificates in a PEM text takes the port at an address for a name.
 func trusts(roots, address, name string) bool {
@@ -159,7 +159,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 	b.Stop()
 	b.Restore(saved)
 	const name = "serasi.balai.test"
-	b.Adjust(func(cfg *node.Config) { cfg.PeopleURL = "https://" + name })
+	b.Adjust(func(cfg *server.Config) { cfg.PeopleURL = "https://" + name })
 	b.Start()
 	if !trusts(first, b.URL(), "127.0.0.1") || trusts(first, b.URL(), name) || !reminds(b, "certificate.names") {
 		t.Fatal("after a restore and with a new name the authority is another, or nobody is told of the name")
@@ -179,7 +179,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 	}
 
 	b.Stop()
-	keepOwnCertificate(t, node.Config{Dir: b.Dir}, -790, 10) // it has neither the name nor long to live
+	keepOwnCertificate(t, server.Config{Dir: b.Dir}, -790, 10) // it has neither the name nor long to live
 	old := forPrograms()
 	b.Start()
 	if !trusts(old, b.URL(), "127.0.0.1") || !reminds(b, "certificate.waiting") || !b.Checkup().Has("certificate.ends") {
@@ -200,7 +200,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 
 func TestASelfSignedPublicPortIsWarnedOf(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond }, "SRK")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond }, "SRK")
 	b := c.Of("SRK")
 	if b.Checkup().Has("public.untrusted") {
 		t.Error("a closed port is warned of")

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
-	"serasi/node/circular"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/forms"
+	"serasi/node/office/circular"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -32,7 +32,7 @@ func TestCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
-	begin := func(b *nodetest.Balai, id casework.CaseID) forms.Ref {
+	begin := func(b *nodetest.Balai, id domain.CaseID) forms.Ref {
 		var sheet forms.Sheet
 		b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/forms", map[string]string{"form": "F3"}, &sheet)
 		return sheet.Form
@@ -41,7 +41,7 @@ func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	unassessed := mgl.Open("Sukinah", nil).ID
 	mgl.Must("worker", http.MethodPost, "/cases/"+string(unassessed)+"/forms", map[string]string{"form": "F2"}, nil)
 	before, year := begin(mgl, inProgress), time.Now().Year()+3
-	day := func(monthAndDay string) casework.Day { return casework.Day(fmt.Sprint(year, "-", monthAndDay)) }
+	day := func(monthAndDay string) domain.Day { return domain.Day(fmt.Sprint(year, "-", monthAndDay)) }
 	was, _ := mgl.As("head").GetCalendar(t.Context())
 	own := append(was.Holidays, client.Holiday{Day: string(day("03-09")), Name: "Salah ketik", Kind: "libur nasional"}, client.Holiday{Day: string(day("07-07")), Name: "Hari jadi", Kind: "libur balai"})
 	if _, err := mgl.As("head").SetCalendar(t.Context(), was.Version, client.SetCalendarInput{Holidays: own, Deadlines: was.Deadlines}); err != nil {
@@ -69,7 +69,7 @@ func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	allHaveThem()
 
 	for _, b := range c.Balai {
-		var notices casework.Page[access.Notice]
+		var notices domain.Page[access.Notice]
 		b.Must("head", http.MethodGet, "/notices", nil, &notices)
 		if told := slices.DeleteFunc(notices.Items, func(n access.Notice) bool { return n.Kind != access.NoticeCircular }); len(told) != 3 {
 			t.Errorf("the head of %s is told %+v", b.Code, told)
@@ -80,7 +80,7 @@ func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	}
 	var calendar care.Calendar
 	mgl.Must("head", http.MethodGet, "/calendar", nil, &calendar)
-	has := func(d casework.Day) bool {
+	has := func(d domain.Day) bool {
 		return slices.ContainsFunc(calendar.Holidays, func(h care.Holiday) bool { return h.Day == d })
 	}
 	if has(day("03-09")) || !has(day("03-10")) || !has(day("07-07")) || len(calendar.Holidays) != len(own) {

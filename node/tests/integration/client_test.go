@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A program that knows only package client does a day's work on a case.
@@ -82,7 +82,7 @@ func testAProgramWorksThroughTheClient(t *testing.T) {
 
 // Problem is written by hand, so the generator does not keep it current.
 func TestClientKnowsAllOfAProblem(t *testing.T) {
-	for f := range reflect.TypeFor[node.Problem]().Fields() {
+	for f := range reflect.TypeFor[server.Problem]().Fields() {
 		if own, _ := reflect.TypeFor[client.Problem]().FieldByName(f.Name); own.Tag.Get("json") != f.Tag.Get("json") {
 			t.Errorf("client.Problem lacks %s", f.Name)
 		}

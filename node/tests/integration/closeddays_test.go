@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestAClosedDayReachesAllRooms(t *testing.T) { virtual.Test(t, testAClosedDayReachesAllRooms) }
@@ -34,7 +34,7 @@ func testAClosedDayReachesAllRooms(t *testing.T) {
 	b.EnterDecree()
 	calendar, err := head.GetCalendar(ctx)
 	ok(nil, err)
-	day := string(care.DefaultCalendar().After(casework.DayOf(time.Now()).Plus(2), 0))
+	day := string(care.DefaultCalendar().After(domain.DayOf(time.Now()).Plus(2), 0))
 	at := "/cases/" + string(b.Open("Karsono", nil).ID)
 
 	b.Must("worker", http.MethodPost, at+"/tasks", map[string]any{"what": "antar", "due": day, "at": "09:00"}, nil)
@@ -57,13 +57,13 @@ func testAClosedDayReachesAllRooms(t *testing.T) {
 	if want := []string{"course Menjahit", "task Karsono", "fitting Karsono", "request "}; !slices.Equal(booked, want) {
 		t.Errorf("booked were %q, want %q", booked, want)
 	}
-	told := []int{kinds(worker, "notice closed day"), kinds(head, "notice closed day"), kinds(b.As("desk"), waits.RequestCancelled), kinds(head, waits.DecreeMissing)}
+	told := []int{kinds(worker, "notice closed day"), kinds(head, "notice closed day"), kinds(b.As("desk"), tasklist.RequestCancelled), kinds(head, tasklist.DecreeMissing)}
 	if !slices.Equal(told, []int{2, 1, 1, 0}) {
 		t.Errorf("worker, head and desk have %v errands", told)
 	}
 
 	var duty client.Duty
-	if b.Must("head", http.MethodPut, "/duty", map[string]any{"users": []casework.UserID{b.Worker()}}, &duty); len(duty.Unreached) != 1 {
+	if b.Must("head", http.MethodPut, "/duty", map[string]any{"users": []domain.UserID{b.Worker()}}, &duty); len(duty.Unreached) != 1 {
 		t.Errorf("without mail or calls, on duty are %+v", duty)
 	}
 	c.Check()

@@ -14,10 +14,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"
 )
@@ -206,7 +206,7 @@ func testTheDocumentedCodesAreThoseThatTheNodeAccepts(t *testing.T) {
 	takesTheListedActs(t, srk, d.Paths[actOnHandoff]["post"])
 }
 
-func offered(from, to *nodetest.Balai) casework.HandoffID {
+func offered(from, to *nodetest.Balai) domain.HandoffID {
 	h := from.Offer(from.Open("Ponirah", nil).ID, "MGL", nil)
 	to.WaitStage(h.ID, "offered")
 	return h.ID
@@ -214,14 +214,14 @@ func offered(from, to *nodetest.Balai) casework.HandoffID {
 
 // stepsWithReasons brings handoffs to where each of those steps is possible. A withdrawal is in the main sweep.
 func stepsWithReasons(t *testing.T, from, to *nodetest.Balai) []*sweep {
-	take := func(id casework.HandoffID, act, stage string) {
+	take := func(id domain.HandoffID, act, stage string) {
 		to.Must("head", http.MethodPost, "/handoffs/"+string(id)+"/"+act, map[string]any{}, nil)
 		to.WaitStage(id, stage)
 		from.WaitStage(id, stage)
 	}
 	open, accepted := offered(from, to), offered(from, to)
 	take(accepted, "accept", "accepted")
-	var service struct{ ID casework.HandoffID }
+	var service struct{ ID domain.HandoffID }
 	terms := client.Terms{To: "MGL", Reason: "uji", Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"}
 	from.Must("head", http.MethodPost, "/cases/"+string(from.Open("Tukiyem", nil).ID)+"/referrals", terms, &service)
 	to.WaitStage(service.ID, "offered")
@@ -260,7 +260,7 @@ func takesTheListedActs(t *testing.T, b *nodetest.Balai, op operation) {
 		if _, isAct := ledger.ParseAct(act); !isAct || act == "read" { // read is a call of its own
 			continue
 		}
-		w := &sweep{t: t, at: b, ids: idsOf("", casework.HandoffID(strings.Repeat("0", 32)), act)}
+		w := &sweep{t: t, at: b, ids: idsOf("", domain.HandoffID(strings.Repeat("0", 32)), act)}
 		isKnown := w.call("post", actOnHandoff, map[string]any{}).Status != http.StatusUnprocessableEntity
 		if isKnown {
 			known++
@@ -279,7 +279,7 @@ func compareWithCodesFile(t *testing.T, accepted map[string][]string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join("..", "..", "api", "codes.json")
+	file := filepath.Join("..", "..", "api", "staffapi", "codes.json")
 	if *update {
 		if err := os.WriteFile(file, append(have, '\n'), 0o644); err != nil {
 			t.Fatal(err)

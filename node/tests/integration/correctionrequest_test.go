@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -25,7 +25,7 @@ func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
 			t.Helper()
 			c.WaitFor(next+" at "+b.Code, func() bool {
 				all, _ := b.As("dpo").ListRequests(ctx)
-				q, _ = casework.First(all.Items, func(q client.SubjectRequest) bool { return q.Next == next })
+				q, _ = domain.First(all.Items, func(q client.SubjectRequest) bool { return q.Next == next })
 				return q.ID != ""
 			})
 			if page := pageOf(t, b, "head", "/privasi/permintaan/"+q.Case+"/"+q.ID); !strings.Contains(page, words) {
@@ -36,7 +36,7 @@ func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
 		r.ok(errOf(first.As("head").AskRequest(ctx, string(id), client.NewSubjectRequest{Kind: "perbaikan", From: "wali", Words: "nama"})))
 		shows(first, "forwarded", "Kasus kini dipegang "+holder.Name())
 		shows(holder, "correct", "Belum ada perubahan")
-		holder.Claim(there, casework.ClaimName, "Sumirah", casework.Documented, "KTP")
+		holder.Claim(there, domain.ClaimName, "Sumirah", domain.Documented, "KTP")
 		q := shows(holder, "correct", "Sumirah")
 		r.ok(errOf(holder.As("head").AnswerRequest(ctx, q.Case, q.ID, client.SubjectAnswer{Answer: "sudah sesuai KTP"})))
 		shows(first, "answer", "Jawaban untuk pemohon")

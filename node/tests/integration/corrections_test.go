@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -49,7 +49,7 @@ func (r wishRound) hasTasks(b *nodetest.Balai, login, kind string, want int) str
 }
 
 // signReport returns the id of a signed social report.
-func (r wishRound) signReport(b *nodetest.Balai, id casework.CaseID, to string) string {
+func (r wishRound) signReport(b *nodetest.Balai, id domain.CaseID, to string) string {
 	ctx := r.t.Context()
 	v, err := b.As("worker").BeginLetter(ctx, client.BeginLetterInput{Kind: "report", Case: string(id)})
 	r.ok(err)
@@ -67,7 +67,7 @@ func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 		r, ctx := wishRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
 		srk := r.Of("SRK")
 		head, id := srk.As("head"), srk.Open("Wagiyem Usul", nil).ID
-		srk.Claim(id, casework.ClaimNIK, wrongNIK, casework.Stated, "")
+		srk.Claim(id, domain.ClaimNIK, wrongNIK, domain.Stated, "")
 		srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Dinsos Contoh", "kind": "dinsos"}, nil)
 		srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
 		r.ok(errOf(head.ReferOutside(ctx, string(id), client.NewOutside{
@@ -82,7 +82,7 @@ func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 		report := r.signReport(srk, id, "Dukcapil Contoh")
 		registry := "S" + strings.ToUpper(report[:7])
 
-		srk.Claim(id, casework.ClaimNIK, rightNIK, casework.Documented, "KTP")
+		srk.Claim(id, domain.ClaimNIK, rightNIK, domain.Documented, "KTP")
 		notice := r.stands(srk, "correction", "done, M00001[proposal] to write, "+registry+"[letter] to write")
 		page := r.pagesOf(srk, "head")
 		page("/privasi/terusan/"+notice.ID+"/surat/M00001", nil, "Dinsos Contoh", "NIK yang benar", rightNIK)
@@ -102,7 +102,7 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 			var waiting client.Wish
 			r.WaitFor("a correction at "+b.Code, func() bool {
 				list, _ := b.As("head").ListWishes(ctx, client.ListWishesQuery{})
-				waiting, _ = casework.First(list.Items, func(w client.Wish) bool { return w.State == "waiting" })
+				waiting, _ = domain.First(list.Items, func(w client.Wish) bool { return w.State == "waiting" })
 				return waiting.ID != ""
 			})
 			v, err := b.As("head").DecideWish(ctx, waiting.ID, client.WishDecision{})
@@ -113,8 +113,8 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		}
 		r.ok(errOf(gwa.As("head").SetPromises(ctx, 0, client.Promises{Items: []client.Promise{{Device: "kruk", Days: 9}}})))
 		first := srk.Open("Wagiyem Usul", nil).ID
-		srk.Claim(first, casework.ClaimNIK, wrongNIK, casework.Stated, "")
-		srk.Claim(first, casework.ClaimSex, "L", casework.Stated, "")
+		srk.Claim(first, domain.ClaimNIK, wrongNIK, domain.Stated, "")
+		srk.Claim(first, domain.ClaimSex, "L", domain.Stated, "")
 		_, id := given(r.Cluster, srk, mgl, first)
 		mgl.Assign(id)
 		later := time.Now().Add(2 * time.Second) // a claim of the offer's own second counts as part of the file
@@ -123,7 +123,7 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		terms := client.Terms{To: "GWA", Reason: "uji", Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"}
 		h, err := mgl.As("head").OfferReferral(ctx, string(id), terms)
 		r.ok(err)
-		referred := casework.HandoffID(h.ID)
+		referred := domain.HandoffID(h.ID)
 		gwa.WaitStage(referred, "offered")
 		mgl.WaitStage(referred, "offered")
 		orderSays := func(sex string) func() bool {
@@ -134,13 +134,13 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		}
 		r.WaitFor("the order", orderSays("L"))
 
-		mgl.Claim(id, casework.ClaimPhone, "0800 0000 0001", casework.Stated, "")
-		mgl.Claim(id, casework.ClaimPhone, "0800 0000 0002", casework.Stated, "") // the first balai never had a number
-		mgl.Claim(id, casework.ClaimNIK, rightNIK, casework.Documented, "KTP")
+		mgl.Claim(id, domain.ClaimPhone, "0800 0000 0001", domain.Stated, "")
+		mgl.Claim(id, domain.ClaimPhone, "0800 0000 0002", domain.Stated, "") // the first balai never had a number
+		mgl.Claim(id, domain.ClaimNIK, rightNIK, domain.Documented, "KTP")
 		accept(srk, rightNIK)
 		r.stands(mgl, "correction", "done, SRK[file] done")
 
-		mgl.Claim(id, casework.ClaimSex, "P", casework.Documented, "KTP")
+		mgl.Claim(id, domain.ClaimSex, "P", domain.Documented, "KTP")
 		accept(srk, "P")
 		accept(gwa, "P")
 		r.WaitFor("the corrected order", orderSays("P"))
@@ -159,9 +159,9 @@ func TestTheRightPersonIsAskedForConsent(t *testing.T) {
 		for _, tt := range []struct {
 			age                  int
 			gave, mustGive, task string
-		}{{16, "person", "guardian", waits.AskGuardian}, {19, "guardian", "person", waits.AskAdult}} {
+		}{{16, "person", "guardian", tasklist.AskGuardian}, {19, "guardian", "person", tasklist.AskAdult}} {
 			id := srk.Open("Rendi "+tt.gave, nil).ID
-			srk.Claim(id, casework.ClaimBorn, time.Now().AddDate(-tt.age, 0, 0).Format(time.DateOnly), casework.Verified, "akta")
+			srk.Claim(id, domain.ClaimBorn, time.Now().AddDate(-tt.age, 0, 0).Format(time.DateOnly), domain.Verified, "akta")
 			old, err := srk.As("worker").AddConsent(ctx, string(id), client.ConsentInput{
 				Scope: "sharing", Recipient: "MGL", Purpose: "rujukan", How: "written", GivenBy: tt.gave, At: time.Now().AddDate(-2, 0, 0),
 			})
@@ -200,15 +200,15 @@ func TestRenamingTheBalaiAsksForANewLetterhead(t *testing.T) {
 		const ownWording = "KEMENTERIAN SOSIAL\n" // the default letterhead follows the name by itself
 		setLetterhead(0, ownWording+strings.ToUpper(srk.Name()))
 		for version, name := range []string{"Sentra Harapan Baru", "Sentra Harapan"} {
-			r.hasTasks(srk, "head", waits.NewLetterhead, 0)
+			r.hasTasks(srk, "head", tasklist.NewLetterhead, 0)
 			p, err := srk.As("head").OwnProfile(ctx)
 			r.ok(err)
 			p.Name = name
 			r.ok(errOf(srk.As("head").SetOwnProfile(ctx, p.Version, p)))
 			lines := ownWording + strings.ToUpper(name)
-			page(r.hasTasks(srk, "head", waits.NewLetterhead, 1), nil, lines+"</textarea>")
+			page(r.hasTasks(srk, "head", tasklist.NewLetterhead, 1), nil, lines+"</textarea>")
 			setLetterhead(version+1, lines)
 		}
-		r.hasTasks(srk, "head", waits.NewLetterhead, 0)
+		r.hasTasks(srk, "head", tasklist.NewLetterhead, 0)
 	})
 }

@@ -8,14 +8,14 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
+	"serasi/node/care/medicines"
 	"serasi/node/client"
-	"serasi/node/internal/medicines"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/store"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/store"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -31,9 +31,9 @@ func newLongStay(t *testing.T, c *nodetest.Cluster, code string, days int) longS
 	s := longStay{Balai: c.Of(code), t: t, browser: newHomeBrowser(t)}
 	lead := s.Open("Paimin", nil)
 	s.Stop()
-	s.Adjust(func(cfg *node.Config) {
+	s.Adjust(func(cfg *server.Config) {
 		var err error
-		if s.id, err = (node.Bench{}).FillResident(t.Context(), *cfg, days, string(lead.Lead), lead.Unit); err != nil {
+		if s.id, err = (server.Bench{}).FillResident(t.Context(), *cfg, days, string(lead.Lead), lead.Unit); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -53,7 +53,7 @@ func (s longStay) page(method, path string, form url.Values) string {
 }
 
 func (s longStay) chart(daysAgo int) (chart medicines.MedicineChart) {
-	s.Must("worker", http.MethodGet, "/cases/"+s.id+"/medicines?day="+string(casework.DayOf(s.Now()).Plus(-daysAgo)), nil, &chart)
+	s.Must("worker", http.MethodGet, "/cases/"+s.id+"/medicines?day="+string(domain.DayOf(s.Now()).Plus(-daysAgo)), nil, &chart)
 	return chart
 }
 
@@ -81,7 +81,7 @@ func TestAPageCostsWhatItShows(t *testing.T) {
 		"its notes":        func(s longStay) { s.page(http.MethodGet, "?jenis=note", nil) },
 		"the medicine tab": func(s longStay) { s.page(http.MethodGet, "/obat", nil) },
 		"an earlier day":   func(s longStay) { s.chart(10) },
-		"a new note":       func(s longStay) { s.Note(casework.CaseID(s.id), "progress", "Latihan berjalan") },
+		"a new note":       func(s longStay) { s.Note(domain.CaseID(s.id), "progress", "Latihan berjalan") },
 		"a changed order":  longStay.changeOrder,
 	}
 	order := []string{"the case page", "its notes", "the medicine tab", "an earlier day", "a new note", "a changed order"}
@@ -113,7 +113,7 @@ func TestASaveIsOneCommit(t *testing.T) {
 		}
 		for name, save := range map[string]func(){
 			"a note": send("/notes", client.NoteInput{Kind: "progress", Text: "Latihan berjalan"}),
-			"a task": send("/tasks", care.Task{What: "Telepon keluarga", Due: casework.DayOf(s.Now()).Plus(3)}),
+			"a task": send("/tasks", care.Task{What: "Telepon keluarga", Due: domain.DayOf(s.Now()).Plus(3)}),
 			"a case": func() { n++; s.Open([]string{"Zulkifli Anwar", "Bertha Rumbiak"}[n%2], nil) },
 		} {
 			if commits := s.costOf(save).Commits; commits != 1 {

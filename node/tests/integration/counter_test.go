@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // told returns the answer of the REST API to an account, even if it is a refusal.
@@ -40,10 +40,10 @@ func (r *rawText) UnmarshalJSON(b []byte) error {
 // noticed returns the notices on somebody's page of the day about a case.
 func noticed(b *nodetest.Balai, role, number string) (kinds []string) {
 	for cursor := ""; ; {
-		var page waits.Errands
+		var page tasklist.Errands
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
-			if e.Number == number && strings.HasPrefix(e.Kind, waits.ToKnow) {
+			if e.Number == number && strings.HasPrefix(e.Kind, tasklist.ToKnow) {
 				kinds = append(kinds, e.Kind)
 			}
 		}
@@ -75,7 +75,7 @@ func TestTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 
 func testTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
-	let(srk, casework.SecretHIV) // the last look at this cluster is the head's
+	let(srk, domain.SecretHIV) // the last look at this cluster is the head's
 	const nik = "3372045703910087"
 	name, other := surname()+" "+surname(), surname()+" "+surname()
 	secret := srk.Open(name, map[string]any{"secrecy": []string{"HIV"}, "claims": append(called(name), map[string]string{"kind": "nik", "value": nik, "standing": "stated"})})
@@ -112,8 +112,8 @@ func testTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	}
 
 	var opened struct {
-		Case     casework.Case
-		Warnings []casework.Warning
+		Case     domain.Case
+		Warnings []domain.Warning
 	}
 	srk.Must("desk", http.MethodPost, "/cases", map[string]any{"urgency": "normal", "basis": "vital interest", "claims": called(name)}, &opened)
 	if len(opened.Warnings) > 0 {
@@ -123,7 +123,7 @@ func testTheCounterKnowsOfNoSecretPerson(t *testing.T) {
 	if n := asked(); len(n) != 1 || n[0].About != string(opened.Case.ID) {
 		t.Errorf("after the registration the worker has the notices %+v", n)
 	}
-	if kinds := noticed(srk, "worker", secret.Number); !slices.Contains(kinds, waits.ToKnow+access.NoticeAsked) {
+	if kinds := noticed(srk, "worker", secret.Number); !slices.Contains(kinds, tasklist.ToKnow+access.NoticeAsked) {
 		t.Errorf("on the page of the worker is %v", kinds)
 	}
 	if trail := told(t, srk, "desk", "GET", "/audit?limit=100", nil); strings.Contains(trail, id) {
@@ -143,21 +143,21 @@ func testTheCounterKnowsWhoIsWho(t *testing.T) {
 	claims := append(called("Soetrimo Wirjohandojo"), map[string]string{"kind": "sex", "value": "L", "standing": "stated"},
 		map[string]string{"kind": "region", "value": "33.10.05", "standing": "stated"}, map[string]string{"kind": "born", "value": "1950", "standing": "stated"})
 	c := srk.Open("", map[string]any{"claims": claims})
-	var page casework.Page[casework.Card]
+	var page domain.Page[domain.Card]
 	srk.Must("desk", http.MethodPost, "/cases/search", map[string]any{"q": "Soetrimo Wirjohandojo"}, &page)
-	at := slices.IndexFunc(page.Items, func(k casework.Card) bool { return k.ID == c.ID })
+	at := slices.IndexFunc(page.Items, func(k domain.Card) bool { return k.ID == c.ID })
 	if at < 0 {
 		t.Fatalf("the counter finds %+v", page.Items)
 	}
 	if k := page.Items[at]; k.Name != "S. W." || k.Letters != "S…mo W…jo" || k.From != "Kabupaten Klaten" || k.Sex != "L" || k.Age == "" || !k.Shut {
 		t.Errorf("the card is %+v", k)
 	}
-	var card casework.Card
+	var card domain.Card
 	srk.Must("desk", http.MethodPost, "/cases/"+string(c.ID)+"/here", nil, &card)
 	if card.Lead != c.Lead {
 		t.Errorf("told was %s, who has the case is %s", card.Lead, c.Lead)
 	}
-	if kinds := noticed(srk, "worker", c.Number); !slices.Contains(kinds, waits.ToKnow+access.NoticeHere) {
+	if kinds := noticed(srk, "worker", c.Number); !slices.Contains(kinds, tasklist.ToKnow+access.NoticeHere) {
 		t.Errorf("on the page of the worker is %v", kinds)
 	}
 	srk.Close(c)

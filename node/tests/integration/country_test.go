@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -69,7 +69,7 @@ func TestEachIslandLosesItsPower(t *testing.T) {
 func startCountry(t *testing.T, islands []island) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
 	alerts := box.listen(t)
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Alerts = alerts
 	}, islands[0].codes...)
@@ -154,7 +154,7 @@ func (o *regionalOutage) run() {
 	o.c.WaitFor("all to be back", func() bool { return !slices.ContainsFunc(o.look().Balais, health.Watched.IsDown) })
 	victim.WaitStage(coming.ID, "offered")
 	victim.Act(coming.ID, "accept", nil)
-	for receiver, id := range map[*nodetest.Balai]casework.HandoffID{victim: coming.ID, o.watcher: leaving.ID} {
+	for receiver, id := range map[*nodetest.Balai]domain.HandoffID{victim: coming.ID, o.watcher: leaving.ID} {
 		receiver.WaitPacket(id)
 		receiver.Act(id, "receive", nil)
 		receiver.WaitStage(id, "received")
@@ -188,7 +188,7 @@ func (o *regionalOutage) watchUntil(end time.Duration) {
 }
 
 func (o *regionalOutage) showsAll(w health.Watch) bool {
-	if len(w.Incidents) == 0 || casework.Joined(w.Incidents[0].Balais) != strings.Join(o.codes, ", ") {
+	if len(w.Incidents) == 0 || domain.Joined(w.Incidents[0].Balais) != strings.Join(o.codes, ", ") {
 		return false
 	}
 	atTop := !slices.ContainsFunc(w.Balais[:len(o.codes)], func(b health.Watched) bool { return !b.IsDown() })

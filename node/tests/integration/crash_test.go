@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -56,8 +56,8 @@ var isPoint = regexp.MustCompile(`(?:[pP]oint\(|w\.write\("[a-z ]+", )"([a-z]+\.
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
 	inCode := map[string]bool{}
-	rooms := []string{"handoff", "handoff/internal/*", "../replication", "../replication/internal/*"}
-	for _, room := range append(rooms, "store", "folder", "member", "backup", ".") {
+	rooms := []string{"referrals/handoff", "referrals/handoff/internal/*", "referrals/handoff/internal/*/*", "../replication", "../replication/internal/*"}
+	for _, room := range append(rooms, "platform/store", "server/datadir", "server/member", "server/backup", "server") {
 		files, err := filepath.Glob(filepath.Join("..", "..", room, "*.go"))
 		if err != nil {
 			t.Fatal(err)
@@ -125,8 +125,8 @@ type shift struct {
 type job struct {
 	ends    string // the stage at which it should end
 	opened  bool
-	id      casework.CaseID
-	handoff casework.HandoffID
+	id      domain.CaseID
+	handoff domain.HandoffID
 	stages  [2]string // where it stood at both ends when last asked
 	done    bool
 }
@@ -137,12 +137,12 @@ var ends = []string{"received", "declined", "received", "closed", "withdrawn"}
 // smallLog makes nodes trim their logs whenever a snapshot is due. They must keep more
 // entries than a leader sends at once: raft cannot go on with a follower that has trimmed
 // entries before the leader knows that they arrived.
-func smallLog(c *node.Config) {
+func smallLog(c *server.Config) {
 	c.Tuning.SnapshotAfter, c.Tuning.TrailingLogs, c.Tuning.WALSegment = 12, 32, 16<<10
 }
 
 // eager makes them pass the points of a snapshot in each round.
-func eager(c *node.Config) {
+func eager(c *server.Config) {
 	smallLog(c)
 	c.Tuning.Raft.Snapshot = 2 * time.Second
 }
@@ -274,7 +274,7 @@ func (s *shift) advance(j *job) bool {
 	s.t.Helper()
 	switch {
 	case !j.opened:
-		var out struct{ Case casework.Case }
+		var out struct{ Case domain.Case }
 		err := s.sender.Do("worker", http.MethodPost, "/cases", map[string]any{
 			"urgency": "normal", "basis": "vital interest", "claims": []map[string]string{{"kind": "name", "value": "Uji", "standing": "stated"}},
 		}, &out)
@@ -333,9 +333,9 @@ func (s *shift) tolerate(err error) {
 
 // offered finds the handoff of a case, whose offer may have gone through though
 // nobody was told.
-func (s *shift) offered(id casework.CaseID) casework.HandoffID {
+func (s *shift) offered(id domain.CaseID) domain.HandoffID {
 	for cursor := ""; ; {
-		var page casework.Page[referral.Handoff]
+		var page domain.Page[referral.Handoff]
 		if s.sender.Do("head", http.MethodGet, "/handoffs?box=out&limit=100&cursor="+cursor, nil, &page) != nil {
 			return ""
 		}

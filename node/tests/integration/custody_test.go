@@ -7,11 +7,11 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/custody"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/referrals/custody"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -65,11 +65,11 @@ func testCustodyIsProvenAfterANewKeyARecoveryAndARestore(t *testing.T) {
 		}
 		return len(proven.Witnesses) == 2
 	})
-	var had []casework.BalaiCode
+	var had []domain.BalaiCode
 	for _, p := range proven.Periods {
 		had = append(had, p.Balai)
 	}
-	if !slices.Equal(had, []casework.BalaiCode{"MGL", "SRK", "GWA"}) {
+	if !slices.Equal(had, []domain.BalaiCode{"MGL", "SRK", "GWA"}) {
 		t.Errorf("%v had it", had)
 	}
 	if sheet, err := mgl.As("head").GetCustodySheet(t.Context(), string(opened.ID)); err != nil || sheet.Code != proven.Code {

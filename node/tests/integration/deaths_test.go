@@ -11,17 +11,17 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/api"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/api/staffapi"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
-func status(t *testing.T, b *nodetest.Balai) api.Status {
+func status(t *testing.T, b *nodetest.Balai) staffapi.Status {
 	t.Helper()
 	s, err := b.Status()
 	if err != nil {
@@ -32,7 +32,7 @@ func status(t *testing.T, b *nodetest.Balai) api.Status {
 
 // move is a transfer that a test drives to its end, whoever dies on the way.
 type move struct {
-	id       casework.HandoffID
+	id       domain.HandoffID
 	from, to *nodetest.Balai
 }
 
@@ -58,7 +58,7 @@ func (m move) look() (received bool) { return m.push(m.to.Handoff(m.id)) }
 // all moves to one balai at once, because every look is a line of its audit
 // trail.
 func pushAll(all []move) (received int) {
-	at := map[*nodetest.Balai]map[casework.HandoffID]referral.Handoff{}
+	at := map[*nodetest.Balai]map[domain.HandoffID]referral.Handoff{}
 	for _, m := range all {
 		if at[m.to] == nil {
 			at[m.to] = m.to.Inbox()
@@ -227,7 +227,7 @@ func testARevokedBalaiIsCutOff(t *testing.T) {
 		}
 		return tried == 2
 	})
-	if over, err := btr.Case(theirs); err != nil || over.Case.State != casework.Open {
+	if over, err := btr.Case(theirs); err != nil || over.Case.State != domain.Open {
 		t.Errorf("the revoked balai cannot read its own case: %s %v", over.Case.State, err)
 	}
 	mgl.Act(offered.ID, "withdraw", map[string]any{"reason": "rencana berubah"})
@@ -278,7 +278,7 @@ func TestARevokedBackupPeerDeletesItsCopies(t *testing.T) {
 		c.Decide(srk, "revoke", "MGL")
 		mgl.Stop()
 		mgl.SetClock(36 * 24 * time.Hour)
-		mgl.Adjust(func(cfg *node.Config) { cfg.Tuning.KeepEvery = time.Second })
+		mgl.Adjust(func(cfg *server.Config) { cfg.Tuning.KeepEvery = time.Second })
 		mgl.Start()
 		c.WaitFor("the copy to go", func() bool { return !hasCopy() })
 		mgl.Stop()

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -111,12 +111,12 @@ func (p *postRound) tells(b *nodetest.Balai, login, kind string) {
 	})
 }
 
-func (p *postRound) note(id casework.HandoffID, text string) {
+func (p *postRound) note(id domain.HandoffID, text string) {
 	p.t.Helper()
 	p.ok(errOf(p.srk.As("head").AddHandoffNote(p.t.Context(), string(id), client.NewHandoffNote{Kind: "differs", Text: text})))
 }
 
-func (p *postRound) offer() casework.HandoffID {
+func (p *postRound) offer() domain.HandoffID {
 	h := p.srk.Offer(p.srk.Open("Wagino", nil).ID, "MGL", nil)
 	p.srk.WaitStage(h.ID, "offered")
 	p.mgl.WaitStage(h.ID, "offered")
@@ -367,7 +367,7 @@ func testACopiedFolderHearsAllAgain(t *testing.T) {
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
 	p.mgl.Stop()
 	p.mgl.PutBack(copied)
-	p.mgl.Adjust(func(cfg *node.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+	p.mgl.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 	p.mgl.Start()
 	p.mgl.PassReview()
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")

@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -27,12 +27,12 @@ func TestWhoAnswersAndFollowsUp(t *testing.T) {
 func testWhoAnswersAndFollowsUp(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	from, to := c.Of("SRK"), c.Of("MGL")
-	staff := func(b *nodetest.Balai, id casework.CaseID, h casework.HandoffID) (*bench, []*person) {
+	staff := func(b *nodetest.Balai, id domain.CaseID, h domain.HandoffID) (*bench, []*person) {
 		w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(id), "{h}", string(h))}
 		return w, []*person{
-			w.enter("worker", casework.Worker, access.Assigned), w.enter("supervisor", casework.Supervisor, access.SameUnit),
-			w.enter("desk", casework.FrontDesk, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai),
-			w.enter("admin", casework.AdminIT, access.SameBalai), w.enter("head", casework.Head, access.SameBalai),
+			w.enter("worker", domain.Worker, access.Assigned), w.enter("supervisor", domain.Supervisor, access.SameUnit),
+			w.enter("desk", domain.FrontDesk, access.SameBalai), w.enter("dpo", domain.DPO, access.SameBalai),
+			w.enter("admin", domain.AdminIT, access.SameBalai), w.enter("head", domain.Head, access.SameBalai),
 		}
 	}
 	left := from.Open("Sulastri", map[string]any{"need": "kursi roda lipat"})
@@ -42,8 +42,8 @@ func testWhoAnswersAndFollowsUp(t *testing.T) {
 	asked := 0
 	there, people := staff(to, "", h.ID)
 	for _, p := range people {
-		answer := only(casework.Answer)
-		if p.role == casework.Worker || p.role == casework.Supervisor { // on the page they prepare it for the head
+		answer := only(domain.Answer)
+		if p.role == domain.Worker || p.role == domain.Supervisor { // on the page they prepare it for the head
 			answer.page = ""
 		}
 		there.ask(p, answer, &asked)
@@ -54,19 +54,19 @@ func testWhoAnswersAndFollowsUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, p := range people {
-		arrive := only(casework.Arrive)
-		if arrive.body = string(record); p.role == casework.Supervisor { // on the page they prepare it for the head
+		arrive := only(domain.Arrive)
+		if arrive.body = string(record); p.role == domain.Supervisor { // on the page they prepare it for the head
 			arrive.page = ""
 		}
-		if p.role != casework.Worker { // the caseworker who has the case there now
+		if p.role != domain.Worker { // the caseworker who has the case there now
 			there.ask(p, arrive, &asked)
 		}
 	}
 	moved(t, from, left.ID, to, h.ID)
 	back, people := staff(from, left.ID, h.ID)
 	for _, p := range people {
-		back.ask(p, only(casework.FollowUp), &asked)
-		back.ask(p, only(casework.LeaveGroup), &asked)
+		back.ask(p, only(domain.FollowUp), &asked)
+		back.ask(p, only(domain.LeaveGroup), &asked)
 		if back.rest(p, p.sure, right{rest: "GET /cases/{c}/documents"}) || back.page(p, right{page: "/kasus/{c}/dokumen"}) {
 			t.Errorf("after the handover the %s still reads the case", p.role)
 		}
@@ -79,11 +79,11 @@ func testWhoAnswersAndFollowsUp(t *testing.T) {
 			}
 		}
 	}
-	var looks casework.Page[casework.Line]
+	var looks domain.Page[domain.Line]
 	from.Must("supervisor", http.MethodGet, "/cases/"+string(left.ID), nil, nil)
 	from.Must("head", http.MethodGet, "/audit?limit=5&case="+string(left.ID), nil, &looks)
-	if !slices.ContainsFunc(looks.Items, func(l casework.Line) bool {
-		return l.Role == casework.Supervisor && l.Act == string(casework.FollowUp) && l.What == "case" && l.Outcome == casework.Done
+	if !slices.ContainsFunc(looks.Items, func(l domain.Line) bool {
+		return l.Role == domain.Supervisor && l.Act == string(domain.FollowUp) && l.What == "case" && l.Outcome == domain.Done
 	}) {
 		t.Errorf("a look after the handover is not in the trail of the case: %+v", looks.Items)
 	}
@@ -103,16 +103,16 @@ func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 	opened := b.Open("Paimin Rahasia", nil)
 	at := "/cases/" + string(opened.ID)
 	b.HireConfirmed("asing")
-	b.Hire("baru", casework.Worker)
-	b.Hire("dpo2", casework.DPO)
+	b.Hire("baru", domain.Worker)
+	b.Hire("dpo2", domain.DPO)
 	w := &bench{t: t, b: b, fill: strings.NewReplacer("{c}", string(opened.ID))}
-	asing := w.enter("asing", casework.Worker, access.SameUnit)
+	asing := w.enter("asing", domain.Worker, access.SameUnit)
 	read := right{rest: "GET /cases/{c}"}
 	if w.rest(asing, asing.sure, read) {
 		t.Fatal("a case of somebody else was read")
 	}
 	emergency := right{rest: "POST /cases/{c}/break-glass", body: `{"reason":"keadaan darurat","why":"anak demam tinggi malam ini"}`}
-	if baru := w.enter("baru", casework.Worker, access.SameUnit); w.rest(baru, baru.sure, emergency) {
+	if baru := w.enter("baru", domain.Worker, access.SameUnit); w.rest(baru, baru.sure, emergency) {
 		t.Error("a password that the admin IT typed opened a case")
 	}
 	if !w.rest(asing, asing.sure, emergency) {
@@ -126,9 +126,9 @@ func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Error("after half an hour it is still open")
 	}
 
-	dpo := w.enter("dpo2", casework.DPO, access.SameBalai)
-	head := w.enter("head", casework.Head, access.SameBalai)
-	w.byTwoPages(w.enter("admin", casework.AdminIT, access.SameBalai), head)
+	dpo := w.enter("dpo2", domain.DPO, access.SameBalai)
+	head := w.enter("head", domain.Head, access.SameBalai)
+	w.byTwoPages(w.enter("admin", domain.AdminIT, access.SameBalai), head)
 	ask := right{rest: "POST /cases/{c}/erasure", body: `{"reason":"masa simpan habis","letter":"7/2026"}`}
 	if status, _ := w.send(head, virtual.Client(t), head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusConflict {
 		t.Errorf("an open case can be erased: %d", status)
@@ -166,9 +166,9 @@ func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 }
 
 // shut closes a case as the worker who leads it.
-func shut(w *bench, p *person, c casework.Case) {
+func shut(w *bench, p *person, c domain.Case) {
 	w.t.Helper()
-	worker := w.enter("worker", casework.Worker, access.Assigned)
+	worker := w.enter("worker", domain.Worker, access.Assigned)
 	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodPost, w.b.URL()+"/api/v1/cases/"+string(c.ID)+"/close", strings.NewReader(`{"reason":"meninggal dunia"}`))
 	if err != nil {
 		w.t.Fatal(err)

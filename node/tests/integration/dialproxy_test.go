@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/trust"
+	"serasi/node/platform/certs"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 )
 
 // These tests run on the wall clock: the proxy and the servers have real sockets.
@@ -31,9 +31,9 @@ func serveOutside(t *testing.T, handler http.Handler) (addr, authorityFile strin
 		}
 	}
 	const host = "127.0.0.2"
-	root, err := trust.NewAuthority("LUAR", []string{host}, time.Now())
+	root, err := certs.NewAuthority("LUAR", []string{host}, time.Now())
 	check(err)
-	authority, err := trust.OpenAuthority(root)
+	authority, err := certs.OpenAuthority(root)
 	check(err)
 	pair, err := authority.Issue(time.Now())
 	check(err)
@@ -82,9 +82,9 @@ func TestCallsAndACMEGoThroughTheDialProxy(t *testing.T) {
 		}
 	}))
 	t.Cleanup(proxy.Close)
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.InsecureHTTP, cfg.DialProxy, cfg.TrustedAuthority = false, proxy.URL, authority
-		cfg.Alerts = node.Alerts{Gateway: "https://" + outside + "/call", SignIn: "https://balai.test"}
+		cfg.Alerts = server.Alerts{Gateway: "https://" + outside + "/call", SignIn: "https://balai.test"}
 		cfg.Public.ACME, cfg.Public.ACMETerms, cfg.Public.URL = "https://"+outside+"/acme", true, "https://"+publicName
 	}, "SRK")
 	b := c.Of("SRK")

@@ -15,14 +15,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/folder"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -34,7 +34,7 @@ var (
 // cellsASeed follow each other at one balai, so that each begins with what the last one left.
 const cellsASeed = 10
 
-// Each cell damages one file at SRK, and then does only what doctor says. The rules are in node/store/DESIGN.md.
+// Each cell damages one file at SRK, and then does only what doctor says. The rules are in node/platform/store/DESIGN.md.
 func TestTheDamageMatrix(t *testing.T) {
 	long.Test(t)
 	long.SkipWithRace(t)
@@ -59,16 +59,16 @@ type dyingDisk struct {
 	srk    nodetest.Admin
 	random *rand.Rand
 
-	notes     map[casework.CaseID][]string
-	documents map[casework.CaseID]casework.Document // each holds its case's id, repeated
-	cases     []casework.CaseID
+	notes     map[domain.CaseID][]string
+	documents map[domain.CaseID]domain.Document // each holds its case's id, repeated
+	cases     []domain.CaseID
 	written   []time.Time // of each note
 	neighbour nodetest.Saved
-	offer     casework.HandoffID // of a case that is not in the record
+	offer     domain.HandoffID // of a case that is not in the record
 	days      int
 }
 
-func contentOf(id casework.CaseID) string { return strings.Repeat(string(id), 3000) }
+func contentOf(id domain.CaseID) string { return strings.Repeat(string(id), 3000) }
 
 // newDyingDisk makes every fifth balai a lone one, and gives every tenth enough cases for an index checkpoint.
 func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
@@ -76,9 +76,9 @@ func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
 	if seed%5 == 0 {
 		codes = []string{"SRK"}
 	}
-	d := &dyingDisk{t: t, random: rand.New(rand.NewPCG(seed, 90)), notes: map[casework.CaseID][]string{}}
-	d.documents = map[casework.CaseID]casework.Document{}
-	d.c = nodetest.StartOnDisk(t, func(cfg *node.Config) {
+	d := &dyingDisk{t: t, random: rand.New(rand.NewPCG(seed, 90)), notes: map[domain.CaseID][]string{}}
+	d.documents = map[domain.CaseID]domain.Document{}
+	d.c = nodetest.StartOnDisk(t, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		nodetest.WithSlowTimers(cfg)
 		cfg.Tuning.SnapshotAfter = 8
@@ -90,7 +90,7 @@ func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
 	d.srk.Balai = d.c.Of("SRK")
 	if seed%10 == 3 {
 		d.srk.Stop()
-		must(t, node.FillInvented(t.Context(), d.srk.Config(), 1000))
+		must(t, server.FillInvented(t.Context(), d.srk.Config(), 1000))
 		d.srk.Start()
 	}
 	for range 12 {
@@ -119,7 +119,7 @@ func (d *dyingDisk) openCase() {
 	}
 }
 
-func (d *dyingDisk) writeNote(id casework.CaseID) {
+func (d *dyingDisk) writeNote(id domain.CaseID) {
 	text := fmt.Sprint("catatan ", d.random.Uint64())
 	d.srk.Note(id, "visit", text)
 	d.notes[id], d.written = append(d.notes[id], text), append(d.written, d.srk.Now())
@@ -337,7 +337,7 @@ func (d *dyingDisk) takeAdvice() string {
 func (d *dyingDisk) read() (failed []error) {
 	head, ctx := d.srk.As("head"), d.t.Context()
 	for _, id := range d.cases {
-		var page struct{ Items []casework.Note }
+		var page struct{ Items []domain.Note }
 		err := d.srk.Do("head", http.MethodGet, "/cases/"+string(id)+"/notes?limit=100", nil, &page)
 		var texts []string
 		for _, n := range page.Items {
@@ -368,7 +368,7 @@ func (d *dyingDisk) readList() error {
 			return err
 		}
 		for _, card := range page.Items {
-			delete(missing, casework.CaseID(card.ID))
+			delete(missing, domain.CaseID(card.ID))
 		}
 		query.Cursor = page.Next
 	}
@@ -397,7 +397,7 @@ func (d *dyingDisk) readAll() {
 // checkBackups requires a backup that passes its test, and that the newest such one has all notes.
 func (d *dyingDisk) checkBackups() {
 	for _, file := range dailyBackups(d.t, d.srk.Balai) {
-		tried, err := node.TestBackup(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey())
+		tried, err := server.TestBackup(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey())
 		if err != nil || tried.Incomplete {
 			continue
 		}
@@ -424,11 +424,11 @@ func (d *dyingDisk) notesIn(path string) (n int) {
 	must(d.t, os.WriteFile(cfg.Dir+".root", bytes.Repeat([]byte("5a"), 32), 0o600))
 	file, err := os.Open(path)
 	must(d.t, err)
-	f, err := folder.Restore(d.t.Context(), cfg, file, d.srk.Sheet.RecoveryKey())
+	f, err := datadir.Restore(d.t.Context(), cfg, file, d.srk.Sheet.RecoveryKey())
 	must(d.t, errors.Join(err, file.Close()))
-	err = f.DB.View(func(tx casework.Tx) error {
+	err = f.DB.View(func(tx domain.Tx) error {
 		return tx.All(table.Notes, func(owner, _ string, _ func(any) error) (bool, error) {
-			n += min(1, len(d.notes[casework.CaseID(owner)]))
+			n += min(1, len(d.notes[domain.CaseID(owner)]))
 			return true, nil
 		})
 	})

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -52,7 +52,7 @@ func testProgramsCanWhatPagesCan(t *testing.T) {
 	}
 	for name := range calls {
 		if _, found := reflect.TypeFor[*client.Client]().MethodByName(strings.ToUpper(name[:1]) + name[1:]); !found && name != "openapi" {
-			t.Errorf("package client lacks %s: call addRoom in a test of node/api, and generate", name)
+			t.Errorf("package client lacks %s: call addRoom in a test of node/api/staffapi, and generate", name)
 		}
 	}
 	if len(pages) < 300 || len(calls) < 300 {
@@ -73,11 +73,11 @@ func testEveryDoorAsksItsRight(t *testing.T) {
 	w := &bench{t: t, b: b, truth: truthOf(t)}
 	id := string(b.Open("Paimin", nil).ID)
 	people := []*person{
-		w.enter("worker", casework.Worker, access.Assigned), w.enter("supervisor", casework.Supervisor, access.SameUnit),
-		w.enter("head", casework.Head, access.SameBalai), w.enter("desk", casework.FrontDesk, access.SameBalai),
-		w.enter("dpo", casework.DPO, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
+		w.enter("worker", domain.Worker, access.Assigned), w.enter("supervisor", domain.Supervisor, access.SameUnit),
+		w.enter("head", domain.Head, access.SameBalai), w.enter("desk", domain.FrontDesk, access.SameBalai),
+		w.enter("dpo", domain.DPO, access.SameBalai), w.enter("admin", domain.AdminIT, access.SameBalai),
 	}
-	for _, role := range []casework.Role{casework.Auditor, access.Companion, access.Secretariat, access.Watcher, access.Ministry} {
+	for _, role := range []domain.Role{domain.Auditor, access.Companion, access.Secretariat, access.Watcher, access.Ministry} {
 		b.Hire(string(role), role)
 		people = append(people, w.enter(string(role), role, access.SameBalai))
 	}
@@ -91,7 +91,7 @@ func testEveryDoorAsksItsRight(t *testing.T) {
 		var without, with []*person
 		for _, p := range people {
 			ever := func(act string) bool {
-				return access.Gate{}.Ever(casework.Actor{User: "u", Roles: []casework.Role{p.role}}, casework.Action(act))
+				return access.Gate{}.Ever(domain.Actor{User: "u", Roles: []domain.Role{p.role}}, domain.Action(act))
 			}
 			relation := access.NoRelation
 			if d.isOfCase() {

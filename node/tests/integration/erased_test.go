@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/table"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -58,7 +58,7 @@ func testWhatWasErasedIsGone(t *testing.T) {
 	today := time.Now().UTC()
 	fill := strings.NewReplacer("{c}", string(id), "{o}", string(other), "{p}", partner.Code, "{W}", rare, "{d}", today.Format(time.DateOnly), "{t}", today.AddDate(0, 0, 5).Format(time.DateOnly))
 	w := &bench{t: t, b: b, fill: fill}
-	people := map[string]*person{"worker": w.enter("worker", casework.Worker, access.Assigned), "head": w.enter("head", casework.Head, access.SameBalai), "dpo": w.enter("dpo", casework.DPO, access.SameBalai)}
+	people := map[string]*person{"worker": w.enter("worker", domain.Worker, access.Assigned), "head": w.enter("head", domain.Head, access.SameBalai), "dpo": w.enter("dpo", domain.DPO, access.SameBalai)}
 	for i, say := range saidOf {
 		method, path, _ := strings.Cut(fill.Replace(say[1]), " ")
 		if status, text := w.once(people[say[0]], fmt.Sprint("kunci", i), method, path, fill.Replace(say[2])); status >= http.StatusMultipleChoices {
@@ -88,7 +88,7 @@ func testWhatWasErasedIsGone(t *testing.T) {
 	b.WaitStage(h.ID, "declined")
 	c.WaitFor("the case to be free again", func() bool {
 		over, err := b.Case(id)
-		return err == nil && over.Case.State == casework.Open
+		return err == nil && over.Case.State == domain.Open
 	})
 	over, err := b.Case(id)
 	if err != nil {
@@ -108,8 +108,8 @@ func testWhatWasErasedIsGone(t *testing.T) {
 		t.Error("the search finds them")
 	}
 	b.Stop()
-	b.Inside(func(tx casework.Tx) error { return w.nothingSays(tx, rare) })
-	b.Inside(func(tx casework.Tx) error {
+	b.Inside(func(tx domain.Tx) error { return w.nothingSays(tx, rare) })
+	b.Inside(func(tx domain.Tx) error {
 		left, err := tx.Last(table.Relations, string(other))
 		if left != "" {
 			t.Error("a relative's case still points to them")
@@ -146,7 +146,7 @@ func (s headerSetter) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // nothingSays looks for a word in every row there is.
-func (w *bench) nothingSays(tx casework.Tx, word string) error {
+func (w *bench) nothingSays(tx domain.Tx, word string) error {
 	tables, rows := table.All(), 0
 	for _, m := range tables {
 		err := tx.All(m.Name, func(owner, id string, decode func(any) error) (bool, error) {
@@ -180,12 +180,12 @@ func TestErasedFromACollectiveOffer(t *testing.T) {
 func testErasedFromACollectiveOffer(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	ids := []casework.CaseID{srk.Open(rare+" Kencana", nil).ID, srk.Open("Budi Kencana", nil).ID, srk.Open("Tono Kencana", nil).ID}
+	ids := []domain.CaseID{srk.Open(rare+" Kencana", nil).ID, srk.Open("Budi Kencana", nil).ID, srk.Open("Tono Kencana", nil).ID}
 	group := srk.OfferGroup(ids, "MGL", map[string]any{
 		"basisWhy": rare + " sakit",
 		"reason":   "Budi Kencana ikut " + strings.ToUpper(rare) + ", kakaknya",
 	})
-	of := map[casework.CaseID]casework.HandoffID{}
+	of := map[domain.CaseID]domain.HandoffID{}
 	for _, h := range group {
 		of[h.Case] = h.ID
 		mgl.WaitStage(h.ID, "offered")
@@ -209,11 +209,11 @@ func testErasedFromACollectiveOffer(t *testing.T) {
 		t.Fatal(err)
 	}
 	mgl.Close(arrived.Case)
-	for b, id := range map[*nodetest.Balai]casework.CaseID{srk: ids[0], mgl: arrived.Case.ID} {
+	for b, id := range map[*nodetest.Balai]domain.CaseID{srk: ids[0], mgl: arrived.Case.ID} {
 		var e access.Erasure
 		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 		w := &bench{t: t, b: b}
-		dpo := w.enter("dpo", casework.DPO, access.SameBalai)
+		dpo := w.enter("dpo", domain.DPO, access.SameBalai)
 		if status, text := w.once(dpo, "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 			t.Fatalf("confirm: %d %s", status, text)
 		}
@@ -227,6 +227,6 @@ func testErasedFromACollectiveOffer(t *testing.T) {
 		b.Stop()
 	}
 	for _, b := range []*nodetest.Balai{srk, mgl} {
-		b.Inside(func(tx casework.Tx) error { return (&bench{t: t, b: b}).nothingSays(tx, rare) })
+		b.Inside(func(tx domain.Tx) error { return (&bench{t: t, b: b}).nothingSays(tx, rare) })
 	}
 }

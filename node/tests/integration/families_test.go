@@ -3,10 +3,10 @@ package integration_test
 import (
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -31,7 +31,7 @@ func testMembersTravelWithTheirHouseholdAndBack(t *testing.T) {
 		c.WaitFor("the case to open", func() bool {
 			id = to.Handoff(h.ID).Case
 			o, err := to.Case(id)
-			return err == nil && o.Case.State == casework.Open
+			return err == nil && o.Case.State == domain.Open
 		})
 		to.Assign(id)
 		list, err := to.As("worker").ListHouseholdMembers(t.Context(), string(id))

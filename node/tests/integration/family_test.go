@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -60,21 +60,21 @@ func (m groupMove) refused(err error, texts ...string) {
 	}
 }
 
-func (m groupMove) person(name string, age int, ppks ...string) casework.CaseID {
+func (m groupMove) person(name string, age int, ppks ...string) domain.CaseID {
 	return m.from.Open(name, client.IntakeInput{Urgency: "normal", Basis: "vital interest", PPKS: ppks, Claims: []client.ClaimInput{
 		{Kind: "name", Value: name, Standing: "stated"},
 		{Kind: "born", Value: strconv.Itoa(time.Now().Year() - age), Standing: "stated"},
 	}}).ID
 }
 
-func (m groupMove) relate(id casework.CaseID, kind string, others ...casework.CaseID) {
+func (m groupMove) relate(id domain.CaseID, kind string, others ...domain.CaseID) {
 	m.Helper()
 	for _, other := range others {
 		m.ok(nil, m.from.As("worker").Relate(m.Context(), string(id), client.Relation{Other: string(other), Kind: kind}))
 	}
 }
 
-func (m groupMove) offer(ids ...casework.CaseID) []referral.Handoff {
+func (m groupMove) offer(ids ...domain.CaseID) []referral.Handoff {
 	m.Helper()
 	made := m.from.OfferGroup(ids, "KPG", withBed)
 	m.wait("offered", made...)
@@ -227,8 +227,8 @@ func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
 		for _, b := range []*nodetest.Balai{m.from, m.to} {
 			var users client.Page[client.User]
 			b.Must("admin", http.MethodGet, "/users", nil, &users)
-			head, _ := casework.First(users.Items, func(u client.User) bool { return u.Login == "head" })
-			group := casework.SecrecyOf([]string{"16"})[0]
+			head, _ := domain.First(users.Items, func(u client.User) bool { return u.Login == "head" })
+			group := domain.SecrecyOf([]string{"16"})[0]
 			grant := map[string]any{"user": head.ID, "group": group, "until": time.Now().AddDate(0, 1, 0), "why": "memutuskan rujukan"}
 			b.Must("head", http.MethodPost, "/grants", grant, nil)
 			grant["user"] = b.Worker()
@@ -294,7 +294,7 @@ func TestAnErasureRemovesTheReasonFromARelativesTransfer(t *testing.T) {
 		m.c.Erased(over.Case)
 		for _, b := range []*nodetest.Balai{m.from, m.to} { // the destination never knew of the baby
 			b.Stop()
-			b.Inside(func(tx casework.Tx) error {
+			b.Inside(func(tx domain.Tx) error {
 				return stored.All(tx, table.Correspondence, func(_, _ string, row json.RawMessage) error {
 					if found := nodetest.Leaks(row, "Zqsakit", over.Case.Handle); len(found) > 0 {
 						m.Errorf("%s keeps %q", b.Code, found)
@@ -339,7 +339,7 @@ func TestAFamilyInOneCaseGetsABedForEach(t *testing.T) {
 		m.ok(worker.MoveBed(m.Context(), here, stay.Version, client.Admission{Bed: beds[0], From: today, FamilyBeds: new(beds[1:3])}))
 		m.wantFree(3)
 
-		back := m.to.Offer(casework.CaseID(here), "TMG", nil)
+		back := m.to.Offer(domain.CaseID(here), "TMG", nil)
 		m.wait("offered", back)
 		m.from.Act(back.ID, "accept", nil)
 		m.from.WaitPacket(back.ID)

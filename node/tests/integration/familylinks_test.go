@@ -7,18 +7,18 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // sendAlone takes a case as far as its departure, with a reason in case that parts a child from a carer.
-func (m groupMove) sendAlone(from, to *nodetest.Balai, id casework.CaseID) referral.Handoff {
+func (m groupMove) sendAlone(from, to *nodetest.Balai, id domain.CaseID) referral.Handoff {
 	m.Helper()
 	h := from.Offer(id, to.Code, nil)
 	to.WaitStage(h.ID, "offered")
@@ -30,12 +30,12 @@ func (m groupMove) sendAlone(from, to *nodetest.Balai, id casework.CaseID) refer
 	return to.Handoff(h.ID)
 }
 
-func (m groupMove) moveAlone(from, to *nodetest.Balai, id casework.CaseID) casework.CaseID {
+func (m groupMove) moveAlone(from, to *nodetest.Balai, id domain.CaseID) domain.CaseID {
 	m.Helper()
 	return m.arrive(from, to, m.sendAlone(from, to, id))
 }
 
-func (m groupMove) arrive(from, to *nodetest.Balai, h referral.Handoff) casework.CaseID {
+func (m groupMove) arrive(from, to *nodetest.Balai, h referral.Handoff) domain.CaseID {
 	m.Helper()
 	to.Act(h.ID, "receive", nil)
 	from.WaitStage(h.ID, "received")
@@ -44,7 +44,7 @@ func (m groupMove) arrive(from, to *nodetest.Balai, h referral.Handoff) casework
 	return h.Case
 }
 
-func (m groupMove) carersIn(b *nodetest.Balai, id casework.CaseID) (list []string) {
+func (m groupMove) carersIn(b *nodetest.Balai, id domain.CaseID) (list []string) {
 	m.Helper()
 	circle, err := b.As("head").GetCircle(m.Context(), string(id))
 	m.ok(nil, err)
@@ -54,7 +54,7 @@ func (m groupMove) carersIn(b *nodetest.Balai, id casework.CaseID) (list []strin
 	return list
 }
 
-func (m groupMove) waitCarers(b *nodetest.Balai, id casework.CaseID, want string) {
+func (m groupMove) waitCarers(b *nodetest.Balai, id domain.CaseID, want string) {
 	m.Helper()
 	m.c.WaitFor("the carers "+want+" at "+b.Code, func() bool { return fmt.Sprint(m.carersIn(b, id)) == want })
 }
@@ -65,7 +65,7 @@ func (m groupMove) keepsNothingOf(b *nodetest.Balai, words ...string) {
 	b.Stop()
 	defer b.Start()
 	for _, name := range []table.Name{table.FamilyLinks, table.Correspondence} {
-		b.Inside(func(tx casework.Tx) error {
+		b.Inside(func(tx domain.Tx) error {
 			return stored.All(tx, name, func(_, _ string, row json.RawMessage) error {
 				if found := nodetest.Leaks(row, words...); len(found) > 0 {
 					m.Errorf("%s keeps %q in %s", b.Code, found, name)
@@ -76,7 +76,7 @@ func (m groupMove) keepsNothingOf(b *nodetest.Balai, words ...string) {
 	}
 }
 
-func (m groupMove) wantRelated(b *nodetest.Balai, child casework.CaseID, want string) {
+func (m groupMove) wantRelated(b *nodetest.Balai, child domain.CaseID, want string) {
 	m.Helper()
 	page, err := b.As("head").ListRelatives(m.Context(), string(child))
 	var got []string
@@ -134,14 +134,14 @@ func TestRelativesAreRelatedAgainAfterADetour(t *testing.T) {
 
 func TestAChildsFileFollowsTheCarerUntilSheNeedsProtection(t *testing.T) {
 	long.Test(t)
-	for name, change := range map[string]func(groupMove, *nodetest.Balai, casework.CaseID){
-		"restricted": func(m groupMove, b *nodetest.Balai, id casework.CaseID) {
+	for name, change := range map[string]func(groupMove, *nodetest.Balai, domain.CaseID){
+		"restricted": func(m groupMove, b *nodetest.Balai, id domain.CaseID) {
 			m.ok(b.As("head").RestrictCase(m.Context(), string(id), client.NewRestriction{Why: "diminta oleh yang bersangkutan"}))
 		},
-		"bars somebody": func(m groupMove, b *nodetest.Balai, id casework.CaseID) {
+		"bars somebody": func(m groupMove, b *nodetest.Balai, id domain.CaseID) {
 			m.ok(b.As("worker").AddSomeone(m.Context(), string(id), client.SomeoneDetails{Name: "Darto", Relation: "suami", Barred: true}))
 		},
-		"erased": func(m groupMove, b *nodetest.Balai, id casework.CaseID) { wishRound{m.c, m.T}.erase(b, id) },
+		"erased": func(m groupMove, b *nodetest.Balai, id domain.CaseID) { wishRound{m.c, m.T}.erase(b, id) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			runGroupMove(t, func(m groupMove) {
@@ -172,7 +172,7 @@ func TestAConfidentialCarerStaysLinkedAndUnseen(t *testing.T) {
 		for _, b := range []*nodetest.Balai{tmg, kpg} {
 			b.GrantAllToHead()
 			grant := map[string]any{
-				"user": b.Worker(), "group": casework.SecrecyOf([]string{"16"})[0], "until": time.Now().AddDate(0, 1, 0), "why": "mendampingi kasus",
+				"user": b.Worker(), "group": domain.SecrecyOf([]string{"16"})[0], "until": time.Now().AddDate(0, 1, 0), "why": "mendampingi kasus",
 			}
 			b.Must("head", "POST", "/grants", grant, nil)
 		}

@@ -11,16 +11,16 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/npm"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partnerapp"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/npm"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
-const fhirSamples = "../../fhir/testdata/"
+const fhirSamples = "../../api/fhir/testdata/"
 
 // answerHospital does what staff do with a referral: it asks, accepts or serves.
 func answerHospital(t *testing.T, b *nodetest.Balai, what, id string) {
@@ -49,7 +49,7 @@ func TestAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 	const nik, sought = "3372015708150001", "3372015708159999"
 	diary := &nodetest.Diary{}
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}, "SRK")
 	b := c.Of("SRK")

@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
-func (m groupMove) adults(n int) (ids []casework.CaseID) {
+func (m groupMove) adults(n int) (ids []domain.CaseID) {
 	for i := range n {
 		ids = append(ids, m.person(fmt.Sprintf("Warga %c", 'A'+i), 20+2*i))
 	}
@@ -111,7 +111,7 @@ func TestAGroupIsOneTaskOneNumberAndOneCountOfBeds(t *testing.T) {
 		if board, err := m.to.As("head").ListHouses(m.Context()); err != nil || len(board.Unhoused) != 21 {
 			m.Errorf("%d people are listed without a bed: %v", len(board.Unhoused), err)
 		}
-		if stayed, err := m.from.Case(made[21].Case); err != nil || stayed.Case.State != casework.OnOffer {
+		if stayed, err := m.from.Case(made[21].Case); err != nil || stayed.Case.State != domain.OnOffer {
 			m.Errorf("the one who missed the bus is %s: %v", stayed.Case.State, err)
 		}
 	})

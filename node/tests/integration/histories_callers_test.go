@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"serasi/federation/rpc"
-	"serasi/node"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/server"
 )
 
 // useOldMachine moves a balai to a new machine, and then somebody restricts a case on the old one.
@@ -46,12 +46,12 @@ func (h *history) flood() func() {
 	from, to := h.Of("GWA"), h.Of("MGL")
 	h.goHome()
 	from.Stop()
-	from.Adjust(func(cfg *node.Config) { cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second })
+	from.Adjust(func(cfg *server.Config) { cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second })
 	h.start(from)
 	h.awaitRecovery()
 	from.WaitWritten() // the flooder reads the members from the snapshot
 	flooder := from.Fall().Client
-	from.Adjust(func(cfg *node.Config) { smallLog(cfg); cfg.Tuning.Raft.Snapshot = 0 })
+	from.Adjust(func(cfg *server.Config) { smallLog(cfg); cfg.Tuning.Raft.Snapshot = 0 })
 	h.goToWork()
 
 	var refused atomic.Bool
@@ -71,7 +71,7 @@ func (h *history) flood() func() {
 		h.t.Fatal("the flood was never refused")
 	}
 	h.await("doctor to name who floods", func() bool {
-		_, named := ailmentOf(to.Checkup(), "budget.spent", casework.BalaiCode(from.Code))
+		_, named := ailmentOf(to.Checkup(), "budget.spent", domain.BalaiCode(from.Code))
 		return named
 	})
 	return nil

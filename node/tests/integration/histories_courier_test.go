@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 )
 
 // A postman gives the courier work at all balai of a history: orders, passed requests, lines of a

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/cable"
-	"serasi/node/nodetest/memnet"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server/bench/faultproxy"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/memnet"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func (h *history) disconnect(how func(code string), b *nodetest.Balai) func() {
@@ -24,8 +24,8 @@ func (h *history) cutOneWay() func() {
 }
 
 func (h *history) slowNetworks() func() {
-	h.Slow(cable.Quality{Delay: 300 * time.Millisecond, Rate: 8000})
-	return func() { h.Slow(cable.Quality{Delay: memnet.Delay}) }
+	h.Slow(faultproxy.Quality{Delay: 300 * time.Millisecond, Rate: 8000})
+	return func() { h.Slow(faultproxy.Quality{Delay: memnet.Delay}) }
 }
 
 func (h *history) kill(codes ...string) func() {
@@ -38,7 +38,7 @@ func (h *history) kill(codes ...string) func() {
 }
 
 func (h *history) killRelays() func() {
-	return h.kill(casework.StringsOf(h.Of("BKS").Member("BKS").Carriers...)...)
+	return h.kill(domain.StringsOf(h.Of("BKS").Member("BKS").Carriers...)...)
 }
 
 func (h *history) crashAtAPoint() func() {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/health"
-	"serasi/node/nodetest"
+	"serasi/node/cluster/health"
+	"serasi/node/tests/nodetest"
 )
 
 // promisedLoss is how much work deploy/guide/operators/backup-peers.md allows a fire to destroy.

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // skipDays lets days pass while all nodes are off, and starts those that ran. Running nodes would cost

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // These actions need five seats. The officers name three voters and then five, and a fault comes in the middle of each change.
@@ -54,10 +54,10 @@ func (h *history) setHours(hours health.ServerHours) {
 
 // nameVoters has the officers name all but some. It returns while raft moves their votes one by one.
 func (h *history) nameVoters(except []*nodetest.Balai) {
-	var voters []casework.BalaiCode
+	var voters []domain.BalaiCode
 	for _, b := range h.Balai {
 		if !slices.Contains(except, b) {
-			voters = append(voters, casework.BalaiCode(b.Code))
+			voters = append(voters, domain.BalaiCode(b.Code))
 		}
 	}
 	leader := h.leader()
@@ -81,7 +81,7 @@ func (h *history) awaitNewVoters() func() {
 		leader := h.leader()
 		voters := watchAt(leader).Voters()
 		leftOut := slices.ContainsFunc(h.Balai, func(b *nodetest.Balai) bool {
-			return !slices.Contains(h.partTime, b) && !slices.Contains(voters, casework.BalaiCode(b.Code))
+			return !slices.Contains(h.partTime, b) && !slices.Contains(voters, domain.BalaiCode(b.Code))
 		})
 		return !leftOut && len(voters) == want && status(h.t, leader).Raft.Voters == want
 	})

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // lamps watches whether a balai says that everything works while its outbox or its courier stands still.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/nodetest"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
 )
 
 // The operator of a history knows nothing of its faults, and does only what an error or doctor advises.
@@ -142,7 +142,7 @@ func (h *history) isLevelWithPeers(b *nodetest.Balai) bool {
 func (h *history) leader() (leader *nodetest.Balai) {
 	h.t.Helper()
 	h.await("a leader", func() (found bool) {
-		leader, found = casework.First(h.Balai, func(b *nodetest.Balai) bool {
+		leader, found = domain.First(h.Balai, func(b *nodetest.Balai) bool {
 			s, err := b.Status()
 			return err == nil && s.Raft.Role == "leader"
 		})

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 )
 
 // A colleague works at one balai of a history, and tries again what was not answered.
@@ -19,7 +19,7 @@ type colleague struct {
 	h     *history
 	at    *nodetest.Balai
 	dice  *rand.Rand
-	cases []casework.Case // known here, wherever they are now
+	cases []domain.Case // known here, wherever they are now
 	wrote int
 }
 
@@ -85,7 +85,7 @@ func (p *colleague) heard(err error) {
 
 // handoffs are the open ones of the balai.
 func (p *colleague) handoffs() []referral.Handoff {
-	var page casework.Page[referral.Handoff]
+	var page domain.Page[referral.Handoff]
 	if p.at.Do("head", http.MethodGet, "/handoffs?state=open&limit=100", nil, &page) != nil {
 		return nil
 	}
@@ -113,7 +113,7 @@ func (p *colleague) answer(h referral.Handoff, last bool) {
 		err := p.at.TryAct(h.ID, act, in)
 		p.heard(err)
 		if err == nil && act == "receive" && h.Case != "" {
-			p.cases = append(p.cases, casework.Case{ID: h.Case, Handle: h.Handle})
+			p.cases = append(p.cases, domain.Case{ID: h.Case, Handle: h.Handle})
 		}
 		return
 	}

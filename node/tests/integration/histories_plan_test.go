@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // An action is something that happens in a history, mostly a fault. To add one, write its function and give it
@@ -93,7 +93,7 @@ type step struct {
 }
 
 func findAction(name string, among ...[]action) (action, bool) {
-	return casework.First(slices.Concat(among...), func(a action) bool { return a.name == name })
+	return domain.First(slices.Concat(among...), func(a action) bool { return a.name == name })
 }
 
 func (s step) find() (action, bool) {

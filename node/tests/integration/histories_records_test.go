@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/national"
+	"serasi/node/office/report/national"
 )
 
 // revoke erases one case and restricts another. Every backup of the balai before now has both.

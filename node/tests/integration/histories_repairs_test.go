@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // repairs begin while other nodes are off, cut off or behind. All are of one balai, so a majority is never lost for good.

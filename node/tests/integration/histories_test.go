@@ -16,11 +16,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -46,7 +46,7 @@ type history struct {
 	unlucky             *nodetest.Balai  // the only one whose disk is ever lost
 	backups             []nodetest.Saved // of the unlucky one, oldest first
 	images              []nodetest.Image
-	toErase, toRestrict casework.Case
+	toErase, toRestrict domain.Case
 
 	open     []func()          // ends the faults that still last
 	troubled []*nodetest.Balai // by a fault that still lasts
@@ -111,7 +111,7 @@ func newHistory(t *testing.T, seed uint64) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
 	h.voters = votersOf(seed)
-	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *node.Config) {
+	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *server.Config) {
 		smallLog(c)
 		behindRouters("BKS")(c)
 		nodetest.WithBackupPeers(c)

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // offerThickCase opens a case with several documents and offers it. Colleagues take the transfer on from there.
-func (h *history) offerThickCase(from, to *nodetest.Balai) (casework.Case, referral.Handoff) {
+func (h *history) offerThickCase(from, to *nodetest.Balai) (domain.Case, referral.Handoff) {
 	key := fmt.Sprint("tebal-", time.Now().UnixNano())
 	c, err := from.TryOpen(key, "Uji "+key)
 	h.must(err)
@@ -26,7 +26,7 @@ func (h *history) offerThickCase(from, to *nodetest.Balai) (casework.Case, refer
 }
 
 // acceptRecord returns the destination's copy of the case, as soon as its record is there.
-func (h *history) acceptRecord(to *nodetest.Balai, id casework.HandoffID) casework.CaseID {
+func (h *history) acceptRecord(to *nodetest.Balai, id domain.HandoffID) domain.CaseID {
 	lead, err := to.As("worker").Me(context.Background())
 	h.must(err)
 	h.await("the offer to be accepted", func() bool { return to.TryAct(id, "accept", map[string]any{"worker": lead.User}) == nil })
@@ -53,7 +53,7 @@ func (h *history) sendDocumentsSlowly() func() {
 	h.must(to.TryAct(offer.ID, "receive", map[string]any{"form": nodetest.Record}))
 	for _, p := range h.people {
 		if p.at == to { // who may offer it onward
-			p.cases = append(p.cases, casework.Case{ID: there, Handle: c.Handle})
+			p.cases = append(p.cases, domain.Case{ID: there, Handle: c.Handle})
 		}
 	}
 	return nil

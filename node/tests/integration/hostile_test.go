@@ -13,12 +13,12 @@ import (
 	"github.com/hashicorp/raft"
 
 	"serasi/federation/link"
-	"serasi/node"
-	"serasi/node/api"
-	"serasi/node/casework"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/api/staffapi"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"
 )
@@ -30,13 +30,13 @@ type siege struct {
 	t              *testing.T
 	leader, victim *nodetest.Balai
 	voter, guest   *nodetest.Rogue
-	open           casework.HandoffID // from the leader to the victim
-	before         api.Status         // of the victim
+	open           domain.HandoffID // from the leader to the victim
+	before         staffapi.Status  // of the victim
 }
 
 func newSiege(t *testing.T) *siege {
 	t.Helper()
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Tuning.SnapshotAfter = 1
 	}, "SRK", "MGL", "GWA", "BTR")
 	s := &siege{Cluster: c, t: t, leader: c.Leader()}

@@ -8,14 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -23,7 +23,7 @@ import (
 var earlyHours = health.ServerHours{Days: []int{1, 2, 3, 4, 5, 6, 7}, From: "05:00", Until: "09:00"}
 
 // gatewayForAlerts returns the settings for a gateway, and a function that waits for its next message and compares it.
-func gatewayForAlerts(t *testing.T) (node.Alerts, func(*nodetest.Cluster, string)) {
+func gatewayForAlerts(t *testing.T) (server.Alerts, func(*nodetest.Cluster, string)) {
 	texts := make(chan string, 100)
 	gateway := virtual.Serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var call map[string]string
@@ -31,7 +31,7 @@ func gatewayForAlerts(t *testing.T) (node.Alerts, func(*nodetest.Cluster, string
 			texts <- call["text"]
 		}
 	}))
-	return node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}, func(c *nodetest.Cluster, want string) {
+	return server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}, func(c *nodetest.Cluster, want string) {
 		t.Helper()
 		c.WaitFor(want, func() bool { return len(texts) > 0 })
 		if got := <-texts; !strings.Contains(got, want) {
@@ -43,9 +43,9 @@ func gatewayForAlerts(t *testing.T) (node.Alerts, func(*nodetest.Cluster, string
 func awaitHealthEvent(c *nodetest.Cluster, at *nodetest.Balai, about string, cause health.EventCause) (e health.HealthEvent) {
 	c.T.Helper()
 	c.WaitFor(at.Code+" to list "+string(cause), func() (found bool) {
-		var page casework.Page[health.HealthEvent]
+		var page domain.Page[health.HealthEvent]
 		at.Must("admin", http.MethodGet, "/watch/events?balai="+about, nil, &page)
-		e, found = casework.First(page.Items, func(e health.HealthEvent) bool { return e.Cause == cause && !e.End.IsZero() })
+		e, found = domain.First(page.Items, func(e health.HealthEvent) bool { return e.Cause == cause && !e.End.IsZero() })
 		return found
 	})
 	return e
@@ -70,7 +70,7 @@ func TestANightOffIsNoFaultAndAMissedMorningIs(t *testing.T) {
 
 func testANightOff(t *testing.T) {
 	alerts, expect := gatewayForAlerts(t)
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Alerts = alerts })
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Alerts = alerts })
 	tmg, kpg, plu := c.Of("TMG"), c.Of("KPG"), c.Of("PLU")
 	kpg.Hire("pantau", access.Watcher, "read", "stepup")
 	kpg.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
@@ -143,7 +143,7 @@ func TestVotesAndBackupsMoveToMembersThatStayOn(t *testing.T) {
 }
 
 func testMembersThatStayOn(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 3, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 3, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.SwapAfter = 30 * time.Second
 	}, "TMG", "SRK", "MGL", "MND") // all on Java, because islands would outweigh the hours of one voter
@@ -153,7 +153,7 @@ func testMembersThatStayOn(t *testing.T) {
 	for _, b := range c.Balai {
 		b.SetClock(2 * time.Hour) // voters are exchanged at most once an hour
 	}
-	peer, _ := casework.First(tmg.Keepers().Keepers, func(k health.Keeper) bool { return k.Balai != "MND" })
+	peer, _ := domain.First(tmg.Keepers().Keepers, func(k health.Keeper) bool { return k.Balai != "MND" })
 	voter := c.Of(string(peer.Balai))
 	voter.Must("admin", http.MethodPut, "/node/plan/maintenance", health.TimeSpan{Until: voter.Now().Add(time.Hour)}, nil)
 	voter.Stop()
@@ -191,7 +191,7 @@ func TestTheTestMessageComesAgainEachYear(t *testing.T) { virtual.Test(t, testYe
 
 func testYearlyTestMessage(t *testing.T) {
 	alerts, expect := gatewayForAlerts(t)
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.Alerts = alerts }, "KPG")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Alerts = alerts }, "KPG")
 	kpg := c.Of("KPG")
 	kpg.Hire("pantau", access.Watcher, "read", "stepup")
 	kpg.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
@@ -215,7 +215,7 @@ func TestAChangeOfHeadLeavesNoDayWithoutOne(t *testing.T) { virtual.Test(t, test
 func testChangeOfHead(t *testing.T) {
 	c := nodetest.Start(t, nil, "KPG")
 	kpg := c.Of("KPG")
-	kpg.Hire("penerus", casework.Head)
+	kpg.Hire("penerus", domain.Head)
 	c.Check()
 	kpg.SignInAgain("admin", "read", "node", "stepup")
 	users, err := kpg.As("admin").ListUsers(t.Context())
@@ -223,7 +223,7 @@ func testChangeOfHead(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, login := range []string{"head", "penerus"} {
-		u, _ := casework.First(users.Items, func(u client.User) bool { return u.Login == login })
+		u, _ := domain.First(users.Items, func(u client.User) bool { return u.Login == login })
 		if _, err := kpg.As("admin").ChangeUser(t.Context(), u.ID, u.Version, client.UserPatch{Disabled: new(true)}); err != nil {
 			t.Fatal(err)
 		}
@@ -264,7 +264,7 @@ func testEstimatedHoliday(t *testing.T) {
 	hours := earlyHours
 	hours.OffOnHolidays = true
 	plu.Must("admin", http.MethodPut, "/node/plan/hours", hours, nil)
-	for _, day := range []casework.Day{"2040-10-08", "2040-12-25"} {
+	for _, day := range []domain.Day{"2040-10-08", "2040-12-25"} {
 		if _, isHoliday := (care.Calendar{}).Holiday(day); !isHoliday {
 			t.Fatalf("%s is no holiday", day)
 		}

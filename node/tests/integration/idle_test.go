@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // TestTheCostOfIdleHours is a measurement: run one of its two parts alone, with IDLE_HOURS and -v.
@@ -18,7 +18,7 @@ func TestTheCostOfIdleHours(t *testing.T) {
 	if err != nil {
 		t.Skip("IDLE_HOURS measures what five idle nodes cost")
 	}
-	for name, tune := range map[string]func(*node.Config){"shipped": func(*node.Config) {}, "slow": nodetest.WithSlowTimers} {
+	for name, tune := range map[string]func(*server.Config){"shipped": func(*server.Config) {}, "slow": nodetest.WithSlowTimers} {
 		t.Run(name, func(t *testing.T) {
 			virtual.Test(t, func(t *testing.T) {
 				c, _ := startTunedWithMail(t, tune, "TMG", "KPG", "PLU", "MND", "SRK")

@@ -16,10 +16,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/vault"
+	"serasi/node/platform/vault"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 )
 
@@ -43,7 +43,7 @@ var alone = []incident{
 		name: "no backup is ever tested", told: []string{"backup.failed", "backup.unproven"},
 		happens: func(s *scene) {
 			folder := filepath.Join(s.at.Dir, "backups")
-			s.WaitFor("the node to make one by itself", func() bool { list, err := node.Backups(s.at.Dir); return err == nil && len(list) > 0 })
+			s.WaitFor("the node to make one by itself", func() bool { list, err := server.Backups(s.at.Dir); return err == nil && len(list) > 0 })
 			if err := errors.Join(os.Rename(folder, folder+".away"), os.WriteFile(folder, nil, 0o600)); err != nil {
 				s.t.Fatal(err)
 			}
@@ -61,12 +61,12 @@ var alone = []incident{
 		name: "the root key lies beside the data", told: []string{"key.loose"},
 		happens: func(s *scene) {
 			s.at.Stop()
-			s.at.Adjust(func(cfg *node.Config) { cfg.Tuning.LetAnybodyKey = false })
+			s.at.Adjust(func(cfg *server.Config) { cfg.Tuning.LetAnybodyKey = false })
 			s.at.Start()
 		},
 		mended: func(s *scene) {
 			s.at.Stop()
-			s.at.Adjust(func(cfg *node.Config) { cfg.Tuning.LetAnybodyKey = true })
+			s.at.Adjust(func(cfg *server.Config) { cfg.Tuning.LetAnybodyKey = true })
 			s.at.Start()
 		},
 	},
@@ -180,42 +180,42 @@ func rot(t *testing.T, path, owner string) {
 }
 
 // strandings are the reasons why a node does not start, by the code that reports each.
-var strandings = map[string]func(t *testing.T, cfg *node.Config) (wrong string){
-	"node.folder": func(t *testing.T, cfg *node.Config) string {
+var strandings = map[string]func(t *testing.T, cfg *server.Config) (wrong string){
+	"node.folder": func(t *testing.T, cfg *server.Config) string {
 		if err := os.Chmod(cfg.Dir, 0o755); err != nil {
 			t.Fatal(err)
 		}
 		return ""
 	},
-	"node.settings": func(_ *testing.T, cfg *node.Config) string {
+	"node.settings": func(_ *testing.T, cfg *server.Config) string {
 		bad := *cfg
 		bad.Profile = "moon"
 		return bad.Check().Error()
 	},
-	"node.key": func(t *testing.T, cfg *node.Config) string {
+	"node.key": func(t *testing.T, cfg *server.Config) string {
 		if err := os.Remove(cfg.Key[len("file:"):]); err != nil {
 			t.Fatal(err)
 		}
 		return ""
 	},
-	"node.key, damaged": func(t *testing.T, cfg *node.Config) string {
+	"node.key, damaged": func(t *testing.T, cfg *server.Config) string {
 		garble(t, strings.TrimPrefix(cfg.Key, "file:"))
 		return ""
 	},
-	"store.damaged": func(t *testing.T, cfg *node.Config) string {
+	"store.damaged": func(t *testing.T, cfg *server.Config) string {
 		garble(t, filepath.Join(cfg.Dir, "node.db"))
 		return ""
 	},
-	"node.failed": func(t *testing.T, cfg *node.Config) string {
+	"node.failed": func(t *testing.T, cfg *server.Config) string {
 		packets := filepath.Join(cfg.Dir, "packets")
 		must(t, os.Remove(packets))
 		garble(t, packets)
-		if _, err := node.Open(*cfg); err == nil {
+		if _, err := server.Open(*cfg); err == nil {
 			t.Fatal("the node starts with a file in the place of a folder")
 		}
 		return ""
 	},
-	"node.key, of another node": func(t *testing.T, cfg *node.Config) string {
+	"node.key, of another node": func(t *testing.T, cfg *server.Config) string {
 		other := filepath.Join(t.TempDir(), "root")
 		cfg.Key = "file:" + other
 		if err := vault.NewFile(other); err != nil {
@@ -223,15 +223,15 @@ var strandings = map[string]func(t *testing.T, cfg *node.Config) (wrong string){
 		}
 		return ""
 	},
-	"node.locked": func(t *testing.T, cfg *node.Config) string {
-		n, err := node.Open(*cfg)
+	"node.locked": func(t *testing.T, cfg *server.Config) string {
+		n, err := server.Open(*cfg)
 		if err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = n.Close() })
 		return ""
 	},
-	"node.port": func(t *testing.T, cfg *node.Config) string {
+	"node.port": func(t *testing.T, cfg *server.Config) string {
 		ln, err := net.Listen("tcp", cfg.People)
 		if err != nil {
 			t.Fatal(err)
@@ -251,7 +251,7 @@ func garble(t *testing.T, file string) {
 
 // On the wall clock: the diagnosis tries real ports.
 func TestWhyANodeDoesNotRun(t *testing.T) {
-	officer, err := node.NewOfficerKey()
+	officer, err := server.NewOfficerKey()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -259,20 +259,20 @@ func TestWhyANodeDoesNotRun(t *testing.T) {
 		code, _, _ := strings.Cut(name, ", ")
 		t.Run(name, func(t *testing.T) {
 			home := t.TempDir()
-			cfg := node.Config{
+			cfg := server.Config{
 				Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"), Listen: nodetest.FreePort(t), People: nodetest.FreePort(t),
-				InsecureHTTP: true, Profile: replication.LAN, Version: "test", Tuning: node.Tuning{MinFree: 1, System: (&computer{free: 50e9, disk: 100e9, available: 4e9}).system()},
+				InsecureHTTP: true, Profile: replication.LAN, Version: "test", Tuning: server.Tuning{MinFree: 1, System: (&computer{free: 50e9, disk: 100e9, available: 4e9}).system()},
 			}
 			if err := vault.NewFile(filepath.Join(home, "root")); err != nil {
 				t.Fatal(err)
 			}
-			if _, err := node.Init(t.Context(), cfg, node.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
+			if _, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 				t.Fatal(err)
 			}
-			if c := node.Diagnose(cfg, ""); len(c.Ailments) > 0 {
+			if c := server.Diagnose(cfg, ""); len(c.Ailments) > 0 {
 				t.Fatalf("before anything happened: %v", c.Codes())
 			}
-			if c := node.Diagnose(cfg, happens(t, &cfg)); !slices.Equal(c.Codes(), []string{code}) {
+			if c := server.Diagnose(cfg, happens(t, &cfg)); !slices.Equal(c.Codes(), []string{code}) {
 				t.Errorf("tells %v", c.Codes())
 			}
 		})

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"serasi/federation"
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/referral"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -56,13 +56,13 @@ func (c *computer) set(f func(*computer)) {
 	f(c)
 }
 
-func (c *computer) system() node.System {
+func (c *computer) system() server.System {
 	get := func(f func()) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		f()
 	}
-	return node.System{
+	return server.System{
 		Room:       func(string) (free, total uint64, _ error) { get(func() { free, total = c.free, c.disk }); return },
 		Memory:     func() (available, total uint64) { get(func() { available = c.available }); return available, 8e9 },
 		Networked:  func() (yes bool) { get(func() { yes = c.plugged }); return },
@@ -75,7 +75,7 @@ func (c *computer) system() node.System {
 func newScene(t *testing.T, codes ...string) *scene {
 	t.Helper()
 	s := &scene{t: t, computers: map[string]*computer{}}
-	s.Cluster = nodetest.Start(t, func(cfg *node.Config) {
+	s.Cluster = nodetest.Start(t, func(cfg *server.Config) {
 		c := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		s.computers[filepath.Base(cfg.Dir)] = c
 		cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.Behind, cfg.Tuning.System = time.Millisecond, shortSilence, 5, c.system()
@@ -480,7 +480,7 @@ var restless = []incident{
 // untilWorkingDay is how long it is until the nth working day after today is over
 // in all of Indonesia. Before a feast that is longer than a week.
 func untilWorkingDay(n int) time.Duration {
-	today := casework.DayOf(time.Now())
+	today := domain.DayOf(time.Now())
 	last := care.DefaultCalendar().After(today.Plus(1), n)
 	return last.Plus(1).In(time.UTC).Sub(today.In(time.UTC))
 }
@@ -499,7 +499,7 @@ func (s *scene) invite(codes ...string) {
 func (s *scene) restart(code, version string) {
 	b := s.Of(code)
 	b.Stop()
-	b.Adjust(func(c *node.Config) { s.version, c.Version = c.Version, version })
+	b.Adjust(func(c *server.Config) { s.version, c.Version = c.Version, version })
 	b.Start()
 }
 

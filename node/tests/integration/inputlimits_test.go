@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/care/medicines"
 	"serasi/node/client"
-	"serasi/node/internal/formedit"
-	"serasi/node/internal/inputlimit"
-	"serasi/node/internal/medicines"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain/input/inputlimit"
+	"serasi/node/office/formedit"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func repeated(entry string, n int) string { return "[" + strings.Repeat(entry+",", n-1) + entry + "]" }

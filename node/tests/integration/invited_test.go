@@ -12,12 +12,12 @@ import (
 
 	"serasi/federation/link"
 	"serasi/federation/rpc"
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // SRK carries for MGL, which invites. SRK goes by its own ledger, and MGL by whether it is carried.
@@ -91,7 +91,7 @@ func testABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
 			_, _ = io.Copy(near, far)
 		}
 	}))
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		if cfg.RefuseDials = filepath.Base(cfg.Dir) == "MGL"; cfg.RefuseDials {
 			cfg.DialProxy = proxy
 		} else {
@@ -110,7 +110,7 @@ func TestAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
 }
 
 func testAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA" }, "SRK", "MGL", "SEWA")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA" }, "SRK", "MGL", "SEWA")
 	srk := c.Of("SRK")
 	c.WaitFor("SRK to hear what SEWA is", func() bool { return srk.Member("SEWA").NoCases })
 	for _, b := range []*nodetest.Balai{srk, c.Of("SEWA")} {
@@ -136,17 +136,17 @@ func testABalaiSaysHourlyThatNothingHasChanged(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	// Neither is chosen by its role: the leap of the clocks can cost the leader its lead.
 	listener, other := c.Of("SRK"), c.Of("MGL")
-	saidSince := func(code casework.BalaiCode, since time.Time) func() bool {
+	saidSince := func(code domain.BalaiCode, since time.Time) func() bool {
 		return func() bool {
 			return slices.ContainsFunc(listener.Checkup().Balais, func(b health.Contact) bool {
 				return b.Balai == code && b.Said != nil && len(b.Said.Grave) == 0 && b.Said.At.After(since)
 			})
 		}
 	}
-	c.WaitFor("its first statement", saidSince(casework.BalaiCode(other.Code), time.Time{}))
+	c.WaitFor("its first statement", saidSince(domain.BalaiCode(other.Code), time.Time{}))
 	hour := time.Now().Add(time.Hour)
 	for _, b := range c.Balai {
 		b.SetClock(61 * time.Minute)
 	}
-	c.WaitFor("the same an hour later", saidSince(casework.BalaiCode(other.Code), hour))
+	c.WaitFor("the same an hour later", saidSince(domain.BalaiCode(other.Code), hour))
 }

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -22,12 +22,12 @@ func TestRelaysAndBackupPeersLeaveTheIsland(t *testing.T) {
 }
 
 func testLeavingTheIsland(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		behindRouters("P33C")(cfg)
 	}, "P33A", "P33B", "P33C")
 	first, carried := c.Of("P33A"), c.Of("P33C")
-	near := []casework.BalaiCode{"P33A", "P33B"}
+	near := []domain.BalaiCode{"P33A", "P33B"}
 	waitCarriedBy(c, first, "P33C", near...)
 	carried.Backup()
 	carried.WaitKept()

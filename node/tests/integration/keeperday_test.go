@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -31,14 +31,14 @@ func testWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	mgl.Stop()
-	mgl.Adjust(func(cfg *node.Config) {
-		if err := node.FillInvented(t.Context(), *cfg, 2000); err != nil {
+	mgl.Adjust(func(cfg *server.Config) {
+		if err := server.FillInvented(t.Context(), *cfg, 2000); err != nil {
 			t.Fatal(err)
 		}
 	})
 	mgl.Start()
 	dice := mathrand.New(mathrand.NewPCG(1, 2))
-	var cases []casework.CaseID
+	var cases []domain.CaseID
 	for i := range 60 {
 		cases = append(cases, mgl.Open(fmt.Sprint("Warga ", rand.Text()[:8], strings.Repeat("a", i%5)), nil).ID)
 	}

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -59,7 +59,7 @@ func TestWhatAnHourCostsAKeeper(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 		mgl := c.Of("MGL")
-		var cases []casework.CaseID
+		var cases []domain.CaseID
 		for _, name := range []string{"Sumarni", "Wagiman", "Tukiyem"} {
 			cases = append(cases, mgl.Open(name, nil).ID)
 		}

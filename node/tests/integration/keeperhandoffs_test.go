@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -25,7 +25,7 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	key := mgl.Backup()
-	open := func(b *nodetest.Balai, name string) casework.CaseID {
+	open := func(b *nodetest.Balai, name string) domain.CaseID {
 		id := b.Open(name, nil).ID
 		b.Note(id, "progress", "Catatan tentang "+name)
 		b.Document(id, "other", "Surat", "Surat tentang "+name)
@@ -60,7 +60,7 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 	mgl.Start()
 	mgl.WaitLevel()
 
-	finish := func(from, to *nodetest.Balai, h casework.HandoffID) {
+	finish := func(from, to *nodetest.Balai, h domain.HandoffID) {
 		t.Helper()
 		to.WaitPacket(h)
 		to.Act(h, "receive", nil)

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -20,9 +20,9 @@ import (
 type noes struct {
 	*nodetest.Balai
 	t                                    *testing.T
-	erased, hidden, restricted, ordinary casework.Case
-	leaves, helper                       casework.UserID
-	nurse                                casework.UserID
+	erased, hidden, restricted, ordinary domain.Case
+	leaves, helper                       domain.UserID
+	nurse                                domain.UserID
 	houseStaff                           string
 	consent, grant, token                string
 }
@@ -31,7 +31,7 @@ func beforeTheNoes(t *testing.T, b *nodetest.Balai) *noes {
 	n := &noes{Balai: b, t: t}
 	n.erased, n.hidden, n.restricted, n.ordinary = b.Open("Zqdihapus", nil), b.Open("Zqrahasia", nil), b.Open("Zqdibatasi", nil), b.Open("Zqbiasa", nil)
 	b.Note(n.erased.ID, "progress", "Zqdihapus bercerita")
-	n.leaves, n.helper = b.Hire("keluar", casework.Worker), b.Hire("pembantu", casework.Worker, "read")
+	n.leaves, n.helper = b.Hire("keluar", domain.Worker), b.Hire("pembantu", domain.Worker, "read")
 	var made struct{ ID string }
 	b.Must("worker", http.MethodPost, n.ofOrdinary("/consents"), map[string]any{"scope": "photo", "purpose": "Zqfoto", "how": "written", "givenBy": "person"}, &made)
 	n.consent = made.ID
@@ -53,8 +53,8 @@ func (n *noes) say() {
 	n.t.Helper()
 	over, _ := n.Case(n.erased.ID)
 	eraseCase(n.t, n.Balai, over.Case)
-	n.Edit(n.hidden, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
-	for _, c := range []casework.Case{n.restricted, n.ordinary} {
+	n.Edit(n.hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	for _, c := range []domain.Case{n.restricted, n.ordinary} {
 		n.Must("head", http.MethodPut, "/cases/"+string(c.ID)+"/restriction", map[string]string{"why": "diminta oleh orangnya"}, nil)
 	}
 	n.Must("worker", http.MethodPost, n.ofOrdinary("/consents/"+n.consent+"/withdraw"), nil, nil)
@@ -86,7 +86,7 @@ func (n *noes) undone() (all []string) {
 	for _, login := range []string{"head", "desk", "worker"} {
 		seenByOthers = seen
 		seen += n.read(login, "/cases")
-		for _, c := range []casework.Case{n.erased, n.hidden, n.ordinary} {
+		for _, c := range []domain.Case{n.erased, n.hidden, n.ordinary} {
 			seen += n.read(login, "/cases/"+string(c.ID)) + n.read(login, "/cases/"+string(c.ID)+"/notes")
 		}
 	}

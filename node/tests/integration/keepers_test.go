@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // One federation goes through both ways back, because founding costs more than either. GWA keeps
@@ -31,17 +31,17 @@ func testNoCaseDiesWithADisk(t *testing.T) {
 			calls <- call["text"]
 		}
 	}))
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
-		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
 		nodetest.WithBackupPeers(cfg)
 		behindRouters("GWA")(cfg)
 	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	srk.Hire("pantau", access.Watcher, "read", "stepup")
-	srk.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []casework.BalaiCode{"GWA"}}, nil)
+	srk.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []domain.BalaiCode{"GWA"}}, nil)
 	srk.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	erased := mgl.Open("Sumirah", nil)
-	budi := mgl.Hire("budi", casework.Worker)
+	budi := mgl.Hire("budi", domain.Worker)
 	old := mgl.Backup()
 
 	later := mgl.Open("Paimin", nil)
@@ -135,7 +135,7 @@ func TestTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 }
 
 func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
 		if filepath.Base(cfg.Dir) == "SRK" {
 			nodetest.WithBackupPeers(cfg)
 		}
@@ -143,19 +143,19 @@ func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 	srk := c.Of("SRK")
 	srk.Backup()
 	c.WaitFor("the doctor", func() bool { return srk.Checkup().Has("keeper.none") })
-	err := srk.Do("head", http.MethodPut, "/keepers", health.KeeperChoice{Chosen: []casework.BalaiCode{"MGL"}}, nil)
+	err := srk.Do("head", http.MethodPut, "/keepers", health.KeeperChoice{Chosen: []domain.BalaiCode{"MGL"}}, nil)
 	if !client.IsStatus(err, http.StatusUnprocessableEntity) {
 		t.Errorf("the head chooses it: %v", err)
 	}
 }
 
-func eraseCase(t *testing.T, b *nodetest.Balai, c casework.Case) {
+func eraseCase(t *testing.T, b *nodetest.Balai, c domain.Case) {
 	t.Helper()
 	b.Close(c)
 	var e access.Erasure
 	b.Must("head", http.MethodPost, "/cases/"+string(c.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 	w := &bench{t: t, b: b}
-	dpo := w.enter("dpo", casework.DPO, access.SameBalai)
+	dpo := w.enter("dpo", domain.DPO, access.SameBalai)
 	if status, text := w.once(dpo, e.ID, http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {
 		t.Fatalf("confirm: %d %s", status, text)
 	}

@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/backup"
-	"serasi/node/casework/forms"
-	"serasi/node/circular"
 	"serasi/node/client"
-	"serasi/node/membership"
-	"serasi/node/national"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain/forms"
+	"serasi/node/office/circular"
+	"serasi/node/office/report/national"
+	"serasi/node/server"
+	"serasi/node/server/backup"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // rotateKey returns when the node runs with the new key, and the ledger lists no previous one.
@@ -74,7 +74,7 @@ func testOfficersVoidTheMonthOfARevokedMember(t *testing.T) {
 			}
 			defer download.Close()
 			content, _ := io.ReadAll(download)
-			file, _, err := node.VerifyMonth(content)
+			file, _, err := server.VerifyMonth(content)
 			return err == nil && file.Statements == statements && file.Fingerprint == country.Fingerprint &&
 				country.Total.Figures[national.Closing].N == people
 		})

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 	"serasi/replication/ledger"
 	"serasi/testdata/long"
@@ -89,7 +89,7 @@ func TestASurvivorRecoversBesideARestoredVoter(t *testing.T) {
 }
 
 // flipDestination flips one bit in the destination of a handoff's row, wherever the file has that row.
-func flipDestination(t *testing.T, b *nodetest.Balai, id casework.HandoffID, to string) {
+func flipDestination(t *testing.T, b *nodetest.Balai, id domain.HandoffID, to string) {
 	t.Helper()
 	path := filepath.Join(b.Dir, "ledger.db")
 	file := okOf[[]byte](t)(os.ReadFile(path))
@@ -180,7 +180,7 @@ func TestACopiedFolderGivesNoVoteInAnOutage(t *testing.T) {
 		srk, mgl := c.Of("SRK"), c.Of("MGL")
 		mgl.Stop()
 		srk.Stop()
-		srk.Adjust(func(cfg *node.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+		srk.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 		srk.Start()
 		srk.PassReview()
 		srk.Stop()

@@ -9,12 +9,12 @@ import (
 	"sync"
 	"testing"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // stepped takes the next step of a letter, as one of the balai's accounts.
@@ -61,9 +61,9 @@ func verdict(t *testing.T, b *nodetest.Balai, proof map[string]string) letter.Ve
 	return v
 }
 
-func letterOf(t *testing.T, b *nodetest.Balai, h casework.HandoffID) *letter.View {
+func letterOf(t *testing.T, b *nodetest.Balai, h domain.HandoffID) *letter.View {
 	t.Helper()
-	var page casework.Page[letter.Card]
+	var page domain.Page[letter.Card]
 	b.Must("head", http.MethodGet, "/letters?handoff="+string(h), nil, &page)
 	if len(page.Items) != 1 {
 		t.Fatalf("%s has %d letters of the handoff", b.Code, len(page.Items))
@@ -95,9 +95,9 @@ func testALetterIsGenuineAtEveryBalai(t *testing.T) {
 	unfinished := func(b *nodetest.Balai) {
 		t.Helper()
 		for _, role := range []string{"worker", "supervisor", "head"} {
-			var page waits.Errands
+			var page tasklist.Errands
 			b.Must(role, http.MethodGet, "/errands", nil, &page)
-			if i := slices.IndexFunc(page.Items, func(e waits.Errand) bool { return strings.HasPrefix(e.Kind, waits.LetterWaits) }); i >= 0 {
+			if i := slices.IndexFunc(page.Items, func(e tasklist.Errand) bool { return strings.HasPrefix(e.Kind, tasklist.LetterWaits) }); i >= 0 {
 				t.Errorf("%s of %s has still to see to a letter: %+v", role, b.Code, page.Items[i])
 			}
 		}
@@ -152,7 +152,7 @@ func testLettersTravelWithTheFile(t *testing.T) {
 	srk.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
 	srk.WaitStage(h.ID, "received")
 	here := srk.Handoff(h.ID).Case
-	var page casework.Page[caseload.Moment]
+	var page domain.Page[caseload.Moment]
 	c.WaitFor("both letters are here, and the record of the receipt", func() bool {
 		srk.Must("head", http.MethodGet, "/cases/"+string(here)+"/timeline?kind=letter", nil, &page)
 		return len(page.Items) == 3
@@ -171,7 +171,7 @@ func testLettersTravelWithTheFile(t *testing.T) {
 			t.Errorf("the receiver revoked it: %v", err)
 		}
 	}
-	var all casework.Page[letter.Card]
+	var all domain.Page[letter.Card]
 	srk.Must("head", http.MethodGet, "/letters", nil, &all)
 	for _, k := range all.Items {
 		if k.Balai != "SRK" {

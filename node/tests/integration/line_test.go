@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/cable"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server/bench/faultproxy"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -25,7 +25,7 @@ func testAPacketOverAPoorLine(t *testing.T) {
 	const size, cuts = 200 << 10, 2
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	mgl, gwa := c.Of("MGL"), c.Of("GWA")
-	c.Slow(cable.Quality{Delay: 300 * time.Millisecond, Rate: 4000})
+	c.Slow(faultproxy.Quality{Delay: 300 * time.Millisecond, Rate: 4000})
 	picture := make([]byte, size)
 	_, _ = rand.NewChaCha8([32]byte{7}).Read(picture)
 	copy(picture, "\x89PNG\r\n\x1a\n")
@@ -54,7 +54,7 @@ func testAPacketOverAPoorLine(t *testing.T) {
 }
 
 // comes returns how much of a packet has arrived, which must never shrink.
-func comes(t *testing.T, at *nodetest.Balai, id casework.HandoffID, before *int64) int64 {
+func comes(t *testing.T, at *nodetest.Balai, id domain.HandoffID, before *int64) int64 {
 	t.Helper()
 	h := at.Handoff(id)
 	if h.Packet != "fetching" {

@@ -10,10 +10,10 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -106,8 +106,8 @@ type traveller struct {
 	*chronicle
 	handle string
 	ends   [2]*nodetest.Balai
-	ids    [2]casework.CaseID // under which each end knows it
-	here   int                // the end that is responsible
+	ids    [2]domain.CaseID // under which each end knows it
+	here   int              // the end that is responsible
 	moves  atomic.Int64
 }
 
@@ -169,7 +169,7 @@ func until(stop <-chan struct{}, yes func() bool) bool {
 }
 
 // watch reads the custody at one end, strongly, again and again.
-func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id casework.CaseID) {
+func (v *traveller) watch(stop <-chan struct{}, at *nodetest.Balai, id domain.CaseID) {
 	until(stop, func() bool {
 		var c referral.Custody
 		call := v.now()
@@ -299,7 +299,7 @@ func finish(c *nodetest.Cluster, cases []*traveller) {
 		c.WaitFor("the last journey to end", func() bool {
 			open := false
 			for _, b := range v.ends {
-				var page casework.Page[referral.Handoff]
+				var page domain.Page[referral.Handoff]
 				if b.Do("head", http.MethodGet, "/handoffs?state=open&limit=100", nil, &page) != nil {
 					return false
 				}

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestARestoredLoneBalaiSaysThatItMustFoundAgain(t *testing.T) {
@@ -19,9 +19,9 @@ func testRestoredLoneBalai(t *testing.T) {
 	plu := c.Of("PLU")
 	old := plu.Open("Paimin", nil)
 	saved, admin := plu.Backup(), nodetest.Admin{Balai: plu}
-	founding := node.Founding{InPlace: true, K: 1, Officers: [][]byte{admin.Officer().Public()}}
+	founding := server.Founding{InPlace: true, K: 1, Officers: [][]byte{admin.Officer().Public()}}
 	plu.Stop()
-	if _, err := node.Init(t.Context(), admin.Config(), founding); !errors.Is(err, casework.Conflict) {
+	if _, err := server.Init(t.Context(), admin.Config(), founding); !errors.Is(err, domain.Conflict) {
 		t.Errorf("founding over a whole ledger: %v", err)
 	}
 
@@ -29,12 +29,12 @@ func testRestoredLoneBalai(t *testing.T) {
 	plu.Start()
 	c.WaitFor("the finding", func() bool { return plu.Checkup().Has("node.alone") })
 	plu.Stop()
-	if _, err := node.Init(t.Context(), admin.Config(), founding); err != nil {
+	if _, err := server.Init(t.Context(), admin.Config(), founding); err != nil {
 		t.Fatal(err)
 	}
 	plu.Start()
 	c.WaitFor("the old case to be editable", func() bool {
 		was, err := plu.Case(old.ID)
-		return err == nil && plu.TryEdit(was.Case, casework.Patch{}) == nil
+		return err == nil && plu.TryEdit(was.Case, domain.Patch{}) == nil
 	})
 }

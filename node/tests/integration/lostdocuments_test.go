@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -61,7 +61,7 @@ func testLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
 		return err == nil && slices.ContainsFunc(page.Items, func(card client.Card) bool { return card.Checking })
 	}
 	c.WaitFor("the list to say that custody is being checked", checking)
-	read := func(id casework.CaseID, d casework.Document) (string, error) {
+	read := func(id domain.CaseID, d domain.Document) (string, error) {
 		content, err := client.ReadAll(mgl.As("head").GetDocument(t.Context(), string(id), string(d.ID)))
 		return string(content), err
 	}

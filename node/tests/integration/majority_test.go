@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/directory"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/referrals/directory"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -61,7 +61,7 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	checkOneSentence(t, srk, "BKS, MGL ("+phone+")")
 	newcomer := nodetest.Admin{Balai: mgl}.Config()
 	newcomer.Dir = t.TempDir()
-	if _, err := node.Join(t.Context(), newcomer, "WIB", invitation.Text); err == nil || !strings.Contains(err.Error(), "missing: BKS, MGL") {
+	if _, err := server.Join(t.Context(), newcomer, "WIB", invitation.Text); err == nil || !strings.Contains(err.Error(), "missing: BKS, MGL") {
 		t.Errorf("a newcomer is told: %v", err)
 	}
 	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != health.CutOff {
@@ -80,7 +80,7 @@ func checkOneSentence(t *testing.T, b *nodetest.Balai, missing string) {
 	if err == nil || !strings.Contains(err.Error(), sentence) {
 		t.Errorf("an invitation: %v", err)
 	}
-	before, after, _ := strings.Cut(casework.Indonesian.Words(sentence), missing) // a page has names for the codes
+	before, after, _ := strings.Cut(domain.Indonesian.Words(sentence), missing) // a page has names for the codes
 	for _, path := range []string{"/", "/cadangan", "/akun"} {
 		if page := adminPage(t, b, path); !strings.Contains(page, before) || !strings.Contains(page, after) {
 			t.Errorf("%s does not say it", path)

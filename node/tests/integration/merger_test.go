@@ -6,24 +6,24 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/internal/merger"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/merger"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 func isToldOf(b *nodetest.Balai, login, kind string) bool {
-	var notices casework.Page[access.Notice]
+	var notices domain.Page[access.Notice]
 	b.Must(login, http.MethodGet, "/notices", nil, &notices)
 	return slices.ContainsFunc(notices.Items, func(n access.Notice) bool { return n.Kind == kind })
 }
 
 // successorsCase returns what has become of a case at the successor, or the zero Case.
-func successorsCase(old, heir *nodetest.Balai, was casework.Case) casework.Case {
+func successorsCase(old, heir *nodetest.Balai, was domain.Case) domain.Case {
 	stub, _ := old.Case(was.ID)
 	now, _ := heir.Case(heir.Handoff(stub.Case.Handoff).Case)
 	return now.Case
@@ -66,7 +66,7 @@ func testAMerger(t *testing.T) {
 	offered, _ := old.Case(dead.ID)
 	heir.Act(offered.Case.Handoff, "decline", map[string]string{"reason": "lainnya"})
 	old.WaitStage(offered.Case.Handoff, "declined")
-	if again, _ := old.Case(dead.ID); again.Case.State != casework.Closed || !again.Case.Ended.Equal(closed.Case.Ended) {
+	if again, _ := old.Case(dead.ID); again.Case.State != domain.Closed || !again.Case.Ended.Equal(closed.Case.Ended) {
 		t.Errorf("after a declined offer the closed case is %+v", again.Case)
 	}
 	old.Must("head", http.MethodPut, "/cases/"+string(dead.ID)+"/hold", access.NewHold{Needed: "Pengadilan Negeri", Paper: "7/2026"}, nil)
@@ -84,7 +84,7 @@ func testAMerger(t *testing.T) {
 	c.WaitFor("the last case", func() bool { return old.Merger().Stage == merger.Done && heir.Merger().Moved == 4 })
 
 	was, now := closed.Case, successorsCase(old, heir, dead)
-	if now.State != casework.Closed || !now.Ended.Equal(was.Ended) || now.Reason != was.Reason || now.Died != was.Died {
+	if now.State != domain.Closed || !now.Ended.Equal(was.Ended) || now.Reason != was.Reason || now.Died != was.Died {
 		t.Errorf("the closed case was %+v, and is %+v", was, now)
 	}
 	heir.Must("head", http.MethodGet, "/cases/"+string(now.ID)+"/hold", nil, nil)
@@ -126,7 +126,7 @@ func testAMergerAndARestore(t *testing.T, code string) {
 	heir.ApproveMerger()
 	hasMoved := func() bool {
 		now := successorsCase(old, heir, dead)
-		return old.Merger().Stage == merger.Done && now.State == casework.Closed &&
+		return old.Merger().Stage == merger.Done && now.State == domain.Closed &&
 			heir.Do("head", http.MethodGet, "/cases/"+string(now.ID)+"/restriction", nil, nil) == nil
 	}
 	c.WaitFor("the case to move", hasMoved)

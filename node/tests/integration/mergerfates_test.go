@@ -7,21 +7,21 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/forms"
-	"serasi/node/casework/referral"
-	"serasi/node/casework/table"
+	"serasi/node/care/fieldwork"
+	"serasi/node/cases/datarights"
 	"serasi/node/client"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/internal/merger"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partner"
-	"serasi/node/wishes"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/merger"
+	"serasi/node/referrals/partner"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
-func referToNewPartner(b *nodetest.Balai, id casework.CaseID, name string) (o referral.Outside) {
+func referToNewPartner(b *nodetest.Balai, id domain.CaseID, name string) (o referral.Outside) {
 	var p partner.Partner
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": name, "kind": "rumah sakit"}, &p)
 	b.Consent(id, map[string]any{"scope": "sharing", "recipient": p.Code, "purpose": "rujukan", "how": "written", "givenBy": "person"})
@@ -107,20 +107,20 @@ func testInheritedHolders(t *testing.T) {
 	heir.Assign(first.ID)
 	referToNewPartner(heir, first.ID, "RSUD Baru") // it has the code that the other had at the merged balai
 	toWrite := func(kind string) (names []string) {
-		var holders wishes.CaseHolders
+		var holders datarights.CaseHolders
 		heir.Must("dpo", http.MethodGet, at+"/holders", nil, &holders)
 		for _, w := range holders.Wishes {
 			for _, l := range w.Lines {
-				if string(w.Kind) == kind && l.State == wishes.ToWrite && l.IsPartner && l.Via == "" {
+				if string(w.Kind) == kind && l.State == datarights.ToWrite && l.IsPartner && l.Via == "" {
 					names = append(names, l.Name)
 				}
 			}
 		}
 		return slices.Sorted(slices.Values(names))
 	}
-	var consents casework.Page[casework.Consent]
+	var consents domain.Page[domain.Consent]
 	heir.Must("head", http.MethodGet, at+"/consents", nil, &consents)
-	givenThere, _ := casework.First(consents.Items, func(c casework.Consent) bool { return c.Balai == "KPG" && c.Recipient != "" })
+	givenThere, _ := domain.First(consents.Items, func(c domain.Consent) bool { return c.Balai == "KPG" && c.Recipient != "" })
 	heir.Must("worker", http.MethodPost, at+"/consents/"+string(givenThere.ID)+"/withdraw", nil, nil)
 	if got := toWrite("withdrawal"); !slices.Equal(got, []string{"RSUD Lama"}) {
 		t.Errorf("the withdrawal of a consent that was given at the merged balai goes to %v", got)
@@ -140,10 +140,10 @@ func testResidentsOfAMerger(t *testing.T) {
 	bedIn := func(b *nodetest.Balai, name string) map[string]any {
 		var house care.House
 		b.Must("head", http.MethodPost, "/houses", map[string]any{"name": name, "beds": []map[string]any{{"name": "1"}}}, &house)
-		return map[string]any{"bed": house.Beds[0].ID, "from": casework.DayOf(b.Now().UTC())}
+		return map[string]any{"bed": house.Beds[0].ID, "from": domain.DayOf(b.Now().UTC())}
 	}
 	resident := old.Open("Sulastri", nil)
-	old.Open("Paimin", map[string]any{"urgency": casework.NotUrgent})
+	old.Open("Paimin", map[string]any{"urgency": domain.NotUrgent})
 	old.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays", bedIn(old, "Melati"), nil)
 	newBed := bedIn(heir, "Cempaka")
 	mergeAll(c, old, heir)

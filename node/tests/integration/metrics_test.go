@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // TestMetricsAreDocumented compares what running nodes tell Prometheus with the
@@ -36,7 +36,7 @@ func testMetricsAreDocumented(t *testing.T) {
 		list = append(list, m[1]+labels+" "+m[3]+": "+m[2])
 	}
 	slices.Sort(list)
-	const file = "../../health/metrics.txt"
+	const file = "../../cluster/health/metrics.txt"
 	text := strings.Join(list, "\n") + "\n"
 	if os.Getenv("SERASI_METRICS") == "write" {
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {

@@ -13,13 +13,13 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/caseload"
-	"serasi/node/casework"
+	"serasi/node/cases/caseload"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -33,7 +33,7 @@ type nursedCase struct {
 func newNursedCase(t *testing.T, b *nodetest.Balai) nursedCase {
 	n := nursedCase{Balai: b, t: t, id: string(b.Open("Zqsumirah", nil).ID)}
 	nurse := b.Hire("nurse", access.Nurse, "read", "write")
-	b.Hire("other", casework.Worker, "read", "write")
+	b.Hire("other", domain.Worker, "read", "write")
 	var house client.House
 	b.Must("head", http.MethodPost, "/houses", client.HousePlan{Name: "Cempaka", Beds: []client.Bed{{Name: "1"}}}, &house)
 	staff := client.NewAssignments{Staff: []client.Assignee{{User: string(nurse), As: "perawat"}}}
@@ -129,7 +129,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.finds("offering", fmt.Sprint(errOf(n.TryOffer(hidden.ID, "SRK", nil))), "lacks recent work")
 	n.giveCare()
 	n.Note(hidden.ID, "progress", "Zqrahasia reaktif")
-	n.Edit(okOf[caseload.Overview](t)(n.Case(hidden.ID)).Case, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+	n.Edit(okOf[caseload.Overview](t)(n.Case(hidden.ID)).Case, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
 
 	t.Log("the head allows all work, alone and without a network")
 	if n.As("worker").GoOnWhileBehind(ctx) == nil {
@@ -143,7 +143,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.Stop()
 	c.Heal("MGL")
 	former := n.Dir
-	setAside := func() { must(t, os.Rename(former, node.FormerFolder(n.Dir, time.Now()))) }
+	setAside := func() { must(t, os.Rename(former, server.FormerFolder(n.Dir, time.Now()))) }
 	got, err := n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: c.Of("SRK"), Meanwhile: setAside})
 	if err != nil || len(got.SetAside) != 1 || got.SetAside[0].Incomplete {
 		t.Fatalf("came back as %+v: %v", got, err)
@@ -186,11 +186,11 @@ func TestAnArrivalThatIsTakenAgainIsNotListedToRegister(t *testing.T) {
 func testAnArrivalThatIsTakenAgain(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	srk, n := c.Of("SRK"), nursedCase{Balai: c.Of("MGL"), t: t}
-	caseOf := func(h casework.HandoffID) casework.CaseID {
+	caseOf := func(h domain.HandoffID) domain.CaseID {
 		c.WaitFor("the case of the transfer", func() bool { return n.Inbox()[h].Case != "" })
 		return n.Inbox()[h].Case
 	}
-	receive := func(name string) casework.HandoffID {
+	receive := func(name string) domain.HandoffID {
 		id := srk.Open(name, nil).ID
 		srk.Note(id, "progress", "Zqpengirim")
 		h := srk.Offer(id, "MGL", nil).ID
@@ -221,7 +221,7 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 
 	n.Stop()
 	former := n.Dir
-	setAside := func() { must(t, os.Rename(former, node.FormerFolder(n.Dir, time.Now()))) }
+	setAside := func() { must(t, os.Rename(former, server.FormerFolder(n.Dir, time.Now()))) }
 	must(t, errOf(n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: srk, Meanwhile: setAside})))
 	n.Start()
 	n.WaitLevel()
@@ -276,7 +276,7 @@ func TestARepairOpensNothing(t *testing.T) { virtual.Test(t, testARepairOpensNot
 func testARepairOpensNothing(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nil, "SRK", "MGL")
 	n, ctx := newNursedCase(t, c.Of("SRK")), t.Context()
-	file, id := "/cases/"+n.id, casework.CaseID(n.id)
+	file, id := "/cases/"+n.id, domain.CaseID(n.id)
 	admin := nodetest.Admin{Balai: n.Balai, Sheet: n.Backup()}
 	c.WaitFor("a daily backup", func() bool { return len(dailyBackups(t, n.Balai)) > 0 })
 	virtual.Sleep(time.Minute)
@@ -288,11 +288,11 @@ func testARepairOpensNothing(t *testing.T) {
 	n.prescribe("Zqobat", "HIV")
 	n.reads("nurse", "/assisted/"+n.id, "Zqreaktif")
 	was, _ := n.Case(id)
-	n.Edit(was.Case, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+	n.Edit(was.Case, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
 	n.Stop()
 	damageCaseRow(t, n.Dir, n.id)
 	n.Start()
-	c.WaitFor("the damage to be found", func() bool { return node.RepairFillsGaps(n.Dir) })
+	c.WaitFor("the damage to be found", func() bool { return server.RepairFillsGaps(n.Dir) })
 	n.finds("a page", pageOf(t, n.Balai, "head", "/akun"), "Sebagian catatan di server ini rusak")
 	if got := admin.Repair(); got.Replaced || got.Unchecked != 1 {
 		t.Fatalf("the repair: %+v", got)
@@ -339,7 +339,7 @@ func TestARepairThatIsCutShortLeavesNoNodeBehind(t *testing.T) {
 		admin.Stop()
 		must(t, os.WriteFile(filepath.Join(admin.Dir, "node.db"), make([]byte, 64<<10), 0o600))
 		var killed nodetest.Image
-		admin.Adjust(func(cfg *node.Config) { cfg.Point = func(string) { killed = admin.Image() } })
+		admin.Adjust(func(cfg *server.Config) { cfg.Point = func(string) { killed = admin.Image() } })
 		admin.Repair()
 		admin.PutBack(killed)
 		admin.Start()

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // Of somebody without NIK only the name is known. The two who erase see what bears it, and say
@@ -23,7 +23,7 @@ func TestTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 func testTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 	b := nodetest.Start(t, nil, "SRK", "MGL").Of("SRK")
 	w := &bench{t: t, b: b, fill: strings.NewReplacer()}
-	worker, head, dpo := w.enter("worker", casework.Worker, access.Assigned), w.enter("head", casework.Head, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai)
+	worker, head, dpo := w.enter("worker", domain.Worker, access.Assigned), w.enter("head", domain.Head, access.SameBalai), w.enter("dpo", domain.DPO, access.SameBalai)
 	c := b.Open(rare+" Kencana", nil)
 	b.Close(c)
 	complain := func(words string, answered bool) string {

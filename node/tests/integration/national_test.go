@@ -8,14 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/national"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/report/national"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -49,15 +49,15 @@ func testAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere(t *testing.T) {
 	srk.Open("Rizal", map[string]any{"at": lastDay})
 	expect := func(isBefore bool) {
 		t.Helper()
-		var tasks waits.Errands
-		srk.Must("head", http.MethodGet, "/errands?kind="+waits.MonthToSign, nil, &tasks)
+		var tasks tasklist.Errands
+		srk.Must("head", http.MethodGet, "/errands?kind="+tasklist.MonthToSign, nil, &tasks)
 		if isAsked := len(tasks.Items) > 0; isAsked == isBefore {
 			t.Errorf("the month is before SERASI: %t, and the head has the tasks %+v", isBefore, tasks.Items)
 		}
 		c.WaitFor("the other balai to know when SRK began", func() bool {
 			var country national.Country
 			gwa.Must("head", http.MethodGet, "/national/"+lastMonth, nil, &country)
-			line, _ := casework.First(country.Balai, func(b national.CountryBalai) bool { return b.ID == "SRK" })
+			line, _ := domain.First(country.Balai, func(b national.CountryBalai) bool { return b.ID == "SRK" })
 			return line.State == national.Missing && line.Before == isBefore
 		})
 	}
@@ -73,7 +73,7 @@ func TestEveryNodeShowsTheSameCountry(t *testing.T) {
 }
 
 func testEveryNodeShowsTheSameCountry(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
 		behindRouters("GWA")(cfg)
 		cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA"
 	}, "SRK", "GWA", "SEWA")
@@ -116,7 +116,7 @@ func testEveryNodeShowsTheSameCountry(t *testing.T) {
 			t.Errorf("the ministry reads %s: %v", path, err)
 		}
 	}
-	if b, _ := casework.First(shown(srk, "head").Balai, func(b national.CountryBalai) bool { return b.ID == "GWA" }); b.State != national.Signed || b.Revision != 1 {
+	if b, _ := domain.First(shown(srk, "head").Balai, func(b national.CountryBalai) bool { return b.ID == "GWA" }); b.State != national.Signed || b.Revision != 1 {
 		t.Errorf("GWA after its restore: %+v", b)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 func TestMain(m *testing.M) {

@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -61,7 +61,7 @@ func newOfficeDisks() officeDisks {
 	return disks
 }
 
-func (d officeDisks) attach(cfg *node.Config) {
+func (d officeDisks) attach(cfg *server.Config) {
 	used := d[filepath.Base(cfg.Dir)]
 	cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9 - used.Load(), 100e9, nil }
 }
@@ -163,11 +163,11 @@ func TestWeeksOfOffices(t *testing.T) {
 	}
 	virtual.TestAt(t, midnight.Add(7*time.Hour+30*time.Minute), func(t *testing.T) {
 		disks := newOfficeDisks()
-		c, box := startTunedWithMail(t, func(cfg *node.Config) {
+		c, box := startTunedWithMail(t, func(cfg *server.Config) {
 			nodetest.WithSlowTimers(cfg)
 			disks.attach(cfg)
 		}, slices.Concat(stayOn, offAtNight)...)
-		voters := []casework.BalaiCode{"KPG", "PLU", "TMG"} // so that the two that stay on have a majority at night
+		voters := []domain.BalaiCode{"KPG", "PLU", "TMG"} // so that the two that stay on have a majority at night
 		c.DecideMatter(c.Balai[0], membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
 		var holidays []string
 		for _, code := range offAtNight {

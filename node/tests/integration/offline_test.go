@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -29,7 +29,7 @@ func testABalaiWorksAlone(t *testing.T) {
 	var last string
 	for i := range 50 {
 		last = fmt.Sprintf("suntingan %d", i+1)
-		edited = mgl.Edit(edited, casework.Patch{Need: &last})
+		edited = mgl.Edit(edited, domain.Patch{Need: &last})
 	}
 	var offers []referral.Handoff
 	for i := range 20 {
@@ -110,7 +110,7 @@ func testBothSidesActAcrossACutLine(t *testing.T) {
 	if row := mgl.Outbox("rejected")[0]; row.Act != "withdraw" || row.Reason == "" {
 		t.Errorf("the refused command: %+v", row)
 	}
-	var told casework.Page[access.Notice]
+	var told domain.Page[access.Notice]
 	if mgl.Must("head", "GET", "/notices", nil, &told); len(told.Items) != 1 || told.Items[0].Kind != "refused withdraw" || told.Items[0].About != string(h.ID) {
 		t.Errorf("who withdrew is told: %+v", told.Items)
 	}

@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
-func waitForCause(r wishRound, b *nodetest.Balai, id casework.HandoffID, want referral.Cause) {
+func waitForCause(r wishRound, b *nodetest.Balai, id domain.HandoffID, want referral.Cause) {
 	r.t.Helper()
 	r.WaitFor(b.Code+" to give the cause "+string(want), func() bool {
 		page, err := b.As("admin").ListOpenHandoffs(r.t.Context(), client.ListOpenHandoffsQuery{})
@@ -46,7 +46,7 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 		})
 		var prepared struct{ ID string }
 		tmg.Must("worker", http.MethodPost, "/prepared", map[string]any{"ask": true, "offer": map[string]any{
-			"kind": "transfer", "cases": []casework.CaseID{urgent.ID}, "to": "KPG",
+			"kind": "transfer", "cases": []domain.CaseID{urgent.ID}, "to": "KPG",
 			"reason": "uji", "wanted": "asrama", "basis": "vital interest", "basisWhy": "darurat",
 		}}, &prepared)
 		const cause = "Server Sentra Cendana mati atau tidak tersambung sejak hari ini 09.0"
@@ -109,7 +109,7 @@ func TestATransferWaitsForTheVoters(t *testing.T) {
 			t.Errorf("pages %+v and %+v: %v", first, rest, err)
 		}
 		r.Of("TMG").Start()
-		kpg.WaitStage(casework.HandoffID(rest.Items[0].ID), "offered")
+		kpg.WaitStage(domain.HandoffID(rest.Items[0].ID), "offered")
 		r.Check()
 	})
 }
@@ -146,7 +146,7 @@ func TestAnOlderStateIsMarkedAsBeingChecked(t *testing.T) {
 		marks := func() []bool {
 			one, err := kpg.Case(id)
 			handoff := kpg.Handoff(h.ID)
-			if err == nil && (one.Case.State == casework.OnOffer && !one.Checking || handoff.Stage == "offered" && !handoff.Checking) {
+			if err == nil && (one.Case.State == domain.OnOffer && !one.Checking || handoff.Stage == "offered" && !handoff.Checking) {
 				t.Fatalf("an old state without the mark: %v, %s", one.Case.State, handoff.Stage)
 			}
 			custody, _ := kpg.As("head").Custody(ctx, string(id), client.CustodyQuery{})

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -41,7 +41,7 @@ func TestThreeOutagesInHalfAnHourAreThreeEntries(t *testing.T) {
 		virtual.Sleep(time.Minute)
 		cutPower(4*time.Minute, "BKS", "TMG", "BTR")
 
-		var page casework.Page[health.HealthEvent]
+		var page domain.Page[health.HealthEvent]
 		srk.Must("admin", http.MethodGet, "/watch/events?group=cause", nil, &page)
 		var got []string
 		for _, e := range page.Items {

@@ -7,17 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestWhoReadsTheWholeTrailVerifiesIt(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "SRK")
 		b := c.Of("SRK")
-		b.Hire("auditor", casework.Auditor, "read")
+		b.Hire("auditor", domain.Auditor, "read")
 		b.Stop()
 		b.Start() // which anchors the trail, now that it has lines
 		c.WaitFor("the trail's hash in the ledger", func() bool {

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -29,7 +29,7 @@ func (r wishRound) wantOwed(err error, to string) {
 }
 
 // owesRequest hands a case from TMG to KPG, and leaves a request for correction waiting for KPG, which is off.
-func (r wishRound) owesRequest() (tmg, kpg *nodetest.Balai, id casework.CaseID) {
+func (r wishRound) owesRequest() (tmg, kpg *nodetest.Balai, id domain.CaseID) {
 	tmg, kpg = r.Of("TMG"), r.Of("KPG")
 	id = tmg.Open("Sumira", nil).ID
 	given(r.Cluster, tmg, kpg, id)
@@ -127,7 +127,7 @@ func holdDocuments(b *nodetest.Balai) (goOn func()) {
 }
 
 // moveRecord transfers a case without waiting for its documents.
-func moveRecord(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) casework.CaseID {
+func moveRecord(c *nodetest.Cluster, from, to *nodetest.Balai, id domain.CaseID) domain.CaseID {
 	h := from.Offer(id, to.Code, nil)
 	to.WaitStage(h.ID, "offered")
 	to.Act(h.ID, "accept", nil)
@@ -156,7 +156,7 @@ func TestDocumentsLeaveOnlyForWhoeverMustPassThemOn(t *testing.T) {
 		c.Check()
 
 		kpg.Stop()
-		kpg.Inside(func(tx casework.Tx) error {
+		kpg.Inside(func(tx domain.Tx) error {
 			want := map[string]int{"TMG": 1, "PLU": 4}[last]
 			if got, awaited := countContents(tx, between); got != want || awaited != 0 {
 				t.Errorf("the balai in between has %d documents and awaits %d, want %d and 0", got, awaited, want)
@@ -176,8 +176,8 @@ func TestDocumentsLeaveOnlyForWhoeverMustPassThemOn(t *testing.T) {
 	})
 }
 
-func countContents(tx casework.Tx, id casework.CaseID) (here, awaited int) {
-	docs, _ := stored.Rows[casework.Document](tx, table.Documents, id)
+func countContents(tx domain.Tx, id domain.CaseID) (here, awaited int) {
+	docs, _ := stored.Rows[domain.Document](tx, table.Documents, id)
 	for _, d := range docs {
 		if d.Awaited {
 			awaited++

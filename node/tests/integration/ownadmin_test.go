@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -27,7 +27,7 @@ type mail struct {
 	text string
 }
 
-func (m *mailbox) listen(t *testing.T) node.Alerts {
+func (m *mailbox) listen(t *testing.T) server.Alerts {
 	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func (m *mailbox) listen(t *testing.T) node.Alerts {
 		}
 	})
 	relay := "smtp://" + ln.Addr().String()
-	return node.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+	return server.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 func (m *mailbox) take(conn *textproto.Conn) {
@@ -74,10 +74,10 @@ func adminMail(code string) string { return "ti@" + strings.ToLower(code) + ".te
 
 // startWithMail runs balai that back each other up, and whose admins have confirmed a mail address.
 func startWithMail(t *testing.T, codes ...string) (*nodetest.Cluster, *mailbox) {
-	return startTunedWithMail(t, func(*node.Config) {}, codes...)
+	return startTunedWithMail(t, func(*server.Config) {}, codes...)
 }
 
-func startTunedWithMail(t *testing.T, tune func(*node.Config), codes ...string) (*nodetest.Cluster, *mailbox) {
+func startTunedWithMail(t *testing.T, tune func(*server.Config), codes ...string) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
 	alerts := box.listen(t)
 	t.Cleanup(func() {
@@ -85,7 +85,7 @@ func startTunedWithMail(t *testing.T, tune func(*node.Config), codes ...string) 
 			t.Log(m.at, strings.Split(m.text, "\n")[1:3])
 		}
 	})
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Alerts = alerts
 		tune(cfg)

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // Whoever works through a list of those who wait takes each page out of that list.
@@ -23,7 +23,7 @@ func testNoListLosesThoseWhoWait(t *testing.T) {
 		t.Helper()
 		var served []string
 		for cursor, more := "", true; more; more = cursor != "" {
-			var page casework.Page[row]
+			var page domain.Page[row]
 			srk.Must("worker", http.MethodGet, list+"&limit=2&cursor="+cursor, nil, &page)
 			for _, r := range page.Items {
 				serve(r)

@@ -7,22 +7,22 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/folder"
-	"serasi/node/internal/schedule"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/platform/schedule"
+	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // jobAges returns how many days ago each job of a stopped balai last succeeded.
 func jobAges(t *testing.T, b *nodetest.Balai) map[string]int {
 	t.Helper()
-	var cfg node.Config
-	b.Adjust(func(c *node.Config) { cfg = *c })
-	ages, err := folder.Use(cfg, func(f *folder.Folder) (map[string]int, error) {
+	var cfg server.Config
+	b.Adjust(func(c *server.Config) { cfg = *c })
+	ages, err := datadir.Use(cfg, func(f *datadir.Folder) (map[string]int, error) {
 		records, ages := map[string]schedule.Record{}, map[string]int{}
-		err := f.Setting(folder.JobsRow, &records)
+		err := f.Setting(datadir.JobsRow, &records)
 		for name, r := range records {
 			ages[name] = schedule.DaysBetween(r.Succeeded, f.LocalTime())
 		}
@@ -34,9 +34,9 @@ func jobAges(t *testing.T, b *nodetest.Balai) map[string]int {
 	return ages
 }
 
-func dailyBackups(t *testing.T, b *nodetest.Balai) []node.KeptBackup {
+func dailyBackups(t *testing.T, b *nodetest.Balai) []server.KeptBackup {
 	t.Helper()
-	files, err := node.Backups(b.Dir)
+	files, err := server.Backups(b.Dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestTheLastGoodBackupOutlivesItsTimeAndIsReported(t *testing.T) {
 
 func testLastGoodBackup(t *testing.T) {
 	var full atomic.Bool
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Tuning.System.Room = func(dir string) (free, total uint64, err error) {
 			if full.Load() && filepath.Base(dir) == "backups" {
 				return 0, 100e9, nil

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/api/partnerapi"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/npm"
-	"serasi/node/partnerapi"
-	"serasi/node/partnerapp"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/npm"
 	"serasi/testdata/long"
 )
 

@@ -9,19 +9,19 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/api/apigateway"
+	"serasi/node/api/partnerapi"
 	"serasi/node/client"
-	"serasi/node/doorway"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partnerapi"
-	"serasi/node/partnerapp"
+	"serasi/node/domain"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A programRoute is one route of one door. The node names them, so none escapes these tests.
 type programRoute struct {
-	doorway.Route
-	door doorway.Door
+	apigateway.Route
+	door apigateway.Door
 }
 
 func programRoutes(b *nodetest.Balai) (all []programRoute) {
@@ -37,7 +37,7 @@ func (r programRoute) String() string { return r.Method + " " + r.door.Path + r.
 
 func (r programRoute) writes() bool { return r.Method != http.MethodGet && !r.Reads }
 
-// things are what the placeholders of a doorway.Example stand for.
+// things are what the placeholders of a apigateway.Example stand for.
 type things struct{ id, number, request, letter, theCase, unused string }
 
 func (r programRoute) try(p nodetest.Program, of things) nodetest.Heard {
@@ -103,7 +103,7 @@ func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 	of.handInBoth(t, owner, "Zqpertama", `"name":"Zqwagiman"`)
 	lines := func() uint64 {
 		page := okOf[client.Page[client.Line]](t)(b.As("dpo").Audit(t.Context(), client.AuditQuery{Limit: new(5)}))
-		mine, _ := casework.First(page.Items, func(l client.Line) bool { return l.Name == "Aplikasi Pemilik" })
+		mine, _ := domain.First(page.Items, func(l client.Line) bool { return l.Name == "Aplikasi Pemilik" })
 		return mine.Seq
 	}
 	for n, r := range routes {
@@ -163,14 +163,14 @@ func TestAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
 func testAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
-	staff, secret := b.As("worker"), []casework.Secrecy{casework.SecretNAPZA}
-	decide := func(id string, in client.ReferralDecision) casework.Case {
+	staff, secret := b.As("worker"), []domain.Secrecy{domain.SecretNAPZA}
+	decide := func(id string, in client.ReferralDecision) domain.Case {
 		in.Text = "Zqjawaban"
 		taken := okOf[client.InboundReferral](t)(staff.DecideInbound(ctx, id, in))
 		if taken.Case == "" {
-			return casework.Case{}
+			return domain.Case{}
 		}
-		over, _ := b.Case(casework.CaseID(taken.Case)) // a secret one is needed no further
+		over, _ := b.Case(domain.CaseID(taken.Case)) // a secret one is needed no further
 		return over.Case
 	}
 	const nik = "3372011708580001"
@@ -186,7 +186,7 @@ func testAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
 		}},
 		{"accepted without consent", func(id string) { decide(id, client.ReferralDecision{Accept: true}) }},
 		{"secret at once, with consent", func(id string) {
-			decide(id, client.ReferralDecision{Accept: true, Agrees: "person", Secrecy: casework.StringsOf(secret...)})
+			decide(id, client.ReferralDecision{Accept: true, Agrees: "person", Secrecy: domain.StringsOf(secret...)})
 		}},
 		{"with consent, and a secret case before", func(id string) { decide(id, client.ReferralDecision{Accept: true, Agrees: "person"}) }},
 	}

@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
+	"serasi/node/api/apigateway"
+	"serasi/node/api/partnerapi"
 	"serasi/node/client"
-	"serasi/node/doorway"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partnerapi"
-	"serasi/node/partnerapp"
+	"serasi/node/domain"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -64,7 +64,7 @@ func trailOf(t *testing.T, b *nodetest.Balai) (lines []client.Line) {
 }
 
 // proposeTo proposes people to a partner, and returns the signed proposal.
-func proposeTo(t *testing.T, b *nodetest.Balai, partner string, cases ...casework.Case) client.Proposal {
+func proposeTo(t *testing.T, b *nodetest.Balai, partner string, cases ...domain.Case) client.Proposal {
 	t.Helper()
 	in := client.NewProposal{Programme: "PKH", Partner: partner, Basis: "public task", BasisWhy: "bantuan sosial"}
 	for _, c := range cases {
@@ -78,7 +78,7 @@ func requestCalled(t *testing.T, b *nodetest.Balai, number string) client.Public
 	t.Helper()
 	var all struct{ Items []client.PublicRequest }
 	b.Must("worker", http.MethodGet, "/public-requests", nil, &all)
-	found, there := casework.First(all.Items, func(r client.PublicRequest) bool { return r.Number == number })
+	found, there := domain.First(all.Items, func(r client.PublicRequest) bool { return r.Number == number })
 	if !there {
 		t.Fatalf("staff do not see %s among %+v", number, all)
 	}
@@ -92,7 +92,7 @@ func TestAProgramRefersAndFollows(t *testing.T) {
 
 func testAProgramRefersAndFollows(t *testing.T) {
 	diary, ctx := &nodetest.Diary{}, t.Context()
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}, "SRK", "MGL")
 	b := c.Of("SRK")
@@ -121,7 +121,7 @@ func testAProgramRefersAndFollows(t *testing.T) {
 	}
 
 	taken := okOf[client.InboundReferral](t)(staff.DecideInbound(ctx, sent.ID, client.ReferralDecision{Accept: true, Agrees: "person", Text: "Silakan datang."}))
-	id := casework.CaseID(taken.Case)
+	id := domain.CaseID(taken.Case)
 	c.WaitFor("the program to hear", func() bool { return asProgram[referral](t, p, 200, "GET", at, "").Progress != nil })
 	more := `{"text":"Hasil rontgen",` + paperOf("Rontgen", "%PDF-1.4 dua") + `}`
 	asProgram[referral](t, p, 201, "POST", at+"/additions", more)
@@ -146,8 +146,8 @@ func testAProgramRefersAndFollows(t *testing.T) {
 	mgl.WaitStage(offer.ID, "offered")
 	mgl.Act(offer.ID, "accept", nil)
 	mgl.WaitPacket(offer.ID)
-	if there := mgl.Documents(mgl.Handoff(offer.ID).Case); !slices.ContainsFunc(there, func(d casework.Document) bool { return d.Title == "Rontgen" }) ||
-		!slices.ContainsFunc(there, func(d casework.Document) bool { return d.Title == "Resume" && d.Digest == sent.Documents[0].SHA256 }) {
+	if there := mgl.Documents(mgl.Handoff(offer.ID).Case); !slices.ContainsFunc(there, func(d domain.Document) bool { return d.Title == "Rontgen" }) ||
+		!slices.ContainsFunc(there, func(d domain.Document) bool { return d.Title == "Resume" && d.Digest == sent.Documents[0].SHA256 }) {
 		t.Errorf("the next balai has %+v", there)
 	}
 
@@ -237,7 +237,7 @@ func testAProgramPassesOnRequestsAndResults(t *testing.T) {
 	}
 
 	t.Log("limits")
-	refusesProgram(t, p, 413, "POST", "/requests", `{"need":"`+strings.Repeat("a", doorway.UsualBody)+`"}`, "larger than")
+	refusesProgram(t, p, 413, "POST", "/requests", `{"need":"`+strings.Repeat("a", apigateway.UsualBody)+`"}`, "larger than")
 	nobody := b.Stranger()
 	c.WaitFor("a stranger to be told to wait", func() bool {
 		for range 50 {
@@ -388,6 +388,6 @@ func testACentralCounterSendsThroughABalai(t *testing.T) {
 	c.Check()
 	srk.Stop()
 	for _, word := range []string{"Zqnomor", "Zqtumini", sent.ID} {
-		srk.Inside(func(tx casework.Tx) error { return (&bench{t: t, b: srk}).nothingSays(tx, word) })
+		srk.Inside(func(tx domain.Tx) error { return (&bench{t: t, b: srk}).nothingSays(tx, word) })
 	}
 }

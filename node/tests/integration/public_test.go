@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A homeBrowser keeps cookies and, like a real one, sends them to every port of a host.

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // atOnce runs both at the same time and returns when both are done.
@@ -64,7 +64,7 @@ func testAcceptAgainstWithdraw(t *testing.T) {
 			gwa.Act(h.ID, "receive", nil)
 			moved(t, mgl, opened.ID, gwa, h.ID)
 		case "withdrawn":
-			if over, err := mgl.Case(opened.ID); err != nil || over.Case.State != casework.Open {
+			if over, err := mgl.Case(opened.ID); err != nil || over.Case.State != domain.Open {
 				t.Errorf("the offer was withdrawn and the case is %s: %v", over.Case.State, err)
 			}
 			refused(t, gwa.TryAct(h.ID, "accept", nil), http.StatusConflict, "")
@@ -164,7 +164,7 @@ func testAcceptAtTheDeadline(t *testing.T) {
 			continue
 		}
 		need := "kembali di sini"
-		mgl.Edit(over.Case, casework.Patch{Need: &need})
+		mgl.Edit(over.Case, domain.Patch{Need: &need})
 		refused(t, gwa.TryAct(h.ID, "accept", nil), http.StatusConflict, "")
 	}
 	c.Check()

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // The token in the data folder allows questions about the node and the federation, and no

@@ -13,12 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -98,7 +98,7 @@ func giveDutyPhone(t *testing.T, b *nodetest.Balai) {
 // checkSameListEverywhere compares both pages and the metrics with the checkup, which doctor prints.
 func checkSameListEverywhere(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai) {
 	t.Helper()
-	checkup := b.Checkup().In(casework.Indonesian)
+	checkup := b.Checkup().In(domain.Indonesian)
 	all := len(checkup.Readiness)
 	words := []string{fmt.Sprintf("%d dari %d beres", all-len(checkup.Unready()), all)}
 	var series []string
@@ -120,8 +120,8 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 func testABalaiBecomesReadyByEvidence(t *testing.T) {
 	calls := &callLog{}
 	gateway := virtual.Serve(t, calls)
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
-		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil }
 		if filepath.Base(cfg.Dir) == "MGL" {

@@ -11,16 +11,16 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/casework/danger"
+	"serasi/node/cases/caseload"
 	"serasi/node/client"
-	"serasi/node/exchange"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/danger"
+	"serasi/node/office/importexport"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -54,13 +54,13 @@ func withRegistry(t *testing.T, test func(registry)) {
 	})
 }
 
-func (r registry) rows(login string, u exchange.Upload) []exchange.ImportRow {
-	var page casework.Page[exchange.ImportRow]
+func (r registry) rows(login string, u importexport.Upload) []importexport.ImportRow {
+	var page domain.Page[importexport.ImportRow]
 	r.Must(login, http.MethodGet, "/imports/"+string(u.ID)+"/rows?limit=100", nil, &page)
 	return page.Items
 }
 
-func (r registry) run(u exchange.Upload, choice client.RunImportInput) exchange.Upload {
+func (r registry) run(u importexport.Upload, choice client.RunImportInput) importexport.Upload {
 	if _, err := r.As("head").RunImport(r.t.Context(), string(u.ID), u.Version, choice); err != nil {
 		r.t.Fatal(err)
 	}
@@ -69,20 +69,20 @@ func (r registry) run(u exchange.Upload, choice client.RunImportInput) exchange.
 
 // A caseState is what an import can do to a case.
 type caseState struct {
-	casework.Case
-	person casework.Person
+	domain.Case
+	person domain.Person
 	tasks  []care.Task
 	notes  string
 	signs  int
 }
 
-func (r registry) states() map[casework.CaseID]caseState {
-	all := map[casework.CaseID]caseState{}
+func (r registry) states() map[domain.CaseID]caseState {
+	all := map[domain.CaseID]caseState{}
 	for _, card := range r.Cases() {
 		path := "/cases/" + string(card.ID)
 		var o caseload.Overview
 		var file care.File
-		var notes casework.Page[casework.Note]
+		var notes domain.Page[domain.Note]
 		var mark caseload.DangerView
 		r.Must("head", http.MethodGet, path, nil, &o)
 		r.Must("head", http.MethodGet, path+"/tasks", nil, &file)
@@ -113,7 +113,7 @@ func (r registry) only(name string) caseState {
 }
 
 func (r registry) errands(login string) string {
-	var page waits.Errands
+	var page tasklist.Errands
 	r.Must(login, http.MethodGet, "/errands?limit=100", nil, &page)
 	text, _ := json.Marshal(page) // it was JSON a moment ago
 	return string(text)
@@ -141,7 +141,7 @@ func TestARegistersNewsReachesTheWorkerOnce(t *testing.T) {
 		rows[2].remark, rows[4].remark = "rutin minum ARV", "sudah wafat"
 		u := r.Upload(registerFile(rows...))
 		r.same([]int{u.Good, u.Doubles, u.News, u.Unchanged}, "[0 5 4 1]")
-		r.same(u.Findings(r.rows("head", u)[1], casework.English),
+		r.same(u.Findings(r.rows("head", u)[1], domain.English),
 			"[new, Alergi: penisilin is registered; the case's worker gets a task for today]")
 		r.RunImport(u)
 
@@ -165,7 +165,7 @@ func TestTheComparisonTellsNothingOfACaseThatTheUploaderMayNotOpen(t *testing.T)
 		row := registerRow{name: "Paimin Sutarjo", born: "13-05-1961", came: "20-03-2026", allergy: "udang"}
 		r.RunImport(r.Upload(registerFile(row)))
 		r.Assign(r.only(row.name).ID)
-		r.Hire("lain", casework.Supervisor, "read", "write")
+		r.Hire("lain", domain.Supervisor, "read", "write")
 		r.Must("head", http.MethodPost, "/cases/"+string(r.only(row.name).ID)+"/assign", nodetest.At{
 			Version: r.only(row.name).Version, Body: map[string]any{"lead": r.Worker(), "unit": "unit lain"},
 		}, nil)
@@ -179,7 +179,7 @@ func TestTheComparisonTellsNothingOfACaseThatTheUploaderMayNotOpen(t *testing.T)
 			if _, err := r.As("lain").MapImport(r.t.Context(), u.ID, u.Version, client.MapImportInput{Targets: u.Targets, Urgency: "normal", Basis: "public task"}); err != nil {
 				r.t.Fatal(err)
 			}
-			done := r.RunImport(r.Imported(exchange.ImportID(u.ID)))
+			done := r.RunImport(r.Imported(importexport.ImportID(u.ID)))
 			shown := r.rows("lain", done)[0]
 			seen = append(seen, fmt.Sprint(done.News, done.Unchanged, shown.Known, shown.News))
 		}
@@ -197,13 +197,13 @@ func TestAReadmissionIsImportedAndCanBeUndone(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withRegistry(t, func(r registry) {
-				var u exchange.Upload
+				var u importexport.Upload
 				for _, file := range files {
 					u = r.RunImport(r.Upload(file))
 				}
 				stays := slices.SortedFunc(maps.Values(r.states()), func(a, b caseState) int { return a.Opened.Compare(b.Opened) })
 				r.same([]any{len(stays), stays[0].State, stays[1].State}, "[2 closed open]")
-				r.same(stays[1].person.Cases, fmt.Sprint([]casework.CaseID{stays[0].ID, stays[1].ID}))
+				r.same(stays[1].person.Cases, fmt.Sprint([]domain.CaseID{stays[0].ID, stays[1].ID}))
 				r.same(r.Upload(files[len(files)-1]).Unchanged, "2")
 				r.Must("head", http.MethodPost, "/imports/"+string(u.ID)+"/undo", nodetest.At{Version: u.Version}, nil)
 				r.same([]int{r.Imported(u.ID).Kept, len(r.states())}, fmt.Sprint([]int{0, len(files) - 1}))
@@ -218,7 +218,7 @@ func TestAReadmissionThatIsHeldBackSaysThatNobodyWasTold(t *testing.T) {
 		present := registerRow{name: old.name, born: old.born, came: "22-05-2026", risk: "putus sekolah"}
 		r.RunImport(r.Upload(registerFile(old)))
 		done := r.run(r.Upload(registerFile(old, present)), client.RunImportInput{OnlyReady: true})
-		said := strings.Join(done.Findings(r.rows("head", done)[1], casework.English), "\n")
+		said := strings.Join(done.Findings(r.rows("head", done)[1], domain.English), "\n")
 		r.same([]any{len(r.states()), strings.Contains(said, "nobody is told"), strings.Contains(said, "gets a task")}, "[1 true false]")
 	})
 }
@@ -297,17 +297,17 @@ func (r registry) checkImport(file string, choice client.RunImportInput) {
 	preview := r.rows("head", u)
 	done := r.run(u, choice)
 	result, after := r.rows("head", done), r.states()
-	opened, told := 0, map[string][]exchange.RowNews{}
+	opened, told := 0, map[string][]importexport.RowNews{}
 	for i, row := range preview {
-		imports := row.State == exchange.RowGood && (!choice.OnlyReady || len(row.Doubts) == 0)
-		if imports != (result[i].State == exchange.RowOpened) {
+		imports := row.State == importexport.RowGood && (!choice.OnlyReady || len(row.Doubts) == 0)
+		if imports != (result[i].State == importexport.RowOpened) {
 			r.t.Fatalf("row %d was %+v, and is %+v", row.No, row, result[i])
 		}
-		isNewsOfACase := row.For != "" && row.State == exchange.RowDouble
+		isNewsOfACase := row.For != "" && row.State == importexport.RowDouble
 		if choice.OnlyReady && !isNewsOfACase {
 			row = result[i]
 		}
-		promise := strings.Join(u.Findings(row, casework.English), "\n")
+		promise := strings.Join(u.Findings(row, domain.English), "\n")
 		if imports {
 			opened++
 		}
@@ -329,8 +329,8 @@ func (r registry) checkImport(file string, choice client.RunImportInput) {
 	}
 }
 
-func (r registry) checkNews(before, after map[casework.CaseID]caseState, told map[string][]exchange.RowNews) {
-	dues := map[string][]casework.Day{}
+func (r registry) checkNews(before, after map[domain.CaseID]caseState, told map[string][]importexport.RowNews) {
+	dues := map[string][]domain.Day{}
 	for id, is := range after {
 		was, isOld := before[id]
 		added := is.newsTasks()
@@ -348,7 +348,7 @@ func (r registry) checkNews(before, after map[casework.CaseID]caseState, told ma
 		}
 	}
 	for name, news := range told {
-		isUrgent := slices.ContainsFunc(news, func(n exchange.RowNews) bool { return n.Kind != caseload.FactOther })
+		isUrgent := slices.ContainsFunc(news, func(n importexport.RowNews) bool { return n.Kind != caseload.FactOther })
 		if len(dues[name]) == 0 || slices.Contains(dues[name], registerToday) != isUrgent {
 			r.t.Errorf("%s has the news %v, and tasks for %v", name, news, dues[name])
 		}

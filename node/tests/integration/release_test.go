@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/upgrade"
-	"serasi/node/upgrade/upgradetest"
+	"serasi/node/cluster/upgrade"
+	"serasi/node/cluster/upgrade/upgradetest"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -46,7 +46,7 @@ func testEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
 		t.Error("nobody at MGL is reminded")
 	}
 	mgl.Stop()
-	mgl.Adjust(func(cfg *node.Config) { cfg.Version, cfg.Made = "v2", made })
+	mgl.Adjust(func(cfg *server.Config) { cfg.Version, cfg.Made = "v2", made })
 	mgl.Start()
 	stated("runs it", client.Release{Fetched: "v2", Running: "v2"})
 	srk.SignRelease(text, true)

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	monthly "serasi/node/report"
+	"serasi/node/domain"
+	monthly "serasi/node/office/report"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -24,8 +24,8 @@ func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.Stop()
-	srk.Adjust(func(cfg *node.Config) {
-		if err := node.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, there is no checkpoint
+	srk.Adjust(func(cfg *server.Config) {
+		if err := server.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, there is no checkpoint
 			t.Fatal(err)
 		}
 	})
@@ -41,8 +41,8 @@ func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	}
 	serve := func(name string) {
 		id := srk.Open(name, nil).ID
-		srk.MoveStage(id, casework.Agreement, "menyusul")
-		srk.MoveStage(id, casework.Assessment, "menyusul")
+		srk.MoveStage(id, domain.Agreement, "menyusul")
+		srk.MoveStage(id, domain.Assessment, "menyusul")
 	}
 	served("at first", 0)
 	serve("Sebelum Berhenti")

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // given hands a case over from one balai to another, without a journey.
-func given(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) (casework.HandoffID, casework.CaseID) {
+func given(c *nodetest.Cluster, from, to *nodetest.Balai, id domain.CaseID) (domain.HandoffID, domain.CaseID) {
 	c.T.Helper()
 	h := from.Offer(id, to.Code, nil)
 	to.WaitStage(h.ID, "offered")
@@ -28,7 +28,7 @@ func given(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) (c
 }
 
 // decline makes an offer and declines it, so that the ledger knows the case.
-func decline(c *nodetest.Cluster, from, to *nodetest.Balai, id casework.CaseID) {
+func decline(c *nodetest.Cluster, from, to *nodetest.Balai, id domain.CaseID) {
 	c.T.Helper()
 	h := from.Offer(id, to.Code, nil)
 	to.WaitStage(h.ID, "offered")
@@ -72,7 +72,7 @@ func testRestoredFromAnOldBackup(t *testing.T) {
 		t.Error("the node came back under its old raft id")
 	}
 	mgl.WaitStage(left, "received")
-	if over, err := mgl.Case(gone.ID); err != nil || over.Case.State != casework.HandedOver || over.Stub == nil {
+	if over, err := mgl.Case(gone.ID); err != nil || over.Case.State != domain.HandedOver || over.Stub == nil {
 		t.Errorf("the case that was handed over after the backup is %s: %v", over.Case.State, err)
 	}
 	over, err := mgl.Case(kept.ID)
@@ -80,7 +80,7 @@ func testRestoredFromAnOldBackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	need := "sesudah pemulihan"
-	mgl.Edit(over.Case, casework.Patch{Need: &need})
+	mgl.Edit(over.Case, domain.Patch{Need: &need})
 	if rows := mgl.Outbox("undecided"); len(rows) != 0 {
 		t.Errorf("the ledger has what waited in the backup, and people are asked about it: %+v", rows)
 	}
@@ -90,7 +90,7 @@ func testRestoredFromAnOldBackup(t *testing.T) {
 	}
 	c.WaitFor("the case that came after the backup", func() bool {
 		for _, card := range mgl.Cases() {
-			if over, err := mgl.Case(card.ID); err == nil && over.Case.Handle == came.Handle && over.Case.State == casework.Open {
+			if over, err := mgl.Case(card.ID); err == nil && over.Case.Handle == came.Handle && over.Case.State == domain.Open {
 				arrived = card.ID
 				return true
 			}
@@ -133,7 +133,7 @@ func testRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 	mgl.WaitLevel()
 
 	mgl.WaitStage(h.ID, "received")
-	rows := map[casework.HandoffID]string{}
+	rows := map[domain.HandoffID]string{}
 	for _, row := range mgl.Outbox("undecided") {
 		rows[row.Handoff] = row.ID
 	}
@@ -143,11 +143,11 @@ func testRestoredWithCommandsNobodyKnowsOf(t *testing.T) {
 	if len(gwa.Handoffs(referral.In, "")) != 0 {
 		t.Error("an offer went out again by itself")
 	}
-	for id, send := range map[casework.HandoffID]bool{first.ID: true, second.ID: false} {
+	for id, send := range map[domain.HandoffID]bool{first.ID: true, second.ID: false} {
 		mgl.Must("head", http.MethodPost, "/outbox/"+rows[id]+"/decide", map[string]any{"send": send}, nil)
 	}
 	gwa.WaitStage(first.ID, "offered")
-	if over, err := mgl.Case(dropped.ID); err != nil || over.Case.State != casework.Open {
+	if over, err := mgl.Case(dropped.ID); err != nil || over.Case.State != domain.Open {
 		t.Errorf("the offer was dropped and its case is %s: %v", over.Case.State, err)
 	}
 	c.Check()
@@ -187,7 +187,7 @@ func testTheRaftFolderIsLost(t *testing.T) {
 		t.Fatal(err)
 	}
 	need := "kembali bekerja"
-	mgl.Edit(over.Case, casework.Patch{Need: &need})
+	mgl.Edit(over.Case, domain.Patch{Need: &need})
 	mgl.WaitStage(h.ID, "accepted")
 	c.WaitFor("the packet", func() bool { return srk.Handoff(h.ID).Packet == "here" })
 	srk.Act(h.ID, "receive", nil)

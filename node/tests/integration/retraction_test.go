@@ -5,35 +5,35 @@ import (
 	"net/http"
 	"testing"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
-func (r wishRound) wrongNote(b *nodetest.Balai, id casework.CaseID) string {
+func (r wishRound) wrongNote(b *nodetest.Balai, id domain.CaseID) string {
 	r.t.Helper()
 	n, err := b.As("worker").AddNote(r.t.Context(), string(id), client.NoteInput{Text: "Hasil lab " + rare})
 	r.ok(err)
 	return n.ID
 }
 
-func (r wishRound) retract(b *nodetest.Balai, id casework.CaseID, entry string) string {
+func (r wishRound) retract(b *nodetest.Balai, id domain.CaseID, entry string) string {
 	r.t.Helper()
 	done, err := b.As("worker").RetractEntry(r.t.Context(), string(id), client.NewRetraction{Entry: entry, Reason: "wrong-person"})
 	r.ok(err)
 	return done.ID
 }
 
-func (r wishRound) undo(b *nodetest.Balai, id casework.CaseID, retraction string) {
+func (r wishRound) undo(b *nodetest.Balai, id domain.CaseID, retraction string) {
 	r.t.Helper()
 	for _, who := range []string{"worker", "head"} {
 		r.ok(errOf(b.As(who).ReviewRetraction(r.t.Context(), string(id), retraction, client.RetractionReview{Undo: true})))
 	}
 }
 
-func (r wishRound) hasNotes(b *nodetest.Balai, id casework.CaseID, want int) {
+func (r wishRound) hasNotes(b *nodetest.Balai, id domain.CaseID, want int) {
 	r.t.Helper()
 	r.WaitFor("the number of notes at "+b.Code, func() bool {
 		o, err := b.Case(id)
@@ -74,7 +74,7 @@ func TestARetractionReachesAllHoldersAndOutlivesRestores(t *testing.T) {
 			}
 			b.Start()
 			b.WaitLevel()
-			left, err := b.As("head").ListEntries(ctx, string([]casework.CaseID{id, there}[i]), client.ListEntriesQuery{Kind: "notes"})
+			left, err := b.As("head").ListEntries(ctx, string([]domain.CaseID{id, there}[i]), client.ListEntriesQuery{Kind: "notes"})
 			if err != nil || len(left.Items) > 0 {
 				t.Fatalf("after its restore %s has %+v: %v", b.Code, left.Items, err)
 			}

@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // waysIn is a balai with one of each thing that lets somebody in.
@@ -33,8 +33,8 @@ func newWaysIn(t *testing.T) waysIn {
 	w := waysIn{Balai: b, t: t}
 	w.plain = string(b.Open("Suparmi", map[string]any{"alert": "Kejang"}).ID)
 	w.secret = string(b.Open("Ponirah", map[string]any{"secrecy": []string{"TPPO"}, "alert": "Alergi penisilin"}).ID)
-	w.nurse, w.colleague = string(b.Hire("nurse", access.Nurse)), string(b.Hire("colleague", casework.Worker))
-	dismissed, head := string(b.Hire("dismissed", casework.Supervisor, "read")), b.As("head")
+	w.nurse, w.colleague = string(b.Hire("nurse", access.Nurse)), string(b.Hire("colleague", domain.Worker))
+	dismissed, head := string(b.Hire("dismissed", domain.Supervisor, "read")), b.As("head")
 	me, err := head.Me(ctx)
 	w.ok(err)
 	for _, user := range []string{dismissed, me.User} {
@@ -166,7 +166,7 @@ func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 	told := func() (errand, doctor bool) {
 		all, err := head.ListErrands(ctx, client.ListErrandsQuery{})
 		w.ok(err)
-		return slices.ContainsFunc(all.Items, func(e client.Errand) bool { return e.Kind == waits.ToReadmit }), w.Checkup().Has("access.suspended")
+		return slices.ContainsFunc(all.Items, func(e client.Errand) bool { return e.Kind == tasklist.ToReadmit }), w.Checkup().Has("access.suspended")
 	}
 	if errand, doctor := told(); !errand || !doctor {
 		t.Errorf("the head is told: %v, the doctor says it: %v", errand, doctor)
@@ -216,7 +216,7 @@ func testWhatIsEndedInACopyStaysOut(t *testing.T) {
 		t.Fatal("not signed in")
 	}
 	w.Stop()
-	w.Adjust(func(cfg *node.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+	w.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 	w.Start()
 	browser.CloseIdleConnections()
 	if signedIn("GET", "/", nil) {

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/folder"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -39,8 +39,8 @@ func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 	if got, err := mgl.ComeBack(nodetest.Comeback{Key: file, WithFile: true}); err != nil || !got.Heard {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
-	changeStore := func(change func(casework.Tx) error) {
-		f, err := folder.Open(folder.Config{Dir: mgl.Dir, Key: "file:" + mgl.Dir + ".root", Tuning: folder.Tuning{MinFree: 1}}, nil)
+	changeStore := func(change func(domain.Tx) error) {
+		f, err := datadir.Open(datadir.Config{Dir: mgl.Dir, Key: "file:" + mgl.Dir + ".root", Tuning: datadir.Tuning{MinFree: 1}}, nil)
 		if err == nil {
 			err = errors.Join(f.DB.Update(t.Context(), change), f.Close())
 		}
@@ -48,8 +48,8 @@ func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	changeStore(func(tx casework.Tx) error {
-		return tx.Put(table.Erasures, casework.NodeOwner, erasures.Items[0].ID, "damaged")
+	changeStore(func(tx domain.Tx) error {
+		return tx.Put(table.Erasures, domain.NodeOwner, erasures.Items[0].ID, "damaged")
 	})
 
 	mgl.Start()
@@ -63,7 +63,7 @@ func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 
 	t.Log("once the damage is gone the case is erased, although the review has ended")
 	mgl.Stop()
-	changeStore(func(tx casework.Tx) error { return tx.Delete(table.Erasures, casework.NodeOwner, erasures.Items[0].ID) })
+	changeStore(func(tx domain.Tx) error { return tx.Delete(table.Erasures, domain.NodeOwner, erasures.Items[0].ID) })
 	mgl.Start()
 	if list := mgl.read("dpo", "/erasures"); !strings.Contains(list, erased.Number) {
 		t.Errorf("the erasures are %s", list)

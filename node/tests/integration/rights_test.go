@@ -14,18 +14,18 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // right is one thing somebody may do, at both doors. An empty method or page is
 // a door that does not have it. Bodies are whole, so that a refusal is one of
 // the permission table and of nothing else.
 type right struct {
-	act  casework.Action
+	act  domain.Action
 	none bool // no case is concerned
 	rest string
 	body string
@@ -39,26 +39,26 @@ const nobody = "00000000000000000000000000000000"
 // rights are asked of every role, by REST with and without step-up and on the
 // page. {c} is the case, {u} a colleague, {p} a letter that waits for the head.
 var rights = []right{
-	{act: casework.Find, none: true, rest: "GET /cases", page: "/kasus"},
-	{act: casework.Find, none: true, rest: "GET /worklist", page: "/kasus?tahap=1"},
+	{act: domain.Find, none: true, rest: "GET /cases", page: "/kasus"},
+	{act: domain.Find, none: true, rest: "GET /worklist", page: "/kasus?tahap=1"},
 	{act: access.ServeCounter, none: true, rest: "GET /tickets", page: "/loket/nomor"},
 	{act: access.ServeCounter, none: true, rest: "POST /tickets", body: `{"need":"tanya"}`, page: "/loket", form: url.Values{"need": {"tanya"}}},
-	{act: casework.ReadCase, rest: "GET /cases/{c}", page: "/kasus/{c}"},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/notes", page: "/kasus/{c}/dokumen"},
+	{act: domain.ReadCase, rest: "GET /cases/{c}", page: "/kasus/{c}"},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/notes", page: "/kasus/{c}/dokumen"},
 	{act: access.AnswerRequests, none: true, rest: "GET /public-requests", page: "/permintaan"},
 	{act: access.AnswerRequests, none: true, rest: "POST /public-requests", body: `{"need":"tanya"}`, page: "/permintaan/baru", form: url.Values{"need": {"tanya"}}},
 	{act: access.OpenPublicPort, none: true, rest: "PUT /public-port", body: `{"on":true}`, page: "/permintaan/pengaturan", form: url.Values{"port": {"on"}}},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/timeline"},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/members", page: "/kasus/{c}/anggota"},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/relations", page: "/kasus/{c}/kerabat"},
-	{act: casework.WriteCase, rest: "DELETE /cases/{c}/relations/" + nobody, page: "/kasus/{c}/kerabat", form: url.Values{"hapus": {nobody}}},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/timeline"},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/members", page: "/kasus/{c}/anggota"},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/relations", page: "/kasus/{c}/kerabat"},
+	{act: domain.WriteCase, rest: "DELETE /cases/{c}/relations/" + nobody, page: "/kasus/{c}/kerabat", form: url.Values{"hapus": {nobody}}},
 	{act: access.Outreach, none: true, rest: "POST /trips", body: `{"kind":"visit","place":"Selo","day":"2020-01-02"}`, page: "/penjangkauan/baru"},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/documents"},
-	{act: casework.ReadCase, rest: "GET /cases/{c}/team", page: "/kasus/{c}/tim"},
-	{act: casework.AddToCase, rest: "POST /cases/{c}/notes", body: `{"kind":"progress","text":"makan siang"}`},
-	{act: casework.WriteCase, rest: "POST /cases/{c}/claims", body: `{"claims":[{"kind":"alias","value":"Min","standing":"stated"}]}`},
-	{act: casework.Assign, rest: "POST /cases/{c}/team", body: `{"user":"{u}","as":"perawat"}`, page: "/kasus/{c}/tim", form: url.Values{"user": {"{u}"}, "as": {"perawat"}}},
-	{act: casework.Entrust, rest: "POST /cases/{c}/worker", body: `{"worker":"{u}"}`, page: "/kasus/{c}/piket", form: url.Values{"worker": {"{u}"}}},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/documents"},
+	{act: domain.ReadCase, rest: "GET /cases/{c}/team", page: "/kasus/{c}/tim"},
+	{act: domain.AddToCase, rest: "POST /cases/{c}/notes", body: `{"kind":"progress","text":"makan siang"}`},
+	{act: domain.WriteCase, rest: "POST /cases/{c}/claims", body: `{"claims":[{"kind":"alias","value":"Min","standing":"stated"}]}`},
+	{act: domain.Assign, rest: "POST /cases/{c}/team", body: `{"user":"{u}","as":"perawat"}`, page: "/kasus/{c}/tim", form: url.Values{"user": {"{u}"}, "as": {"perawat"}}},
+	{act: domain.Entrust, rest: "POST /cases/{c}/worker", body: `{"worker":"{u}"}`, page: "/kasus/{c}/piket", form: url.Values{"worker": {"{u}"}}},
 	{act: access.Assist, rest: "GET /assisted/{c}", page: "/dampingan/{c}"},
 	{act: access.Assist, rest: "POST /assisted/{c}/notes", body: `{"text":"sehat"}`, page: "/dampingan/{c}", form: url.Values{"text": {"sehat"}}},
 	{act: access.AllowOffline, none: true, rest: "PUT /offline", body: `{"allowed":false}`, page: "/lapangan/izin", form: url.Values{"allowed": {"no"}}},
@@ -67,55 +67,55 @@ var rights = []right{
 	{act: access.ChooseKeepers, none: true, rest: "PUT /keepers", body: `{}`, page: "/titipan", form: url.Values{"limitGB": {"20"}}},
 	{act: access.RunTraining, none: true, rest: "POST /training/reset", page: "/latihan", form: url.Values{"langkah": {"off"}}},
 	{act: access.ReportOwnWork, none: true, rest: "PUT /reports/2026-01/companion", body: `{"words":"hujan"}`, page: "/laporan/saya"},
-	{act: casework.SetDuty, none: true, rest: "PUT /duty", body: `{"users":[]}`, page: "/piket", form: url.Values{"users": {""}}},
-	{act: casework.BreakGlass, rest: "POST /cases/{c}/break-glass", body: `{"reason":"lainnya","why":"uji hak akses setiap peran"}`, page: "/kasus/{c}/darurat", form: url.Values{"reason": {"lainnya"}, "why": {"uji hak akses setiap peran"}}},
-	{act: casework.Review, rest: "POST /cases/{c}/break-glass/" + nobody + "/review", body: `{"verdict":"dapat dibenarkan","words":"uji hak akses"}`, page: "/privasi/darurat/{c}/" + nobody, form: url.Values{"verdict": {"dapat dibenarkan"}, "words": {"uji hak akses"}}},
-	{act: casework.ReadAudit, rest: "GET /cases/{c}/looks", page: "/kasus/{c}/akses"},
-	{act: casework.KeepPrivacy, rest: "POST /cases/{c}/requests", body: `{"kind":"salinan","from":"wali","words":"minta salinan"}`, page: "/kasus/{c}/privasi/permintaan", form: url.Values{"kind": {"salinan"}, "from": {"wali"}, "words": {"minta salinan"}}},
-	{act: casework.KeepPrivacy, rest: "DELETE /cases/{c}/restriction", page: "/kasus/{c}/privasi/cabut", form: url.Values{"cabut": {"1"}}},
-	{act: casework.Erase, rest: "POST /cases/{c}/erasure", body: `{"reason":"masa simpan habis","letter":"1/2026"}`, page: "/kasus/{c}/privasi/hapus", form: url.Values{"reason": {"masa simpan habis"}, "letter": {"1/2026"}}},
-	{act: casework.Oversee, none: true, rest: "GET /emergencies", page: "/privasi"},
-	{act: casework.Oversee, none: true, rest: "GET /requests"},
-	{act: casework.Confirm, none: true, rest: "POST /seconds/" + nobody + "/confirm", page: "/penegasan/" + nobody, form: url.Values{"jawab": {"ya"}}},
-	{act: casework.Oversee, none: true, rest: "GET /grants", page: "/izin"},
-	{act: casework.KeepPrivacy, none: true, rest: "GET /incidents/" + nobody + "/affected", page: "/privasi/insiden/" + nobody},
-	{act: casework.FeedRegister, none: true, rest: "POST /reports/2026-01/register", body: `{"people":true,"format":"csv","basis":"Permensos 3/2021","reason":"diminta Pusdatin"}`, page: "/laporan/2026-01/register", form: url.Values{"people": {"yes"}, "format": {"csv"}, "basis": {"Permensos 3/2021"}, "reason": {"diminta Pusdatin"}}},
-	{act: casework.GrantSecrecy, none: true, rest: "DELETE /grants/" + nobody},
-	{act: casework.GrantSecrecy, none: true, page: "/izin/cabut", form: url.Values{"izin": {nobody}}},
-	{act: casework.Register, none: true, rest: "POST /cases", body: `{"urgency":"normal","basis":"vital interest"}`, page: "/pengaduan/baru", form: url.Values{
+	{act: domain.SetDuty, none: true, rest: "PUT /duty", body: `{"users":[]}`, page: "/piket", form: url.Values{"users": {""}}},
+	{act: domain.BreakGlass, rest: "POST /cases/{c}/break-glass", body: `{"reason":"lainnya","why":"uji hak akses setiap peran"}`, page: "/kasus/{c}/darurat", form: url.Values{"reason": {"lainnya"}, "why": {"uji hak akses setiap peran"}}},
+	{act: domain.Review, rest: "POST /cases/{c}/break-glass/" + nobody + "/review", body: `{"verdict":"dapat dibenarkan","words":"uji hak akses"}`, page: "/privasi/darurat/{c}/" + nobody, form: url.Values{"verdict": {"dapat dibenarkan"}, "words": {"uji hak akses"}}},
+	{act: domain.ReadAudit, rest: "GET /cases/{c}/looks", page: "/kasus/{c}/akses"},
+	{act: domain.KeepPrivacy, rest: "POST /cases/{c}/requests", body: `{"kind":"salinan","from":"wali","words":"minta salinan"}`, page: "/kasus/{c}/privasi/permintaan", form: url.Values{"kind": {"salinan"}, "from": {"wali"}, "words": {"minta salinan"}}},
+	{act: domain.KeepPrivacy, rest: "DELETE /cases/{c}/restriction", page: "/kasus/{c}/privasi/cabut", form: url.Values{"cabut": {"1"}}},
+	{act: domain.Erase, rest: "POST /cases/{c}/erasure", body: `{"reason":"masa simpan habis","letter":"1/2026"}`, page: "/kasus/{c}/privasi/hapus", form: url.Values{"reason": {"masa simpan habis"}, "letter": {"1/2026"}}},
+	{act: domain.Oversee, none: true, rest: "GET /emergencies", page: "/privasi"},
+	{act: domain.Oversee, none: true, rest: "GET /requests"},
+	{act: domain.Confirm, none: true, rest: "POST /seconds/" + nobody + "/confirm", page: "/penegasan/" + nobody, form: url.Values{"jawab": {"ya"}}},
+	{act: domain.Oversee, none: true, rest: "GET /grants", page: "/izin"},
+	{act: domain.KeepPrivacy, none: true, rest: "GET /incidents/" + nobody + "/affected", page: "/privasi/insiden/" + nobody},
+	{act: domain.FeedRegister, none: true, rest: "POST /reports/2026-01/register", body: `{"people":true,"format":"csv","basis":"Permensos 3/2021","reason":"diminta Pusdatin"}`, page: "/laporan/2026-01/register", form: url.Values{"people": {"yes"}, "format": {"csv"}, "basis": {"Permensos 3/2021"}, "reason": {"diminta Pusdatin"}}},
+	{act: domain.GrantSecrecy, none: true, rest: "DELETE /grants/" + nobody},
+	{act: domain.GrantSecrecy, none: true, page: "/izin/cabut", form: url.Values{"izin": {nobody}}},
+	{act: domain.Register, none: true, rest: "POST /cases", body: `{"urgency":"normal","basis":"vital interest"}`, page: "/pengaduan/baru", form: url.Values{
 		"day.y": {"2026"}, "day.m": {"1"}, "day.d": {"5"}, "way": {"telepon"}, "topic": {"layanan"}, "words": {"antrean lama"},
 	}},
-	{act: casework.AddToCase, page: "/kasus/{c}/catatan", form: url.Values{"kind": {"progress"}, "text": {"makan malam"}}},
-	{act: casework.WriteCase, page: "/kasus/{c}/klaim", form: url.Values{"kind": {"alias"}, "value": {"Pak Min"}, "standing": {"stated"}}},
-	{act: casework.PrepareOffer, rest: "GET /cases/{c}/advice", page: "/kasus/{c}/rujuk"},
-	{act: casework.Offer, rest: "POST /cases/{c}/outside", body: partnerLetter, page: "/rujukan/disiapkan/{p}", form: url.Values{"buat": {"kirim"}, "_versi": {"1"}}},
-	{act: casework.PrepareOffer, page: "/kasus/{c}/rujuk/mitra", form: url.Values{ // who may not send it asks the head to
+	{act: domain.AddToCase, page: "/kasus/{c}/catatan", form: url.Values{"kind": {"progress"}, "text": {"makan malam"}}},
+	{act: domain.WriteCase, page: "/kasus/{c}/klaim", form: url.Values{"kind": {"alias"}, "value": {"Pak Min"}, "standing": {"stated"}}},
+	{act: domain.PrepareOffer, rest: "GET /cases/{c}/advice", page: "/kasus/{c}/rujuk"},
+	{act: domain.Offer, rest: "POST /cases/{c}/outside", body: partnerLetter, page: "/rujukan/disiapkan/{p}", form: url.Values{"buat": {"kirim"}, "_versi": {"1"}}},
+	{act: domain.PrepareOffer, page: "/kasus/{c}/rujuk/mitra", form: url.Values{ // who may not send it asks the head to
 		"partner": {"RSUD"}, "reason": {"demam"}, "wanted": {"periksa"}, "basis": {"vital interest"}, "basisWhy": {"darurat"},
 	}},
 	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kiriman"},
 	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", body: `{"seen":0}`, page: "/kiriman/" + nobody},
 	{act: access.KeepPartnerAccounts, none: true, rest: "POST /partner-accounts/" + nobody + "/link", page: "/mitra/M00001/akun"},
-	{act: casework.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},
-	{act: casework.ManageNode, none: true, rest: "GET /node/backups", page: "/cadangan"},
-	{act: casework.LeaveGroup, none: true, rest: "POST /membership/leave", body: `{"code":"XYZ"}`, bad: true},
-	{act: casework.ReadStatus, none: true, rest: "GET /members", page: "/antrean"},
+	{act: domain.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},
+	{act: domain.ManageNode, none: true, rest: "GET /node/backups", page: "/cadangan"},
+	{act: domain.LeaveGroup, none: true, rest: "POST /membership/leave", body: `{"code":"XYZ"}`, bad: true},
+	{act: domain.ReadStatus, none: true, rest: "GET /members", page: "/antrean"},
 	{act: access.RunWorkshop, none: true, rest: "PATCH /devices/" + nobody, body: "{}", page: "/bengkel/" + nobody, form: url.Values{"step": {"dibuat"}}},
-	{act: casework.WriteReport, none: true, rest: "PUT /complaints/2026-00009/answer", body: `{"answer":"sudah ditambah petugas"}`, page: "/pegawai/baru", form: url.Values{
+	{act: domain.WriteReport, none: true, rest: "PUT /complaints/2026-00009/answer", body: `{"answer":"sudah ditambah petugas"}`, page: "/pegawai/baru", form: url.Values{
 		"name": {"Budi"}, "profession": {"perawat"},
 	}},
-	{act: casework.SignReport, none: true, rest: "POST /reports/2026-01/sign", body: `{"hash":"x"}`, page: "/laporan/2026-01/tandatangan", form: url.Values{"hash": {"x"}}},
-	{act: casework.Find, none: true, rest: "GET /proposals", page: "/usulan"},
-	{act: casework.Offer, none: true, rest: "POST /proposals/" + nobody + "/sign", body: "{}"},
-	{act: casework.SetUp, none: true, rest: "PUT /own-lists", body: "{}", page: "/daftar-balai", form: url.Values{"_versi": {"0"}}},
-	{act: casework.Import, none: true, rest: "POST /imports/" + nobody + "/run", body: "{}", page: "/impor/" + nobody + "/jalankan", form: url.Values{"_versi": {"1"}}},
-	{act: casework.SetUp, none: true, rest: "POST /houses", body: `{"name":"Melati","beds":[]}`},
-	{act: casework.SetUp, none: true, page: "/kalender", form: url.Values{
+	{act: domain.SignReport, none: true, rest: "POST /reports/2026-01/sign", body: `{"hash":"x"}`, page: "/laporan/2026-01/tandatangan", form: url.Values{"hash": {"x"}}},
+	{act: domain.Find, none: true, rest: "GET /proposals", page: "/usulan"},
+	{act: domain.Offer, none: true, rest: "POST /proposals/" + nobody + "/sign", body: "{}"},
+	{act: domain.SetUp, none: true, rest: "PUT /own-lists", body: "{}", page: "/daftar-balai", form: url.Values{"_versi": {"0"}}},
+	{act: domain.Import, none: true, rest: "POST /imports/" + nobody + "/run", body: "{}", page: "/impor/" + nobody + "/jalankan", form: url.Values{"_versi": {"1"}}},
+	{act: domain.SetUp, none: true, rest: "POST /houses", body: `{"name":"Melati","beds":[]}`},
+	{act: domain.SetUp, none: true, page: "/kalender", form: url.Values{
 		"_versi": {"0"}, "deadlines.access": {"1"}, "deadlines.agreement": {"3"}, "deadlines.assessment": {"14"}, "deadlines.planning": {"7"}, "deadlines.review": {"30"}, "deadlines.consent": {"3"},
 		"deadlines.reviewIntensive": {"30"},
 	}},
-	{act: casework.Register, none: true, rest: "POST /cases/{c}/here"},
-	{act: casework.ManageUsers, none: true, rest: "GET /users", page: "/pengguna"},
-	{act: casework.ManageUsers, none: true, rest: "DELETE /users/" + nobody + "/second-factor", page: "/pengguna/" + nobody + "/kode", form: url.Values{"buang": {"1"}}},
+	{act: domain.Register, none: true, rest: "POST /cases/{c}/here"},
+	{act: domain.ManageUsers, none: true, rest: "GET /users", page: "/pengguna"},
+	{act: domain.ManageUsers, none: true, rest: "DELETE /users/" + nobody + "/second-factor", page: "/pengguna/" + nobody + "/kode", form: url.Values{"buang": {"1"}}},
 }
 
 const partnerLetter = `{"partner":"RSUD","reason":"demam","wanted":"periksa","basis":"vital interest","basisWhy":"darurat"}`
@@ -123,14 +123,14 @@ const partnerLetter = `{"partner":"RSUD","reason":"demam","wanted":"periksa","ba
 // elsewhere are the rights that take another balai, and {h}, a handoff with it:
 // TestWhoAnswersAndFollowsUp asks for them.
 var elsewhere = []right{
-	{act: casework.Answer, none: true, rest: "POST /handoffs/{h}/accept", body: "{}", page: "/rujukan/{h}", form: url.Values{"langkah": {"terima"}}},
-	{act: casework.LeaveGroup, none: true, page: "/anggota/MGL", form: url.Values{"putusan": {"suspend"}, "code": {"MGL"}, "signature": {"x"}}, bad: true},
-	{act: casework.Arrive, none: true, rest: "POST /handoffs/{h}/receive", page: "/rujukan/{h}/serah-terima", form: url.Values{"tempat": {"terminal"}}},
-	{act: casework.FollowUp, rest: "GET /cases/{c}", page: "/kasus/{c}"},
+	{act: domain.Answer, none: true, rest: "POST /handoffs/{h}/accept", body: "{}", page: "/rujukan/{h}", form: url.Values{"langkah": {"terima"}}},
+	{act: domain.LeaveGroup, none: true, page: "/anggota/MGL", form: url.Values{"putusan": {"suspend"}, "code": {"MGL"}, "signature": {"x"}}, bad: true},
+	{act: domain.Arrive, none: true, rest: "POST /handoffs/{h}/receive", page: "/rujukan/{h}/serah-terima", form: url.Values{"tempat": {"terminal"}}},
+	{act: domain.FollowUp, rest: "GET /cases/{c}", page: "/kasus/{c}"},
 }
 
 // only returns the row of elsewhere that is about an act.
-func only(act casework.Action) right {
+func only(act domain.Action) right {
 	return elsewhere[slices.IndexFunc(elsewhere, func(r right) bool { return r.act == act })]
 }
 
@@ -141,7 +141,7 @@ func (w *bench) listRights() (rows []right) {
 		if d.method != http.MethodGet || len(d.rights) != 1 || d.rights[0] == "" || d.public || d.needsQuery || strings.Contains(d.path, "{") {
 			continue
 		}
-		row := right{act: casework.Action(d.rights[0]), none: true, page: d.path}
+		row := right{act: domain.Action(d.rights[0]), none: true, page: d.path}
 		if d.name != "" {
 			row.rest, row.page = "GET "+strings.TrimPrefix(d.path, "/api/v1"), ""
 		}
@@ -153,7 +153,7 @@ func (w *bench) listRights() (rows []right) {
 }
 
 // isTried reports whether one of the rows asks for act by REST, if d is a call, or else on a page.
-func isTried(rows []right, act casework.Action, d sweptDoor) bool {
+func isTried(rows []right, act domain.Action, d sweptDoor) bool {
 	return slices.ContainsFunc(rows, func(r right) bool {
 		return r.act == act && (d.name != "" && r.rest != "" || d.name == "" && r.page != "")
 	})
@@ -168,7 +168,7 @@ func testEveryDoorOfARightIsTried(t *testing.T) {
 	rows := slices.Concat(rights, elsewhere, w.listRights())
 	for _, d := range w.doors() {
 		for _, act := range d.rights {
-			if act != "" && !isTried(rows, casework.Action(act), d) {
+			if act != "" && !isTried(rows, domain.Action(act), d) {
 				t.Errorf("no row of rights asks for %q at a door like %s %s", act, d.method, d.path)
 			}
 		}
@@ -181,7 +181,7 @@ var loosened = map[string]bool{"DELETE /grants/" + nobody: true}
 // truthOf reads the table that people read: whether a role may do an act.
 func truthOf(t *testing.T) map[string]bool {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "access", "testdata", "truth.txt"))
+	text, err := os.ReadFile(filepath.Join("..", "..", "platform", "access", "testdata", "truth.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -207,7 +207,7 @@ func truthOf(t *testing.T) map[string]bool {
 
 // person is somebody with a token of each strength and a browser.
 type person struct {
-	role        casework.Role
+	role        domain.Role
 	relation    access.Relation
 	plain, sure string // bearer tokens
 	browser     *http.Client
@@ -279,7 +279,7 @@ func (w *bench) page(p *person, r right) bool {
 }
 
 // enter signs somebody in at both doors.
-func (w *bench) enter(login string, role casework.Role, rel access.Relation) *person {
+func (w *bench) enter(login string, role domain.Role, rel access.Relation) *person {
 	w.t.Helper()
 	scopes := []string{"read", "write", "handoff", "node"}
 	token := func(more ...string) string {
@@ -306,18 +306,18 @@ func testEveryRoleAtEveryDoor(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	opened := b.Open("Paimin Rahasia", nil)
-	helper := b.Hire("penolong", casework.Worker)
+	helper := b.Hire("penolong", domain.Worker)
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
 	var waits referral.Prepared
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"case": opened.ID, "outside": json.RawMessage(strings.Replace(partnerLetter, "RSUD", "M00001", 1))}, &waits)
 	w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(opened.ID), "{u}", string(helper), "{p}", waits.ID)}
-	b.Hire("asing", casework.Worker)
-	b.Hire("auditor", casework.Auditor)
+	b.Hire("asing", domain.Worker)
+	b.Hire("auditor", domain.Auditor)
 	people := []*person{
-		w.enter("worker", casework.Worker, access.Assigned), w.enter("asing", casework.Worker, access.SameUnit),
-		w.enter("supervisor", casework.Supervisor, access.SameUnit), w.enter("head", casework.Head, access.SameBalai),
-		w.enter("desk", casework.FrontDesk, access.SameBalai), w.enter("dpo", casework.DPO, access.SameBalai),
-		w.enter("auditor", casework.Auditor, access.SameBalai), w.enter("admin", casework.AdminIT, access.SameBalai),
+		w.enter("worker", domain.Worker, access.Assigned), w.enter("asing", domain.Worker, access.SameUnit),
+		w.enter("supervisor", domain.Supervisor, access.SameUnit), w.enter("head", domain.Head, access.SameBalai),
+		w.enter("desk", domain.FrontDesk, access.SameBalai), w.enter("dpo", domain.DPO, access.SameBalai),
+		w.enter("auditor", domain.Auditor, access.SameBalai), w.enter("admin", domain.AdminIT, access.SameBalai),
 	}
 	asked, rows := 0, slices.Concat(rights, w.listRights())
 	professions := access.Roles[slices.Index(access.Roles, access.Psychologist):]
@@ -352,7 +352,7 @@ func (w *bench) ask(p *person, r right, asked *int) {
 	want := func(sure bool) bool { return w.truth[fmt.Sprint(r.act, "|", rel, "|", sure, "|", p.role)] }
 	// An emergency would open what the next rows find closed: it is asked of
 	// those only who may not have one, or read the case anyway.
-	if r.act == casework.BreakGlass && want(true) && !w.truth[fmt.Sprint(casework.ReadCase, "|", rel, "|false|", p.role)] {
+	if r.act == domain.BreakGlass && want(true) && !w.truth[fmt.Sprint(domain.ReadCase, "|", rel, "|false|", p.role)] {
 		return
 	}
 	check := func(where string, got, want bool) {
@@ -416,7 +416,7 @@ func (w *bench) everyLookIsALine(p *person) {
 	t := w.t
 	t.Helper()
 	last := func() uint64 {
-		var out struct{ Items []casework.Line }
+		var out struct{ Items []domain.Line }
 		w.b.Must("dpo", http.MethodGet, "/audit?limit=1", nil, &out)
 		return out.Items[0].Seq
 	}
@@ -441,9 +441,9 @@ func (w *bench) everyLookIsALine(p *person) {
 // alone, and neither of the two who do it learns the password.
 func (w *bench) byTwoPages(admin, head *person) {
 	w.t.Helper()
-	var all struct{ Items []casework.User }
+	var all struct{ Items []domain.User }
 	w.b.Must("admin", http.MethodGet, "/users", nil, &all)
-	i := slices.IndexFunc(all.Items, func(u casework.User) bool { return u.Login == "desk" })
+	i := slices.IndexFunc(all.Items, func(u domain.User) bool { return u.Login == "desk" })
 	post := func(p *person, path, form, words string) (text string) {
 		w.t.Helper()
 		status, text := w.send(p, p.browser, "", http.MethodPost, path, form, "application/x-www-form-urlencoded")

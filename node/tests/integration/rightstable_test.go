@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // Each door names rights of the permission table, and no right is without a call.
@@ -37,7 +37,7 @@ func testEveryCallIsInTheTable(t *testing.T) {
 // meanings are the rights with what they mean, as the table that people read says.
 func meanings(t *testing.T) map[string]string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "access", "testdata", "truth.txt"))
+	text, err := os.ReadFile(filepath.Join("..", "..", "platform", "access", "testdata", "truth.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,12 +63,12 @@ var nearest = []struct {
 }
 
 // cellOf is what the guide says of a role and an act.
-func cellOf(role casework.Role, act string) string {
-	by := casework.Actor{User: "u", Roles: []casework.Role{role}}
+func cellOf(role domain.Role, act string) string {
+	by := domain.Actor{User: "u", Roles: []domain.Role{role}}
 	for _, near := range nearest {
 		may := func(sure bool) bool {
 			by.StepUp = sure
-			return access.Gate{}.Rule(by, casework.Action(act), near.rel) == nil
+			return access.Gate{}.Rule(by, domain.Action(act), near.rel) == nil
 		}
 		switch {
 		case may(false):
@@ -82,7 +82,7 @@ func cellOf(role casework.Role, act string) string {
 
 const guideHead = `# Who may do what
 
-This page shows the head what each role may do. One permission table applies to the pages, REST and the command line. Anything else is refused. The table is ` + "`node/access/table.go`" + `;
+This page shows the head what each role may do. One permission table applies to the pages, REST and the command line. Anything else is refused. The table is ` + "`node/platform/access/table.go`" + `;
 this page is generated from it by ` + "`go test ./node/tests/integration -run TestGuideOfRights -update`" + `.
 
 | entry | which cases it covers |

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/cable"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain/referral"
+	"serasi/node/server/bench/faultproxy"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -21,7 +21,7 @@ func TestATransferTakesTheFewestRoundTrips(t *testing.T) {
 func testATransferTakesTheFewestRoundTrips(t *testing.T) {
 	const roundTrip = 50 * time.Millisecond
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA", "BTR", "PLU")
-	c.Slow(cable.Quality{Delay: roundTrip / 2})
+	c.Slow(faultproxy.Quality{Delay: roundTrip / 2})
 	leader := c.Leader()
 	followers := slices.DeleteFunc(slices.Clone(c.Balai), func(b *nodetest.Balai) bool { return b == leader })
 	from, to := followers[0], followers[1]

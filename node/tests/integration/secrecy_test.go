@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -39,7 +39,7 @@ func words() (all []string) {
 }
 
 // opened is a case with a canary in each field.
-func openedWithCanaries(b *nodetest.Balai) casework.Case {
+func openedWithCanaries(b *nodetest.Balai) domain.Case {
 	claims := []map[string]string{}
 	for _, kind := range []string{"name", "alias", "nik", "mother", "address", "phone", "marks"} {
 		claims = append(claims, map[string]string{"kind": kind, "value": canaries[kind], "standing": "stated", "source": "nenek"})
@@ -63,7 +63,7 @@ func TestNothingLeaks(t *testing.T) {
 
 func testNothingLeaks(t *testing.T) {
 	diary := &nodetest.Diary{}
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
@@ -72,7 +72,7 @@ func testNothingLeaks(t *testing.T) {
 
 	var waits referral.Prepared
 	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"offer": map[string]any{
-		"kind": "transfer", "cases": []casework.CaseID{told.ID}, "to": "MGL", "reason": canaries["reason"], "wanted": canaries["wanted"],
+		"kind": "transfer", "cases": []domain.CaseID{told.ID}, "to": "MGL", "reason": canaries["reason"], "wanted": canaries["wanted"],
 	}}, &waits)
 	first := srk.Offer(told.ID, "MGL", letter)
 	mgl.WaitStage(first.ID, "offered")
@@ -80,7 +80,7 @@ func testNothingLeaks(t *testing.T) {
 	srk.WaitStage(first.ID, "declined")
 	c.WaitFor("the case to be free again", func() bool {
 		over, err := srk.Case(told.ID)
-		return err == nil && over.Case.State == casework.Open
+		return err == nil && over.Case.State == domain.Open
 	})
 	if got := srk.Handoff(first.ID).Talk; len(got) == 0 || got[len(got)-1].Text != canaries["decline"] {
 		t.Errorf("Surakarta reads %+v of the refusal", got)
@@ -108,7 +108,7 @@ func testNothingLeaks(t *testing.T) {
 	}
 
 	// The control of the story: what people may see is all there.
-	found := casework.Page[casework.Card]{}
+	found := domain.Page[domain.Card]{}
 	mgl.Must("head", http.MethodGet, "/cases?q="+url.QueryEscape(canaries["name"]), nil, &found)
 	if len(found.Items) != 1 || found.Items[0].ID != there {
 		t.Errorf("Magelang finds %d cases by the name", len(found.Items))
@@ -164,7 +164,7 @@ func controlLeaks(t *testing.T, b *nodetest.Balai, diary *nodetest.Diary) {
 
 // sourceKeepsNothing asks, at the balai that a person has left, for all that its
 // staff could read before.
-func sourceKeepsNothing(t *testing.T, b *nodetest.Balai, by string, id casework.CaseID, h casework.HandoffID, prepared string) {
+func sourceKeepsNothing(t *testing.T, b *nodetest.Balai, by string, id domain.CaseID, h domain.HandoffID, prepared string) {
 	t.Helper()
 	at, open := "/cases/"+string(id), 0
 	for _, path := range []string{
@@ -195,8 +195,8 @@ func sourceKeepsNothing(t *testing.T, b *nodetest.Balai, by string, id casework.
 }
 
 // let gives the head of a balai the grant for a secrecy group.
-func let(b *nodetest.Balai, group casework.Secrecy) {
-	var me struct{ User casework.UserID }
+func let(b *nodetest.Balai, group domain.Secrecy) {
+	var me struct{ User domain.UserID }
 	b.Must("head", http.MethodGet, "/me", nil, &me)
 	b.Must("head", http.MethodPost, "/grants", map[string]any{
 		"user": me.User, "group": group, "until": time.Now().AddDate(0, 1, 0), "why": "menangani kasus kelompok ini",
@@ -212,11 +212,11 @@ func TestASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 func testASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	let(srk, casework.SecretHIV)
+	let(srk, domain.SecretHIV)
 	told := srk.Open("Sri Rahayu", map[string]any{"ppks": []string{"16"}}) // which makes it secret
 	h := srk.Offer(told.ID, "MGL", map[string]any{"reason": canaries["reason"]})
 	listed := func(by string) (found referral.Handoff) {
-		var page casework.Page[referral.Handoff]
+		var page domain.Page[referral.Handoff]
 		mgl.Must(by, http.MethodGet, "/handoffs?box=in&limit=100", nil, &page)
 		for _, one := range page.Items {
 			if one.ID == h.ID {
@@ -239,7 +239,7 @@ func testASecretOfferIsForThoseWithTheGrant(t *testing.T) {
 	refused(t, mgl.Do("head", http.MethodGet, at, nil, nil), http.StatusForbidden, "")
 	refused(t, mgl.TryAct(h.ID, "accept", nil), http.StatusForbidden, "")
 	refused(t, mgl.Do("worker", http.MethodPost, "/letters", map[string]any{"kind": "answer", "handoff": h.ID}, nil), http.StatusNotFound, "")
-	let(mgl, casework.SecretHIV)
+	let(mgl, domain.SecretHIV)
 	if got := mgl.Handoff(h.ID); got.Summary == nil || got.Summary.Reason != canaries["reason"] {
 		t.Errorf("with the grant the head reads %+v", got.Summary)
 	}
@@ -260,11 +260,11 @@ func TestASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 func testASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
 	duty := fmt.Sprintf("jaga-%d", time.Now().UnixNano())
-	jaga := srk.Hire(duty, casework.Worker, "read", "write")
-	srk.Must("supervisor", http.MethodPut, "/duty", access.Duty{Users: []casework.UserID{jaga}}, nil)
+	jaga := srk.Hire(duty, domain.Worker, "read", "write")
+	srk.Must("supervisor", http.MethodPut, "/duty", access.Duty{Users: []domain.UserID{jaga}}, nil)
 	var in struct {
-		Case casework.Case
-		Told []casework.Colleague
+		Case domain.Case
+		Told []domain.Colleague
 	}
 	srk.Must("desk", http.MethodPost, "/cases", map[string]any{
 		"urgency": "24h", "basis": "vital interest", "ppks": []string{"16"}, "need": canaries["need"],
@@ -292,7 +292,7 @@ func testASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 
 // badRequestsEchoNothing sends the canaries where they do not belong. The answers
 // name fields, never what was in them.
-func badRequestsEchoNothing(t *testing.T, b *nodetest.Balai, id casework.CaseID) {
+func badRequestsEchoNothing(t *testing.T, b *nodetest.Balai, id domain.CaseID) {
 	t.Helper()
 	name, nik := canaries["name"], canaries["nik"]
 	rows := map[string]struct {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // Every account reads the status. A count that rose with a secret case would tell when such a person came.
@@ -18,7 +18,7 @@ func testNobodyCountsTheSecretCases(t *testing.T) {
 	srk := c.Of("SRK")
 	counts := func(open int, inMetrics string) {
 		t.Helper()
-		var s node.Status
+		var s server.Status
 		c.WaitFor("a whole index", func() bool {
 			srk.Must("desk", http.MethodGet, "/node/status", nil, &s)
 			return s.Indexed

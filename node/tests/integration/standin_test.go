@@ -4,17 +4,17 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
 	"serasi/testdata/long"
 )
 
 // onlySRKIsReachable also turns backup peers on.
-func onlySRKIsReachable(cfg *node.Config) {
+func onlySRKIsReachable(cfg *server.Config) {
 	nodetest.WithBackupPeers(cfg)
 	behindRouters("MGL", "GWA")(cfg)
 	cfg.Settings = map[string]string{"mail-from": "serasi@balai.test"}

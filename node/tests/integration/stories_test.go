@@ -8,32 +8,32 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // moved checks a case after a transfer: it is open at the destination in a later epoch, and
 // the source keeps a stub that says where it went.
-func moved(t *testing.T, from *nodetest.Balai, left casework.CaseID, to *nodetest.Balai, h casework.HandoffID) casework.CaseID {
+func moved(t *testing.T, from *nodetest.Balai, left domain.CaseID, to *nodetest.Balai, h domain.HandoffID) domain.CaseID {
 	t.Helper()
 	from.WaitStage(h, "received")
 	to.WaitStage(h, "received")
 	id := to.Handoff(h).Case
 	here, err := to.Case(id)
-	if err != nil || here.Case.State != casework.Open || string(here.Case.From) != from.Code {
+	if err != nil || here.Case.State != domain.Open || string(here.Case.From) != from.Code {
 		t.Fatalf("at %s the case is %s, from %s: %v", to.Code, here.Case.State, here.Case.From, err)
 	}
 	stub, err := from.Case(left)
-	if err != nil || stub.Case.State != casework.HandedOver || stub.Stub == nil || string(stub.Stub.To) != to.Code {
+	if err != nil || stub.Case.State != domain.HandedOver || stub.Stub == nil || string(stub.Stub.To) != to.Code {
 		t.Fatalf("at %s the case is %s with the stub %+v: %v", from.Code, stub.Case.State, stub.Stub, err)
 	}
 	need := "diubah di tempat lama"
 	var p *nodetest.Problem
-	if err := from.TryEdit(stub.Case, casework.Patch{Need: &need}); !errors.As(err, &p) || p.Status != http.StatusConflict {
+	if err := from.TryEdit(stub.Case, domain.Patch{Need: &need}); !errors.As(err, &p) || p.Status != http.StatusConflict {
 		t.Errorf("an edit at %s after the handover: %v, want a conflict", from.Code, err)
 	}
 	return id
@@ -53,7 +53,7 @@ func refused(t *testing.T, err error, status int, field string) {
 
 // here waits until the file of a handoff is at its destination, gives it to the
 // social worker there, and returns it.
-func here(c *nodetest.Cluster, to *nodetest.Balai, h casework.HandoffID) casework.CaseID {
+func here(c *nodetest.Cluster, to *nodetest.Balai, h domain.HandoffID) domain.CaseID {
 	c.T.Helper()
 	c.WaitFor("the packet at "+to.Code, func() bool { return to.Handoff(h).Packet == "here" })
 	id := to.Handoff(h).Case
@@ -79,12 +79,12 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 		Claims: []client.ClaimInput{
 			{Kind: "name", Value: "Rahmat", Standing: "stated", Source: "nenek"},
 			{Kind: "born", Value: "2014..2016", Standing: "estimated"},
-			{Kind: "nik", Value: casework.NotYet, Standing: "not known", Source: "belum akta"},
+			{Kind: "nik", Value: domain.NotYet, Standing: "not known", Source: "belum akta"},
 		},
 	})
 	mgl.Note(child.ID, "rapid assessment", "Kurang gizi, kontraktur, aman bersama nenek.")
 	mgl.Consent(child.ID, client.ConsentInput{Scope: "processing", Purpose: "layanan", How: "thumbprint", GivenBy: "guardian", Witness: "TKSK"})
-	mgl.MoveStage(child.ID, casework.Agreement, "")
+	mgl.MoveStage(child.ID, domain.Agreement, "")
 	mgl.Document(child.ID, "medical", "Asesmen fisioterapi", "Perlu kursi roda dan fisioterapi tiga bulan.")
 
 	byConsent := map[string]any{"basis": "consent", "basisWhy": "", "residential": true, "wanted": "fisioterapi tiga bulan", "journey": "kursi roda"}
@@ -116,7 +116,7 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	refused(t, mgl.TryEdit(frozen.Case, casework.Patch{Need: &need}), http.StatusLocked, "")
+	refused(t, mgl.TryEdit(frozen.Case, domain.Patch{Need: &need}), http.StatusLocked, "")
 
 	mgl.Act(h.ID, "depart", nil)
 	srk.WaitStage(h.ID, "departed")
@@ -127,8 +127,8 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	moved(t, mgl, child.ID, srk, h.ID)
 	c.WaitFor("the X-ray at Surakarta", func() bool { return len(srk.Documents(there)) == 2 })
 
-	srk.Claim(there, casework.ClaimNIK, "3307014508150003", casework.Verified, "Dukcapil Wonosobo")
-	srk.MoveStage(there, casework.Agreement, "")
+	srk.Claim(there, domain.ClaimNIK, "3307014508150003", domain.Verified, "Dukcapil Wonosobo")
+	srk.MoveStage(there, domain.Agreement, "")
 	srk.Consent(there, client.ConsentInput{Scope: "sharing", Recipient: "MGL", Purpose: "sekolah", How: "thumbprint", GivenBy: "guardian", Witness: "Puskesos"})
 	back := srk.Offer(there, "MGL", map[string]any{"basis": "consent", "basisWhy": "", "wanted": "sekolah dan pascalayanan"})
 	mgl.WaitStage(back.ID, "offered")
@@ -139,8 +139,8 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 		t.Errorf("the child came back as another case, %s", again)
 	}
 	home, err := mgl.Case(child.ID)
-	if err != nil || home.Person.Value(casework.ClaimNIK) != "3307014508150003" || home.Case.Epoch != 3 {
-		t.Errorf("Magelang reads the number %q in epoch %d: %v", home.Person.Value(casework.ClaimNIK), home.Case.Epoch, err)
+	if err != nil || home.Person.Value(domain.ClaimNIK) != "3307014508150003" || home.Case.Epoch != 3 {
+		t.Errorf("Magelang reads the number %q in epoch %d: %v", home.Person.Value(domain.ClaimNIK), home.Case.Epoch, err)
 	}
 	c.Check()
 }
@@ -157,16 +157,16 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 	woman := bks.Open("Tidak dikenal", client.IntakeInput{
 		Urgency: "24h",
 		Claims: []client.ClaimInput{
-			{Kind: "name", Value: casework.NotYet, Standing: "not known"},
+			{Kind: "name", Value: domain.NotYet, Standing: "not known"},
 			{Kind: "born", Value: "1950..1954", Standing: "estimated"},
 			{Kind: "language", Value: "Makassar", Standing: "stated"},
 		},
 	})
 	bks.Document(woman.ID, "police", "Surat keterangan", "Ditemukan di terminal pukul 23.10 WIB, membawa Rp47.000 dan cincin.")
 	for _, name := range []string{"Saenab", "Senabe", "Daeng So'na"} {
-		bks.Claim(woman.ID, casework.ClaimName, name, casework.Stated, "yang bersangkutan")
+		bks.Claim(woman.ID, domain.ClaimName, name, domain.Stated, "yang bersangkutan")
 	}
-	bks.Claim(woman.ID, casework.ClaimNIK, "7306014107500021", casework.Verified, "Dukcapil Kota Bekasi")
+	bks.Claim(woman.ID, domain.ClaimNIK, "7306014107500021", domain.Verified, "Dukcapil Kota Bekasi")
 	h := bks.Offer(woman.ID, "GWA", client.Terms{Residential: true, Journey: "dua pendamping, satu perempuan"})
 	gwa.WaitStage(h.ID, "offered")
 	gwa.Act(h.ID, "ask", client.Said{Text: "BPJS aktif di Gowa?"})
@@ -192,18 +192,18 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 		t.Errorf("without a link the handoff is %s with %q on its way, want departed with receive", x.Stage, x.Pending)
 	}
 	arriving, err := gwa.Case(there)
-	if err != nil || arriving.Case.State != casework.Arriving {
+	if err != nil || arriving.Case.State != domain.Arriving {
 		t.Fatalf("at Gowa the case is %s before the ledger has it: %v", arriving.Case.State, err)
 	}
 	need := "terlalu pagi"
-	refused(t, gwa.TryEdit(arriving.Case, casework.Patch{Need: &need}), http.StatusLocked, "")
+	refused(t, gwa.TryEdit(arriving.Case, domain.Patch{Need: &need}), http.StatusLocked, "")
 	gwa.Note(there, "progress", "Ia mengenali bahasa perawat.")
 	bks.Note(woman.ID, "progress", "Pesawat terlambat satu jam.")
 	frozen, err := bks.Case(woman.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	refused(t, bks.TryEdit(frozen.Case, casework.Patch{Need: &need}), http.StatusLocked, "")
+	refused(t, bks.TryEdit(frozen.Case, domain.Patch{Need: &need}), http.StatusLocked, "")
 
 	c.Heal("GWA")
 	moved(t, bks, woman.ID, gwa, h.ID)
@@ -213,10 +213,10 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 		t.Errorf("the record of the handover as Bekasi reads it: %+v", last)
 	}
 	now, err := gwa.Case(there)
-	if err != nil || now.Person.Value(casework.ClaimNIK) != "7306014107500021" || !strings.HasPrefix(now.Case.Number, "GWA-") {
+	if err != nil || now.Person.Value(domain.ClaimNIK) != "7306014107500021" || !strings.HasPrefix(now.Case.Number, "GWA-") {
 		t.Errorf("at Gowa: number %s, claims %+v: %v", now.Case.Number, now.Person.Claims, err)
 	}
-	gwa.Edit(now.Case, casework.Patch{Need: &need})
+	gwa.Edit(now.Case, domain.Patch{Need: &need})
 	c.Check()
 }
 
@@ -230,7 +230,7 @@ func TestTenMenGoUnderOneLetter(t *testing.T) {
 func testTenMenGoUnderOneLetter(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "BTR", "BKS")
 	bks, btr := c.Of("BKS"), c.Of("BTR")
-	var men []casework.CaseID
+	var men []domain.CaseID
 	for i := range 10 {
 		man := bks.Open(fmt.Sprintf("Mr. X %d", i+1), client.IntakeInput{Claims: []client.ClaimInput{
 			{Kind: "alias", Value: fmt.Sprintf("Mr. X %d", i+1), Standing: "estimated"},
@@ -283,7 +283,7 @@ func testTenMenGoUnderOneLetter(t *testing.T) {
 	}
 	for i, want := range map[int]string{6: "cancelled", 8: "redirected", 9: "declined"} {
 		bks.WaitStage(group[i].ID, want)
-		if over, err := bks.Case(men[i]); err != nil || over.Case.State != casework.Open {
+		if over, err := bks.Case(men[i]); err != nil || over.Case.State != domain.Open {
 			t.Errorf("man %d was %s and his case is %s: %v", i+1, want, over.Case.State, err)
 		}
 	}

@@ -18,13 +18,13 @@ import (
 	"testing/fstest"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/caseworktest"
-	"serasi/node/folder"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/domaintest"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -37,7 +37,7 @@ func TestBalaiMeetOverIPv6(t *testing.T) {
 		t.Skip("not tried, for want of IPv6: " + t.Name())
 	}
 	_ = probe.Close()
-	c := nodetest.Start(t, func(c *node.Config) {
+	c := nodetest.Start(t, func(c *server.Config) {
 		c.Listen, c.People = strings.Replace(c.Listen, "127.0.0.1", "[::1]", 1), strings.Replace(c.People, "127.0.0.1", "[::1]", 1)
 		if filepath.Base(c.Dir) == "MGL" { // the cables of tests speak IPv4, so both dial directly
 			c.Peers, _ = "", os.Remove(filepath.Join(c.Dir, "../SRK.peers"))
@@ -81,7 +81,7 @@ func testOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
 func TestAProxyInFront(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
-	c := nodetest.Start(t, func(c *node.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
+	c := nodetest.Start(t, func(c *server.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
 	srk := c.Of("SRK")
 	behind, _ := url.Parse(srk.URL())
 	proxy := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(behind))
@@ -126,7 +126,7 @@ func TestAProxyInFront(t *testing.T) {
 func TestLargeUploadsOfStrangersLeaveNothing(t *testing.T) {
 	t.Parallel()
 	srk := nodetest.Start(t, nil, "SRK").Of("SRK")
-	content := bytes.Repeat([]byte("a"), casework.MaxDocument+10<<10)
+	content := bytes.Repeat([]byte("a"), domain.MaxDocument+10<<10)
 	for _, address := range []string{srk.URL() + "/impor", srk.URL() + "/masuk", srk.URL() + "/api/v1/imports", srk.PublicURL() + "/balas"} {
 		body := io.MultiReader(
 			strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.txt\"\r\n\r\n"),
@@ -190,7 +190,7 @@ func TestTheMemoryLimitOfAContainerCounts(t *testing.T) {
 		if err := os.CopyFS(root, files); err != nil {
 			t.Fatal(err)
 		}
-		if available, total := folder.MemoryUnder(root); available != tt.available || total != tt.total {
+		if available, total := datadir.MemoryUnder(root); available != tt.available || total != tt.total {
 			t.Errorf("%s: %d of %d bytes", name, available, total)
 		}
 	}
@@ -198,7 +198,7 @@ func TestTheMemoryLimitOfAContainerCounts(t *testing.T) {
 
 func TestAPasswordIsTheSameOnEveryKeyboard(t *testing.T) {
 	t.Parallel()
-	accounts, err := access.New(access.Config{Store: new(caseworktest.Store), Clock: time.Now, Cost: access.Cost{Time: 1, Memory: 64, Threads: 1}})
+	accounts, err := access.New(access.Config{Store: new(domaintest.Store), Clock: time.Now, Cost: access.Cost{Time: 1, Memory: 64, Threads: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -212,7 +212,7 @@ func TestAPasswordIsTheSameOnEveryKeyboard(t *testing.T) {
 
 func TestSettingsThatWouldFailLaterAreRefused(t *testing.T) {
 	t.Parallel()
-	_, fields := node.Explain("en", node.Config{
+	_, fields := server.Explain("en", server.Config{
 		Listen:      "127.0.0.1:99999",
 		People:      "127.0.0.1:84oo",
 		PeopleURL:   "https://bälai.test",

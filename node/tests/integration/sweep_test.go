@@ -14,11 +14,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/web"
 )
 
@@ -141,12 +141,12 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	w := &bench{t: t, b: b, truth: truthOf(t)}
-	cases := map[access.Relation]casework.CaseID{}
+	cases := map[access.Relation]domain.CaseID{}
 	for relation, name := range map[access.Relation]string{access.InTeam: "Paimin", access.SameBalai: "Wagiman " + unseenWord} {
 		id := b.Open(name, map[string]any{"need": map[bool]string{true: needWord, false: unseenWord}[relation == access.InTeam]}).ID
 		b.Note(id, "progress", unseenWord)
 		b.Document(id, "medical", unseenWord, unseenWord)
-		b.Claim(id, casework.ClaimMother, unseenWord, casework.Stated, "")
+		b.Claim(id, domain.ClaimMother, unseenWord, domain.Stated, "")
 		cases[relation] = id
 	}
 	people := []*person{{role: "stranger", browser: virtual.Client(t)}, w.enterAsPartner()}
@@ -171,9 +171,9 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 			}
 		}
 		first := "/"
-		if casework.Role(p.role) == access.Watcher {
+		if domain.Role(p.role) == access.Watcher {
 			first = "/pantau"
-		} else if casework.Role(p.role) == access.Ministry {
+		} else if domain.Role(p.role) == access.Ministry {
 			first = "/nasional"
 		}
 		if status, _ := w.send(p, p.browser, "", http.MethodGet, first, "", ""); p.sure != "" && status != http.StatusOK {
@@ -193,7 +193,7 @@ const unseenWord = "Terlarangsekali"
 // needWord is why Paimin is here, which only those in his team read who work with health.
 const needWord = "Sebabnyasekali"
 
-func (w *bench) tableLets(role casework.Role, relation access.Relation, act string) bool {
+func (w *bench) tableLets(role domain.Role, relation access.Relation, act string) bool {
 	return w.truth[act+"|"+string(relation)+"|true|"+string(role)]
 }
 
@@ -217,7 +217,7 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 	})
 	status, text := w.knock(p, d, id)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
-	knowsWhy := slices.Contains([]casework.Role{access.Psychologist, access.Nurse, access.Therapist}, casework.Role(p.role))
+	knowsWhy := slices.Contains([]domain.Role{access.Psychologist, access.Nurse, access.Therapist}, domain.Role(p.role))
 	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin") || !knowsWhy && strings.Contains(text, needWord)
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {
 		w.t.Errorf("%s %s by the %s: status %d; the table lets them: %v; leaks: %v", d.method, d.path, p.role, status, may, leaks)
@@ -229,14 +229,14 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 func (w *bench) trailAgreesWithTable(people []*person) {
 	acts := meanings(w.t)
 	for query := ""; ; {
-		var page casework.Page[casework.Line]
+		var page domain.Page[domain.Line]
 		w.b.Must("dpo", http.MethodGet, "/audit?limit=100"+query, nil, &page)
 		for _, line := range page.Items {
 			swept := slices.ContainsFunc(people, func(p *person) bool { return p.role == line.Role })
 			// Whoever sees a list may take it away without names; the trail calls that an export too.
-			takeAway := line.Act == string(casework.Export) && strings.HasPrefix(line.What, "list ")
+			takeAway := line.Act == string(domain.Export) && strings.HasPrefix(line.What, "list ")
 			ownDay := line.What == "errands" // recorded as "find" for every role
-			if swept && !takeAway && !ownDay && line.Outcome == casework.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
+			if swept && !takeAway && !ownDay && line.Outcome == domain.Done && acts[line.Act] != "" && !w.tableLets(line.Role, access.InTeam, line.Act) {
 				w.t.Errorf("the %s did %q (%s)", line.Role, line.Act, line.What)
 			}
 		}

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
-func switchTo(version int, without ...casework.BalaiCode) membership.Matter {
+func switchTo(version int, without ...domain.BalaiCode) membership.Matter {
 	return membership.Matter{Act: "switch", Terms: &membership.MotionTerms{Version: version, Without: without}}
 }
 
@@ -29,7 +29,7 @@ func TestASwitchNamesWhoCannotFollow(t *testing.T) { virtual.Test(t, testASwitch
 
 func testASwitchNamesWhoCannotFollow(t *testing.T) {
 	programs := map[string]string{"SRK": "0.7+dev", "MGL": "fab82646", "GWA": "0.6+1a2b3c4d", "BKS": "0.6+48a2f042"}
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
 		cfg.Version = programs[filepath.Base(cfg.Dir)]
 		cfg.Tuning.LedgerVersion = 2
 	}, "SRK", "MGL", "GWA", "BKS")
@@ -38,7 +38,7 @@ func testASwitchNamesWhoCannotFollow(t *testing.T) {
 		err := srk.Do("admin", http.MethodPost, "/motions", m, nil)
 		return client.IsStatus(err, http.StatusConflict) && strings.Contains(err.Error(), words)
 	}
-	wantUnchecked := func(m membership.Matter, want ...casework.BalaiCode) {
+	wantUnchecked := func(m membership.Matter, want ...domain.BalaiCode) {
 		t.Helper()
 		var motion membership.Motion
 		srk.Must("admin", http.MethodPost, "/motions", m, &motion)

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestListPagesCanBeTakenAway(t *testing.T) { virtual.Test(t, testListPagesCanBeTakenAway) }
@@ -20,7 +20,7 @@ func testListPagesCanBeTakenAway(t *testing.T) {
 		map[string]any{"name": "Pijat", "trade": "pijat", "from": "2020-01-01", "until": "2099-01-01", "places": 3}, &course)
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "LKS Kasih", "kind": "lks"}, nil)
 	w := &bench{t: t, b: b}
-	head, worker := w.enter("head", casework.Head, access.NoRelation), w.enter("worker", casework.Worker, access.NoRelation)
+	head, worker := w.enter("head", domain.Head, access.NoRelation), w.enter("worker", domain.Worker, access.NoRelation)
 	for who, paths := range map[*person][]string{
 		worker: {"/dampingan", "/bengkel", "/kursus", "/kursus/" + course.ID, "/penjangkauan", "/usulan"},
 		head: {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestASecretCaseIsTakenBackDuringTheReview(t *testing.T) {

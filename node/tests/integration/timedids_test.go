@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // All balai see the handle of a case, so it must not tell when the person came.

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/wait"
 )
 
 // BenchmarkFirstPage asks for the first page of a social worker with forty cases and a
@@ -27,15 +27,15 @@ func BenchmarkFirstPage(b *testing.B) {
 func benchFirstPage(b *testing.B, cases int) {
 	srk := nodetest.Start(b, nil, "SRK").Of("SRK")
 	srk.Stop()
-	srk.Adjust(func(c *node.Config) {
-		if err := node.FillInvented(b.Context(), *c, cases); err != nil {
+	srk.Adjust(func(c *server.Config) {
+		if err := server.FillInvented(b.Context(), *c, cases); err != nil {
 			b.Fatal(err)
 		}
 	})
 	srk.Start()
-	var last casework.Case
+	var last domain.Case
 	for i := range 40 {
-		last = srk.Open(fmt.Sprintf("Suparti %d", i), map[string]any{"urgency": casework.Within24h})
+		last = srk.Open(fmt.Sprintf("Suparti %d", i), map[string]any{"urgency": domain.Within24h})
 	}
 	jar, err := cookiejar.New(nil)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
-	"serasi/node"
-	"serasi/node/nodetest"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
@@ -67,12 +67,12 @@ func TestAHandoffIsOneTrace(t *testing.T) {
 		t.Fatal(err)
 	}
 	post := &listeningPost{steps: map[string][]string{}, roots: map[string]string{}}
-	server := grpc.NewServer()
-	collector.RegisterTraceServiceServer(server, post)
-	go func() { _ = server.Serve(ln) }()
-	t.Cleanup(server.Stop)
+	rpcServer := grpc.NewServer()
+	collector.RegisterTraceServiceServer(rpcServer, post)
+	go func() { _ = rpcServer.Serve(ln) }()
+	t.Cleanup(rpcServer.Stop)
 	// With one voter, a busy machine cannot change who orders the steps.
-	c := nodetest.StartWithSeats(t, 1, func(cfg *node.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
+	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
 	leader := c.Leader()
 	var sides []*nodetest.Balai
 	for _, b := range c.Balai {

@@ -7,19 +7,19 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
-func openTraceable(b *nodetest.Balai, name string) casework.Case {
+func openTraceable(b *nodetest.Balai, name string) domain.Case {
 	claims := []client.ClaimInput{{Kind: "name", Value: name, Standing: "stated"}, {Kind: "born", Value: "1955", Standing: "stated"}}
 	return b.Open(name, client.IntakeInput{PPKS: []string{"08"}, Claims: claims})
 }
 
 // waitTracing waits until the tracing in a case is as wanted.
-func waitTracing(c *nodetest.Cluster, b *nodetest.Balai, id casework.CaseID, what string, is func(client.TracingFile) bool) (f client.TracingFile) {
+func waitTracing(c *nodetest.Cluster, b *nodetest.Balai, id domain.CaseID, what string, is func(client.TracingFile) bool) (f client.TracingFile) {
 	c.T.Helper()
 	c.WaitFor(what+" at "+b.Code, func() bool {
 		var err error
@@ -45,7 +45,7 @@ func testAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, srk, "MGL", "SRK")
 	here, there := openTraceable(srk, "Soetinah"), openTraceable(mgl, "Sutinah")
-	at := func(of casework.Case) string { return "/cases/" + string(of.ID) + "/tracing" }
+	at := func(of domain.Case) string { return "/cases/" + string(of.ID) + "/tracing" }
 	hasContact := func(state string) func(client.TracingFile) bool {
 		return func(f client.TracingFile) bool { return len(f.Contacts) == 1 && f.Contacts[0].State == state }
 	}

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/table"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // trainee is a browser that sends forms with the number of the page that it saw last.
@@ -57,7 +57,7 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	b := c.Of("SRK")
 	actual := "/kasus/" + string(b.Open("Paimin Nyata", nil).ID)
 	w := &bench{t: t, b: b}
-	x := &trainee{bench: w, who: w.enter("admin", casework.AdminIT, access.NoRelation)}
+	x := &trainee{bench: w, who: w.enter("admin", domain.AdminIT, access.NoRelation)}
 	x.browse("/latihan/peran", 409, "mati", "role", "kepala balai")
 	x.browse("/latihan", 200, "dinyalakan", "langkah", "on")
 	x.browse("/latihan/peran", 404, "", "role", "admin it")
@@ -105,7 +105,7 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 	}
 	c.Check()
 	b.Stop()
-	b.Inside(func(tx casework.Tx) (err error) { // reports, alerts and backups are made from this database alone
+	b.Inside(func(tx domain.Tx) (err error) { // reports, alerts and backups are made from this database alone
 		for _, name := range []table.Name{table.Persons, table.Notes, table.Tasks, table.Drafts, table.Sessions, table.Users} {
 			err = errors.Join(err, tx.All(name, func(_, _ string, decode func(any) error) (bool, error) {
 				var row json.RawMessage

@@ -9,15 +9,15 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func TestEachNodeHasItsOwnUnitName(t *testing.T) { virtual.Test(t, testEachNodeHasItsOwnUnitName) }
 
 func testEachNodeHasItsOwnUnitName(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		if filepath.Base(cfg.Dir) == "SRK" {
 			cfg.UnitName = "sentra"
 		}

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/membership"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -30,7 +30,7 @@ func moveClocks(c *nodetest.Cluster, ahead time.Duration) {
 }
 
 func votersAt(b *nodetest.Balai) string {
-	return casework.Joined(slices.Sorted(slices.Values(watchAt(b).Voters())))
+	return domain.Joined(slices.Sorted(slices.Values(watchAt(b).Voters())))
 }
 
 func awaitVoters(c *nodetest.Cluster, at *nodetest.Balai, want string) {
@@ -43,11 +43,11 @@ func awaitVoters(c *nodetest.Cluster, at *nodetest.Balai, want string) {
 
 // voterChanges returns the reasons in the history, the newest first.
 func voterChanges(at *nodetest.Balai) (reasons []string) {
-	var page casework.Page[health.HealthEvent]
+	var page domain.Page[health.HealthEvent]
 	at.Must("admin", http.MethodGet, "/watch/events", nil, &page)
 	for _, e := range page.Items {
 		if e.Kind == health.EventVoters {
-			reasons = append(reasons, e.In(casework.English).Reason)
+			reasons = append(reasons, e.In(domain.English).Reason)
 		}
 	}
 	return reasons
@@ -64,11 +64,11 @@ func expectNoChange(t *testing.T, at *nodetest.Balai, d time.Duration) {
 }
 
 func adviceOnVoters(at *nodetest.Balai) health.Ailment {
-	a, _ := casework.First(at.Checkup().Reminders, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
+	a, _ := domain.First(at.Checkup().Reminders, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
 	return a
 }
 
-func nameVoters(c *nodetest.Cluster, through *nodetest.Balai, voters ...casework.BalaiCode) {
+func nameVoters(c *nodetest.Cluster, through *nodetest.Balai, voters ...domain.BalaiCode) {
 	c.DecideMatter(through, membership.Matter{Act: "seat", Terms: &membership.MotionTerms{Voters: voters}})
 }
 
@@ -88,14 +88,14 @@ func testTwoThatStayOn(t *testing.T) {
 
 	evidence := adviceOnVoters(tmg).Evidence
 	fewer, _, _ := strings.Cut(evidence, ";")
-	var advised []casework.BalaiCode
+	var advised []domain.BalaiCode
 	for _, b := range c.Balai {
 		if strings.Contains(fewer, b.Code) {
-			advised = append(advised, casework.BalaiCode(b.Code))
+			advised = append(advised, domain.BalaiCode(b.Code))
 		}
 	}
 	nameVoters(c, tmg, advised...)
-	awaitVoters(c, tmg, casework.Joined(slices.Sorted(slices.Values(advised))))
+	awaitVoters(c, tmg, domain.Joined(slices.Sorted(slices.Values(advised))))
 	c.WaitFor("the advice and the pauses to end", func() bool { return adviceOnVoters(tmg).Code == "" && len(watchAt(tmg).Pauses) == 0 })
 	if last := voterChanges(tmg)[0]; !strings.Contains(last, "officers") || !strings.HasSuffix(last, "1 of them may fail") {
 		t.Errorf("the history says %q", last)
@@ -204,7 +204,7 @@ func TestHoursAndRoutersDoNotUndoEachOther(t *testing.T) {
 }
 
 func testHoursAndRouters(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 3, func(cfg *node.Config) {
+	c := nodetest.StartWithSeats(t, 3, func(cfg *server.Config) {
 		behindRouters("GWA")(cfg)
 		cfg.Tuning.SwapAfter = 30 * time.Second
 	}, "SRK", "MGL", "GWA", "BTR")

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/directory"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/directory"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -20,11 +20,11 @@ import (
 // tasks, which depend on the calendar.
 func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 	for cursor := ""; ; {
-		var page waits.Errands
+		var page tasklist.Errands
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
 			about := slices.Contains(ids, string(e.Case)) || slices.Contains(ids, string(e.Handoff))
-			if about && !strings.HasPrefix(e.Kind, waits.IsDue) {
+			if about && !strings.HasPrefix(e.Kind, tasklist.IsDue) {
 				kinds = append(kinds, e.Kind)
 			}
 		}
@@ -49,17 +49,17 @@ func testBothEndsAreTold(t *testing.T) {
 	}
 	person := from.Open("Wagimin", nil)
 	id := string(person.ID)
-	ends := map[string]func(casework.HandoffID){
-		"declined": func(h casework.HandoffID) { to.Act(h, "decline", map[string]any{"reason": "penuh"}) },
-		"redirected": func(h casework.HandoffID) {
+	ends := map[string]func(domain.HandoffID){
+		"declined": func(h domain.HandoffID) { to.Act(h, "decline", map[string]any{"reason": "penuh"}) },
+		"redirected": func(h domain.HandoffID) {
 			to.Act(h, "redirect", map[string]any{"reason": "penuh", "redirect": "GWA"})
 		},
-		"cancelled": func(h casework.HandoffID) {
+		"cancelled": func(h domain.HandoffID) {
 			to.Act(h, "accept", nil)
 			from.WaitStage(h, "accepted")
 			from.Act(h, "cancel", map[string]any{"reason": "rencana berubah"})
 			to.WaitStage(h, "cancelling")
-			told("cancelling", to, "head", waits.ToAgreeToCancel, string(h))
+			told("cancelling", to, "head", tasklist.ToAgreeToCancel, string(h))
 			to.Act(h, "confirm-cancel", nil)
 		},
 	}
@@ -95,9 +95,9 @@ func testBothEndsAreTold(t *testing.T) {
 
 	// The cases of a worker who has left are only reassigned by hand, and that worker gets no new
 	// ones.
-	gone := to.Hire("pergi-"+id[:6], casework.Worker, "read", "write")
-	give := func(lead casework.UserID) error {
-		over, err := to.Case(casework.CaseID(there))
+	gone := to.Hire("pergi-"+id[:6], domain.Worker, "read", "write")
+	give := func(lead domain.UserID) error {
+		over, err := to.Case(domain.CaseID(there))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -124,14 +124,14 @@ func TestALetterToAPartnerWaitsForTheHead(t *testing.T) {
 func testALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	id := b.Open("Wagiyem", nil).ID
-	var p struct{ Code casework.BalaiCode }
+	var p struct{ Code domain.BalaiCode }
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, &p)
 	letter := map[string]any{"partner": p.Code, "reason": "demam", "wanted": "rawat inap"}
 	var got referral.Prepared
 	refused(t, b.Do("worker", http.MethodPost, "/cases/"+string(id)+"/outside", letter, nil), http.StatusForbidden, "")
 	refused(t, b.Do("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "ask": true}, nil), http.StatusUnprocessableEntity, "")
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "case": id, "ask": true}, &got)
-	if told := waiting(b, "head", string(id)); !slices.Equal(told, []string{waits.ToSign}) {
+	if told := waiting(b, "head", string(id)); !slices.Equal(told, []string{tasklist.ToSign}) {
 		t.Errorf("the head is told %v", told)
 	}
 	sign := func() error {

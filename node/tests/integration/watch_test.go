@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
 	"serasi/node/client"
-	"serasi/node/health"
-	"serasi/node/monitor"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/server/monitor"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -29,9 +29,9 @@ func watchAt(b *nodetest.Balai) (w health.Watch) {
 }
 
 // disksThatFill gives every node a disk of which the one of a balai can be filled.
-func disksThatFill(code string, free *atomic.Uint64) func(*node.Config) {
+func disksThatFill(code string, free *atomic.Uint64) func(*server.Config) {
 	free.Store(50e9)
-	return func(cfg *node.Config) {
+	return func(cfg *server.Config) {
 		sick := filepath.Base(cfg.Dir) == code
 		cfg.Tuning.System.Room = func(string) (_, total uint64, _ error) {
 			if sick {
@@ -107,9 +107,9 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}))
 	var free atomic.Uint64
 	disks := disksThatFill("MGL", &free)
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		disks(cfg)
-		cfg.Alerts = node.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
 	}, "SRK", "MGL", "GWA")
 	gwa := c.Of("GWA")
 	gwa.Hire("pantau", access.Watcher, "read", "stepup")
@@ -124,13 +124,13 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	var own, all access.Watching
 	gwa.Must("admin", http.MethodGet, "/me/watching", nil, &own)
 	gwa.Must("pantau", http.MethodGet, "/me/watching", nil, &all)
-	if !all.All || own.All || !slices.Equal(own.Balai, []casework.BalaiCode{"GWA"}) {
+	if !all.All || own.All || !slices.Equal(own.Balai, []domain.BalaiCode{"GWA"}) {
 		t.Errorf("at first the admin watches %v, and the watcher %v", own, all)
 	}
-	if err := gwa.Do("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []casework.BalaiCode{"MGK"}}, nil); !client.IsStatus(err, http.StatusUnprocessableEntity) {
+	if err := gwa.Do("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []domain.BalaiCode{"MGK"}}, nil); !client.IsStatus(err, http.StatusUnprocessableEntity) {
 		t.Errorf("a slip of the finger: %v", err)
 	}
-	gwa.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []casework.BalaiCode{"MGL", "SRK"}}, nil)
+	gwa.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []domain.BalaiCode{"MGL", "SRK"}}, nil)
 	gwa.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	expect := func(text string) {
 		t.Helper()

@@ -17,16 +17,16 @@ import (
 	"sync"
 	"testing"
 
-	"serasi/node"
-	"serasi/node/caseload"
-	"serasi/node/casework"
+	"serasi/node/api/partnerapi"
+	"serasi/node/api/webhook"
+	"serasi/node/cases/caseload"
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/npm"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partnerapi"
-	"serasi/node/partnerapp"
-	"serasi/node/webhook"
+	"serasi/node/domain"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/npm"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -74,7 +74,7 @@ func TestAWebhookOutlivesAPowerCut(t *testing.T) { virtual.Test(t, testAWebhookO
 
 func testAWebhookOutlivesAPowerCut(t *testing.T) {
 	r, beside, ctx := newHookReceiver(t), newHookReceiver(t), t.Context()
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.WebhookAllow = strings.TrimPrefix(r.URL, "http://") }, "SRK")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.WebhookAllow = strings.TrimPrefix(r.URL, "http://") }, "SRK")
 	b := c.Of("SRK")
 	p := b.Connect("RSUD Contoh", partnerapp.Referrals, partnerapp.Changes)
 	refused(t, errOf(b.As("head").SetWebhook(ctx, p.Partner, client.WebhookAddress{Url: beside.URL})), http.StatusUnprocessableEntity, "")
@@ -104,7 +104,7 @@ func testAWebhookOutlivesAPowerCut(t *testing.T) {
 	}
 
 	t.Log("what changes in the case alone is noticed too")
-	b.Close(okOf[caseload.Overview](t)(b.Case(casework.CaseID(okOf[client.InboundReferral](t)(b.As("worker").GetInbound(ctx, told)).Case))).Case)
+	b.Close(okOf[caseload.Overview](t)(b.Case(domain.CaseID(okOf[client.InboundReferral](t)(b.As("worker").GetInbound(ctx, told)).Case))).Case)
 	c.WaitFor("the news of the end", func() bool {
 		return slices.ContainsFunc(r.about(told), func(e webhook.Event) bool { return e.Data.State == "left" })
 	})
@@ -137,7 +137,7 @@ func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
 	t.Cleanup(func() { receiver.Wait() })
 	addr := "127.0.0.1:" + strings.TrimPrefix(printed.Text(), "port ")
 
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.WebhookAllow = addr }, "SRK")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.WebhookAllow = addr }, "SRK")
 	b := c.Of("SRK")
 	p, head := b.Connect("RSUD Contoh", partnerapp.Referrals, partnerapp.Changes), b.As("head")
 	secret := okOf[client.Webhook](t)(head.SetWebhook(ctx, p.Partner, client.WebhookAddress{Url: "http://" + addr})).Secret

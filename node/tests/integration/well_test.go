@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/casework"
-	"serasi/node/health"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -20,12 +20,12 @@ import (
 const shortSilence = 35 * time.Second
 
 // impatient makes a node report faults at once.
-func impatient(cfg *node.Config) {
+func impatient(cfg *server.Config) {
 	cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, shortSilence
 }
 
 // ailmentOf returns what a node finds under a code about a balai, or about itself.
-func ailmentOf(c health.Checkup, code string, about casework.BalaiCode) (health.Ailment, bool) {
+func ailmentOf(c health.Checkup, code string, about domain.BalaiCode) (health.Ailment, bool) {
 	i := slices.IndexFunc(c.Ailments, func(a health.Ailment) bool { return a.Code == code && a.Balai == about })
 	if i < 0 {
 		return health.Ailment{}, false
@@ -33,7 +33,7 @@ func ailmentOf(c health.Checkup, code string, about casework.BalaiCode) (health.
 	return c.Ailments[i], true
 }
 
-func contactOf(c health.Checkup, code casework.BalaiCode) health.Contact {
+func contactOf(c health.Checkup, code domain.BalaiCode) health.Contact {
 	if i := slices.IndexFunc(c.Balais, func(b health.Contact) bool { return b.Balai == code }); i >= 0 {
 		return c.Balais[i]
 	}
@@ -60,7 +60,7 @@ func TestAGraveFindingIsKnownToTheOthers(t *testing.T) {
 
 func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 	var full atomic.Bool
-	c := nodetest.Start(t, func(cfg *node.Config) {
+	c := nodetest.Start(t, func(cfg *server.Config) {
 		impatient(cfg)
 		sick := filepath.Base(cfg.Dir) == "MGL"
 		cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) {
@@ -78,7 +78,7 @@ func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 		found := srk.Checkup()
 		return slices.Contains(found.Titles(), "MGL reports “The disk is full: nothing is written”") && contactOf(found, "MGL").Lamp != health.Healthy
 	})
-	title := casework.Indonesian.Words("The disk is full: nothing is written")
+	title := domain.Indonesian.Words("The disk is full: nothing is written")
 	waitShown(t, c, srk, "/pantau", "<p>Server Antasena mengalami gangguan", title)
 	waitShown(t, c, srk, "/pantau/MGL", title)
 	waitShown(t, c, srk, "/metrics", metric)
@@ -98,10 +98,10 @@ func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 }
 
 func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
+	c := nodetest.Start(t, func(cfg *server.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
 	srk, bks := c.Of("SRK"), c.Of("BKS")
 	bks.Stop()
-	bks.Adjust(func(cfg *node.Config) { cfg.RefuseDials = true })
+	bks.Adjust(func(cfg *server.Config) { cfg.RefuseDials = true })
 	bks.Start()
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS ill", func() bool {
@@ -118,12 +118,12 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	})
 
 	srk.Stop()
-	srk.Adjust(func(cfg *node.Config) { cfg.NoCarry = false })
+	srk.Adjust(func(cfg *server.Config) { cfg.NoCarry = false })
 	srk.Start()
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS carried and well", func() bool {
 			seen := contactOf(b.Checkup(), "BKS")
-			return seen.Lamp == health.Healthy && seen.WayIn != nil && slices.Equal(seen.WayIn.Carriers, []casework.BalaiCode{"SRK"})
+			return seen.Lamp == health.Healthy && seen.WayIn != nil && slices.Equal(seen.WayIn.Carriers, []domain.BalaiCode{"SRK"})
 		})
 	}
 	c.WaitFor("BKS to say how it is reached", func() bool {
@@ -145,7 +145,7 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	c.Heal("BKS")
 
 	srk.Stop()
-	srk.Adjust(func(cfg *node.Config) { cfg.CarryPerDay = 1 })
+	srk.Adjust(func(cfg *server.Config) { cfg.CarryPerDay = 1 })
 	srk.Start()
 	c.WaitFor("the carrier to say that a day is spent", func() bool { return srk.Checkup().Has("carry.spent") })
 }
@@ -155,7 +155,7 @@ func TestALeaderThatTakesNothingIsGrave(t *testing.T) {
 }
 
 func testALeaderThatTakesNothingIsGrave(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *server.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	file := mgl.Open("Tidak Dijawab", nil)
 	c.CutOneWay("MGL", "SRK")
@@ -177,7 +177,7 @@ func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
 }
 
 func testIllnessSpreadsAtTheCountrysPace(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *node.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
+	c := nodetest.Start(t, func(cfg *server.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
 	others := c.Balai[:3]
 	allSee := func(well bool) func() bool {
 		return func() bool {

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/cases/letter"
 	"serasi/node/client"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -45,7 +45,7 @@ func (r wishRound) stands(b *nodetest.Balai, kind, want string) (found client.Wi
 	var last string
 	r.WaitFor(fmt.Sprintf("the %s at %s to stand at %q", kind, b.Code, want), func() bool {
 		list, _ := b.As("dpo").ListWishes(r.t.Context(), client.ListWishesQuery{})
-		found, _ = casework.First(list.Items, func(w client.Wish) bool { return w.Kind == kind })
+		found, _ = domain.First(list.Items, func(w client.Wish) bool { return w.Kind == kind })
 		if now := wishStates(found); now != last {
 			last = now
 			r.t.Logf("%s at %s: %s", kind, b.Code, now)
@@ -82,7 +82,7 @@ func (r wishRound) onceDocumentsAreConfirmed(step func() error) {
 	r.ok(err)
 }
 
-func (r wishRound) erase(b *nodetest.Balai, id casework.CaseID) {
+func (r wishRound) erase(b *nodetest.Balai, id domain.CaseID) {
 	r.t.Helper()
 	over, err := b.Case(id)
 	r.ok(err)
@@ -98,7 +98,7 @@ func (r wishRound) nowhere(word string) {
 	r.Check()
 	for _, b := range r.Balai {
 		b.Stop()
-		b.Inside(func(tx casework.Tx) error { return (&bench{t: r.t}).nothingSays(tx, word) })
+		b.Inside(func(tx domain.Tx) error { return (&bench{t: r.t}).nothingSays(tx, word) })
 		for _, folder := range []string{"blobs", "packets"} {
 			if files, err := filepath.Glob(filepath.Join(b.Dir, folder, "*")); err != nil || len(files) > 0 {
 				r.t.Errorf("left at %s in %s: %v, %v", b.Code, folder, files, err)
@@ -188,10 +188,10 @@ func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 	var came client.PublicRequest
 	r.WaitFor("the request", func() bool {
 		page, _ := srk.As("head").ListPublicRequests(ctx, client.ListPublicRequestsQuery{})
-		came, _ = casework.First(page.Items, func(client.PublicRequest) bool { return true })
+		came, _ = domain.First(page.Items, func(client.PublicRequest) bool { return true })
 		return came.ID != ""
 	})
-	var opened struct{ Case casework.Case }
+	var opened struct{ Case domain.Case }
 	srk.Must("worker", http.MethodPost, "/public-requests/"+came.ID+"/case", nodetest.At{Version: came.Version, Body: map[string]string{"name": rare}}, &opened)
 	id := opened.Case.ID
 	r.WaitFor("GWA to hear that its request was answered", func() bool { // until then it refuses to erase it
@@ -201,7 +201,7 @@ func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 	r.ok(errOf(srk.As("worker").AskDevice(ctx, string(id), client.DeviceRequest{Device: "kruk", Measures: "90 cm", To: "MGL"})))
 	h, err := srk.As("head").OfferReferral(ctx, string(id), client.Terms{To: "MGL", Reason: rare, Wanted: "fisioterapi", Basis: "vital interest", BasisWhy: "darurat"})
 	r.ok(err)
-	referred := casework.HandoffID(h.ID)
+	referred := domain.HandoffID(h.ID)
 	mgl.WaitStage(referred, "offered")
 	mgl.Act(referred, "accept", nil)
 	srk.WaitStage(referred, "accepted")
@@ -210,7 +210,7 @@ func testAnErasureReachesWhoeverGotAPart(t *testing.T) {
 		t.Fatalf("the holders: %+v", all)
 	}
 
-	srk.Claim(id, casework.ClaimName, "Ayu "+rare, casework.Documented, "KTP")
+	srk.Claim(id, domain.ClaimName, "Ayu "+rare, domain.Documented, "KTP")
 	r.ok(errOf(mgl.As("head").DecideWish(ctx, r.stands(mgl, "correction", "waiting").ID, client.WishDecision{})))
 	if there, here := mgl.Handoff(referred).Summary.Initials, srk.Handoff(referred).Summary.Initials; there == here || !strings.HasPrefix(there, "A") {
 		t.Errorf("the initials are %q there, and were %q", there, here)

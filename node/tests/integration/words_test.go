@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"serasi/federation/rpc"
-	"serasi/node/casework"
+	"serasi/node/domain"
 	"serasi/replication/ledger"
 )
 
@@ -15,7 +15,7 @@ import (
 func TestWordsFromBelowAreSaidInIndonesian(t *testing.T) {
 	all := []fmt.Stringer{}
 	for i := range math.MaxUint8 {
-		all = append(all, ledger.Reason(i), ledger.Standing(i), ledger.Stage(i), casework.State(i))
+		all = append(all, ledger.Reason(i), ledger.Standing(i), ledger.Stage(i), domain.State(i))
 		if a := ledger.Act(i); a >= ledger.Offer && a <= ledger.Fade { // what is done to a handoff
 			all = append(all, a)
 		}
@@ -37,7 +37,7 @@ func TestWordsFromBelowAreSaidInIndonesian(t *testing.T) {
 
 func said(t *testing.T, english string) {
 	t.Helper()
-	if casework.Indonesian.Words(english) == english {
+	if domain.Indonesian.Words(english) == english {
 		t.Errorf("no Indonesian words for %q", english)
 	}
 }

@@ -10,13 +10,13 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/casework"
-	"serasi/node/inbox"
-	"serasi/node/internal/shift"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/care/shift"
+	"serasi/node/domain"
+	"serasi/node/office/inbox"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 func (w *world) breach(p *person, format string, args ...any) {
@@ -28,10 +28,10 @@ func (w *world) breach(p *person, format string, args ...any) {
 }
 
 // round is the nurse's roll call and medicine round.
-func (b *balai) round() map[casework.CaseID]shift.Resident {
+func (b *balai) round() map[domain.CaseID]shift.Resident {
 	var house shift.HouseShift
 	b.Must(nurse, http.MethodGet, "/houses/"+string(b.house.ID)+"/shift", nil, &house)
-	rows := map[casework.CaseID]shift.Resident{}
+	rows := map[domain.CaseID]shift.Resident{}
 	for _, row := range house.Residents {
 		rows[row.Person.Case] = row
 	}
@@ -41,7 +41,7 @@ func (b *balai) round() map[casework.CaseID]shift.Resident {
 // whole reads all pages of a list.
 func whole[T any](b *balai, login, path string) (all []T) {
 	for cursor := ""; ; {
-		var page casework.Page[T]
+		var page domain.Page[T]
 		b.Must(login, http.MethodGet, path+"&cursor="+url.QueryEscape(cursor), nil, &page)
 		all = append(all, page.Items...)
 		if cursor = page.Next; cursor == "" {
@@ -53,21 +53,21 @@ func whole[T any](b *balai, login, path string) (all []T) {
 // lists are what the staff of one balai read on one morning.
 type lists struct {
 	*balai
-	rows  map[casework.CaseID]shift.Resident
-	tasks map[string][]waits.Errand // by login
+	rows  map[domain.CaseID]shift.Resident
+	tasks map[string][]tasklist.Errand // by login
 }
 
 func (b *balai) read() lists {
-	l := lists{balai: b, rows: b.round(), tasks: map[string][]waits.Errand{}}
+	l := lists{balai: b, rows: b.round(), tasks: map[string][]tasklist.Errand{}}
 	for _, login := range []string{nurse, lead, head} {
-		l.tasks[login] = whole[waits.Errand](b, login, "/errands?limit=200")
+		l.tasks[login] = whole[tasklist.Errand](b, login, "/errands?limit=200")
 	}
 	return l
 }
 
 // has reports whether a user has a task of one of these kinds that names her.
 func (l lists) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(l.tasks[login], func(e waits.Errand) bool {
+	return slices.ContainsFunc(l.tasks[login], func(e tasklist.Errand) bool {
 		return e.Name == nameOf(p.number) && slices.Contains(kinds, e.Kind)
 	})
 }
@@ -90,9 +90,9 @@ func (w *world) checkSender() lists {
 		row, isListed := from.rows[p.cases[w.sender]]
 		w.checkPresence(p, w.sender, row, isListed, p.isAtSender())
 		isOverruled := p.paperwork == handover && p.sender == isBack && w.today == eventDays[len(p.done)]
-		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e waits.Errand) bool { return e.Kind == waits.ReturnOverruled })
-		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e waits.Errand) bool {
-			return e.Kind == waits.ReturnOverruled && e.Handoff == p.transfer
+		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e tasklist.Errand) bool { return e.Kind == tasklist.ReturnOverruled })
+		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e tasklist.Errand) bool {
+			return e.Kind == tasklist.ReturnOverruled && e.Handoff == p.transfer
 		})
 		if isOverruled && !(isNurseTold && isLeadTold) {
 			w.breach(p, "a handover has overruled her return, and nurse and lead are not both told")
@@ -138,30 +138,30 @@ func (w *world) checkDisagreement(p *person, from, to lists) {
 			w.breach(p, "she is present at both balai: %t, and the round of %s warns: %t", isAtBoth, l.Code, warns)
 		}
 	}
-	if isAsked := to.has(lead, p, waits.ToConfirmReturn); isAsked != isAtBoth {
+	if isAsked := to.has(lead, p, tasklist.ToConfirmReturn); isAsked != isAtBoth {
 		w.breach(p, "she is present at both balai: %t, and the destination has the task: %t", isAtBoth, isAsked)
 	}
 }
 
 // checkOnTheRoad demands that the sender's lead and nurse look for her, unless the destination still expects her.
 func (w *world) checkOnTheRoad(p *person, from, to lists) {
-	isSought := from.has(lead, p, waits.ToLocate) && from.has(nurse, p, waits.ToLocate)
-	isExpected := p.isOpen() && to.has(lead, p, waits.Travels, waits.ToAgreeToCancel)
+	isSought := from.has(lead, p, tasklist.ToLocate) && from.has(nurse, p, tasklist.ToLocate)
+	isExpected := p.isOpen() && to.has(lead, p, tasklist.Travels, tasklist.ToAgreeToCancel)
 	destinationKnowsMore := p.isOpen() && (p.destination != p.heardBySender || p.sender != p.heardByDestination)
 	switch {
-	case !p.isOnTheRoad() && from.has(lead, p, waits.ToLocate):
+	case !p.isOnTheRoad() && from.has(lead, p, tasklist.ToLocate):
 		w.breach(p, "she is not on the road, and the sender is asked where she is")
 	case p.isOnTheRoad() && !isSought && !isExpected && !destinationKnowsMore:
 		w.breach(p, "she is on the road, and nobody has a task for her")
-	case p.isOnTheRoad() && !isSought && w.today > eventDays[len(p.done)]+2 && !from.has(lead, p, waits.ArrivalLate):
+	case p.isOnTheRoad() && !isSought && w.today > eventDays[len(p.done)]+2 && !from.has(lead, p, tasklist.ArrivalLate):
 		w.breach(p, "she has been on the road for days, and the sender has no task for her")
 	}
 }
 
 // stepTasks are the kinds of task that ask for a step. The others remind of something, or ask for a phone call.
 var stepTasks = []string{
-	waits.ToArrange, waits.Travels, waits.ToHandOver, waits.ToAgreeToCancel, waits.ToTellOfDeath, waits.NoDeparture, waits.ToLocate,
-	waits.ToConfirmReturn, waits.ToBringBack, waits.ToOfferAgain, waits.Ended + "cancelled", waits.Ended + "lapsed",
+	tasklist.ToArrange, tasklist.Travels, tasklist.ToHandOver, tasklist.ToAgreeToCancel, tasklist.ToTellOfDeath, tasklist.NoDeparture, tasklist.ToLocate,
+	tasklist.ToConfirmReturn, tasklist.ToBringBack, tasklist.ToOfferAgain, tasklist.Ended + "cancelled", tasklist.Ended + "lapsed",
 }
 
 // checkTurns compares whose turn it is. People with the same history have the same pages, so it reads them once.
@@ -181,7 +181,7 @@ func (w *world) checkTurns(l lists) {
 		if hasTask := l.hasStepTask(p); hasTask != isOurs {
 			w.breach(p, "%s has a task: %t, and its page says: %s", l.Code, hasTask, page)
 		}
-		item, _ := casework.First(items, func(it inbox.Item) bool { return it.ID == string(p.transfer) })
+		item, _ := domain.First(items, func(it inbox.Item) bool { return it.ID == string(p.transfer) })
 		if isListed := slices.Contains(stepTasks, item.Kind); p.isOpen() && isListed != isOurs {
 			w.breach(p, "the inbox of %s says %q, and its page says: %s", l.Code, item.Kind, page)
 		}
@@ -195,8 +195,8 @@ func (w *world) checkTurns(l lists) {
 const ourTurn = "Giliran balai ini"
 
 func (l lists) hasStepTask(p *person) bool {
-	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e waits.Errand) bool {
-		isOfTransfer := e.Handoff == p.transfer || e.Case == p.cases[l.balai] && strings.HasPrefix(e.Kind, waits.Ended)
+	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e tasklist.Errand) bool {
+		isOfTransfer := e.Handoff == p.transfer || e.Case == p.cases[l.balai] && strings.HasPrefix(e.Kind, tasklist.Ended)
 		return isOfTransfer && slices.Contains(stepTasks, e.Kind)
 	})
 }

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/membership"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // eventsInBackup lets a restore keep some moves of each order, and lose the others.
@@ -74,7 +74,7 @@ func (w *world) giveCasesToDestination() {
 		if p.isOpen() { // its term has passed by now, and a motion from before the lapse would be refused
 			w.destination.WaitStage(p.transfer, "lapsed")
 		}
-		terms := membership.MotionTerms{To: casework.BalaiCode(w.destination.Code), Case: handles[p]}
+		terms := membership.MotionTerms{To: domain.BalaiCode(w.destination.Code), Case: handles[p]}
 		w.cluster.DecideMatter(w.cluster.Balai[0], membership.Matter{Act: "reassign", Terms: &terms})
 	}
 	w.settle()

@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/platform/access"
+	"serasi/node/server"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -107,8 +107,8 @@ type person struct {
 	number   int
 	order    order
 	done     order
-	transfer casework.HandoffID
-	cases    map[*balai]casework.CaseID
+	transfer domain.HandoffID
+	cases    map[*balai]domain.CaseID
 	hasBed   bool // at the destination
 	isWrong  bool // a breach was reported, which later checks would only repeat
 }
@@ -117,7 +117,7 @@ func (p *person) path(b *balai, rest string) string { return "/cases/" + string(
 
 func newWorld(t *testing.T, r run, orders []order) *world {
 	w := &world{T: t, run: r, compared: map[string]bool{}}
-	w.cluster = nodetest.Start(t, func(cfg *node.Config) {
+	w.cluster = nodetest.Start(t, func(cfg *server.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
 		cfg.NoCarry = true
 	}, "MGL", "TMG", "GWA")
@@ -157,7 +157,7 @@ func nameOf(n int) string {
 
 func (w *world) register(p *person) {
 	b := w.sender
-	p.cases = map[*balai]casework.CaseID{b: b.Open(nameOf(p.number), nil).ID}
+	p.cases = map[*balai]domain.CaseID{b: b.Open(nameOf(p.number), nil).ID}
 	w.giveBed(p, b)
 	insulin := object{"name": "Insulin", "dose": "10 unit", "prescriber": "dr. Laksmi", "times": []string{"08:00"}}
 	b.Must(lead, http.MethodPost, p.path(b, "/medicines"), insulin, nil)
@@ -167,7 +167,7 @@ func (w *world) giveBed(p *person, b *balai) {
 	b.Must(lead, http.MethodPost, p.path(b, "/stays"), care.Admission{Bed: b.house.Beds[p.number].ID, From: w.date()}, nil)
 }
 
-func (w *world) date() casework.Day { return casework.DayOf(firstMorning).Plus(w.today) }
+func (w *world) date() domain.Day { return domain.DayOf(firstMorning).Plus(w.today) }
 
 // eventDays are the days of an order's events, after the acceptance on day 0. The ledger counts the term for the handover anew
 // from the first departure. The early events lie further and further apart, so that one term outlasts the wait for that
@@ -311,14 +311,14 @@ func (w *world) record(p *person, e event) error {
 	return nil
 }
 
-func (b *balai) note(login string, id casework.HandoffID, note object) error {
+func (b *balai) note(login string, id domain.HandoffID, note object) error {
 	return b.Do(login, http.MethodPost, "/handoffs/"+string(id)+"/notes", note, nil)
 }
 
 // sayBack is the nurse's, who knows of the transfer only what her list of medicines says.
 func (w *world) sayBack(p *person) error {
 	var chart struct {
-		Journey struct{ Handoff casework.HandoffID }
+		Journey struct{ Handoff domain.HandoffID }
 	}
 	if err := w.sender.Do(nurse, http.MethodGet, p.path(w.sender, "/medicines"), nil, &chart); err != nil {
 		return err

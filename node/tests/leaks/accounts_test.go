@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const rest = "/api/v1"
@@ -26,7 +26,7 @@ type account struct {
 	origin  string
 	login   string
 	id      string
-	is      struct{ Roles []casework.Role }
+	is      struct{ Roles []domain.Role }
 	token   string
 	tokenID string
 	browser *http.Client

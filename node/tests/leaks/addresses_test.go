@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/nodetest"
+	"serasi/node/tests/nodetest"
 )
 
 // An address is one thing to read.

@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/tests/nodetest"
 )
 
 // A disclosure is one answer to one account. An account sends one request at a time, and time passes between
@@ -57,8 +57,8 @@ var onCard = patternsOf("name, name.family")
 
 func (w *world) evidenceAt(b *nodetest.Balai) evidence {
 	e := evidence{map[string][]trailLine{}, map[*marker][]string{}, map[*marker]bool{}}
-	b.Inside(func(tx casework.Tx) error {
-		lines, err := stored.Rows[trailLine](tx, table.Audit, casework.NodeOwner)
+	b.Inside(func(tx domain.Tx) error {
+		lines, err := stored.Rows[trailLine](tx, table.Audit, domain.NodeOwner)
 		if err != nil {
 			return err
 		}
@@ -75,10 +75,10 @@ func (w *world) evidenceAt(b *nodetest.Balai) evidence {
 	return e
 }
 
-func (w *world) noteOwners(tx casework.Tx, t table.Name, e evidence) error {
+func (w *world) noteOwners(tx domain.Tx, t table.Name, e evidence) error {
 	return stored.All(tx, t, func(owner, _ string, row json.RawMessage) (err error) {
 		var isCase bool
-		if owner != casework.NodeOwner {
+		if owner != domain.NodeOwner {
 			isCase, err = tx.Get(table.Cases, owner, owner, new(json.RawMessage))
 		}
 		for _, m := range w.markers.inRow(row) {
@@ -94,7 +94,7 @@ func (w *world) noteOwners(tx casework.Tx, t table.Name, e evidence) error {
 // during returns whether the trail has a line of a disclosure, and the cases that its lines name or cover.
 func (e evidence) during(r disclosure) (hasLine bool, cases []string) {
 	for _, l := range e.lines[r.by.id] {
-		if l.Outcome == casework.Done && !l.At.Before(r.asked) && !l.At.After(r.answered) {
+		if l.Outcome == domain.Done && !l.At.Before(r.asked) && !l.At.After(r.answered) {
 			hasLine, cases = true, append(append(cases, l.Case), strings.Fields(l.Cases)...)
 		}
 	}

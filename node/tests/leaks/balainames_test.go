@@ -11,10 +11,10 @@ import (
 	"golang.org/x/net/html"
 
 	"serasi/node/client"
-	"serasi/node/directory"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/referrals/directory"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

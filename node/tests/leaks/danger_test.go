@@ -7,16 +7,16 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/danger"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // dangerWords are all ways in which a page or a call says that somebody is marked, in small letters.
 var dangerWords = func() []string {
 	all := []string{`"dangers":[`, `"signs":[`, "tanda bahaya", "tanda risiko tinggi"}
 	for _, kind := range danger.Kinds {
-		for _, lang := range []casework.Language{casework.Indonesian, casework.English} {
+		for _, lang := range []domain.Language{domain.Indonesian, domain.English} {
 			all = append(all, kind.Name().In(lang), strings.ToLower(danger.Advice([]danger.Kind{kind}, lang)))
 		}
 	}
@@ -44,7 +44,7 @@ func testNoCodeAndNoPartnerShowsAMarkOfDanger(t *testing.T) {
 	w.tell(p, "beds", "arrival", "care", "office", "side doors", "news of health")
 	w.stopIfFailed()
 	lead, partner, file := w.writers["lead"], w.writers["partner"], p.knows["cases"]
-	if found := dangersIn(lead.get("/kasus/" + file).body); !slices.Contains(found, danger.SuicidePlan.Name().In(casework.Indonesian)) {
+	if found := dangersIn(lead.get("/kasus/" + file).body); !slices.Contains(found, danger.SuicidePlan.Name().In(domain.Indonesian)) {
 		t.Fatalf("the lead finds only %q: the test is blind", found)
 	}
 

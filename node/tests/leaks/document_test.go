@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/internal/answerschema"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/answerschema"
 )
 
 // A document is the part of a node's OpenAPI document that says what can be sent.
@@ -22,8 +22,8 @@ type document struct {
 }
 
 type call struct {
-	Name       string            `json:"operationId"`
-	Rights     []casework.Action `json:"x-right"`
+	Name       string          `json:"operationId"`
+	Rights     []domain.Action `json:"x-right"`
 	Parameters []struct {
 		Name, In string
 		Required bool

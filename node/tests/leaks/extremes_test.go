@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -164,8 +164,8 @@ func (w *world) otherCalls() (all []acceptedCall) {
 			address = strings.Replace(address, c.path[hole[0]:hole[1]], id, 1)
 		}
 		by := w.writers["head"]
-		if !slices.ContainsFunc(c.Rights, func(act casework.Action) bool {
-			return access.Gate{}.Ever(casework.Actor{User: "u", Roles: by.is.Roles}, act)
+		if !slices.ContainsFunc(c.Rights, func(act domain.Action) bool {
+			return access.Gate{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
 		}) {
 			by = w.writers["admin"]
 		}

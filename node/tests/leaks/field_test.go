@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/internal/phoneseal"
+	"serasi/node/care/fieldwork"
+	"serasi/node/cases/phoneseal"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
 )
 
 // sendFromField hands in two sealed visits with markers. One is filed, and one waits because of the phone's clock.
@@ -18,7 +18,7 @@ func (w *world) sendFromField(p *person, s step) {
 		clock := now.AddDate(0, 0, i)
 		w.sent++
 		plain, _ := json.Marshal(fieldwork.FieldEntry{
-			ID: fmt.Sprintf("%032x", w.sent), Kind: fieldwork.KindVisit, Pack: p.knows["packs"], Case: casework.CaseID(p.knows["cases"]),
+			ID: fmt.Sprintf("%032x", w.sent), Kind: fieldwork.KindVisit, Pack: p.knows["packs"], Case: domain.CaseID(p.knows["cases"]),
 			At: now, Written: now, Values: forms.Values{"text": {w.markers.word(p, "sendFieldEntry("+use+").text")}},
 		})
 		sealed, err := phoneseal.Seal(p.knows["sealKey"], fieldwork.SealPurpose, p.expand("$lead"), plain)
@@ -27,10 +27,10 @@ func (w *world) sendFromField(p *person, s step) {
 			w.t.Errorf("%s: %v, %d %.300s", s.at, err, got.status, got.body)
 		}
 	}
-	var waiting casework.Page[fieldwork.WaitingEntry]
+	var waiting domain.Page[fieldwork.WaitingEntry]
 	if err := json.Unmarshal(lead.get(rest+"/field/entries").body, &waiting); err != nil {
 		w.t.Fatal(err)
 	}
-	own, _ := casework.First(waiting.Items, func(e fieldwork.WaitingEntry) bool { return string(e.Case) == p.knows["cases"] })
+	own, _ := domain.First(waiting.Items, func(e fieldwork.WaitingEntry) bool { return string(e.Case) == p.knows["cases"] })
 	p.knows["fieldEntry"] = own.ID
 }

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // A filling is the body of one request in the making. Every text field gets a marker, unless a hint
@@ -209,8 +209,8 @@ func (f *filling) knock(writer *account, address string, header http.Header, bod
 	header = header.Clone()
 	header.Del("Idempotency-Key")
 	for _, by := range append([]*account{writer}, f.w.readers[writer.balai.Code]...) {
-		has := func(act casework.Action) bool {
-			return act == "" || access.Gate{}.Ever(casework.Actor{User: "u", Roles: by.is.Roles}, act)
+		has := func(act domain.Action) bool {
+			return act == "" || access.Gate{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
 		}
 		if !slices.ContainsFunc(f.call.Rights, has) && (by == writer || by.send(f.call.method, address, header, body).ok()) {
 			f.w.t.Errorf("%s names %q, and lets %s in, who has none of them", f.call.Name, f.call.Rights, by.name)

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
-	"serasi/node/casework/forms"
+	"serasi/node/domain/forms"
 )
 
 // answerForms begins a sheet of each form that the node has, and puts a marker into each question

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/internal/merger"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/merger"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -31,7 +31,7 @@ func testAMerger(t *testing.T) {
 	}
 	for _, p := range w.people {
 		if p.fate.name == "erased" {
-			file, err := old.Case(casework.CaseID(p.knows["cases"]))
+			file, err := old.Case(domain.CaseID(p.knows["cases"]))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -82,7 +82,7 @@ func testAMerger(t *testing.T) {
 }
 
 func finishWhatHoldsCases(b *nodetest.Balai) {
-	var open casework.Page[referral.Outside]
+	var open domain.Page[referral.Outside]
 	b.Must("head", http.MethodGet, "/outside?state=open", nil, &open)
 	for _, o := range open.Items {
 		b.Must("head", http.MethodPost, "/outside/"+string(o.ID)+"/recall", map[string]string{"text": "balai digabung"}, nil)

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // printPage returns a page as the worker sees it, who leads every case.
@@ -49,11 +49,11 @@ func testProtectedPeopleArePrintedAlone(t *testing.T) {
 	for i, marker := range people {
 		intake := object{}
 		if marker == "Qxconfidential" {
-			intake["secrecy"] = []casework.Secrecy{casework.SecretHIV}
+			intake["secrecy"] = []domain.Secrecy{domain.SecretHIV}
 		}
 		id := b.Open(marker, intake).ID
 		at := "/cases/" + string(id)
-		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: house.Beds[i].ID, From: casework.DayOf(b.Now().UTC())}, nil)
+		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: house.Beds[i].ID, From: domain.DayOf(b.Now().UTC())}, nil)
 		medicine := object{"name": marker + "vir", "dose": "1 tablet", "prescriber": "dr. Laksmi", "times": []string{"09:00"}}
 		b.Must("worker", http.MethodPost, at+"/medicines", medicine, nil)
 		offer := b.Offer(id, "KPG", object{"reason": marker})

@@ -17,12 +17,12 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/casework"
-	"serasi/node/casework/care"
-	"serasi/node/letter"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A letter or a print says only what somebody stated for it. The story gives each remark a marker word. A letter prints
@@ -49,7 +49,7 @@ var statedFor = map[string][]string{
 }
 
 // keepsHistory are the papers that show all that was said, each thing with its source.
-var keepsHistory = patternsOf("own copy, web/referrals/handoffs.go")
+var keepsHistory = patternsOf("own copy, web/referrals/handoffui/handoffs.go")
 
 // neverStated are results, consents and observations that nobody states in the story.
 var neverStated = []string{
@@ -58,11 +58,11 @@ var neverStated = []string{
 
 // printsWithoutStatements are the source files whose print says nothing that staff or a person state about a case.
 var printsWithoutStatements = map[string]string{
-	"web/centres/services.go":   "the balai's own services",
-	"web/formeditor/preview.go": "a blank form",
-	"web/reports/office.go":     "one complaint, as it was taken down",
-	"web/partners/agent.go":     "a partner's own referral, as they wrote it",
-	"web/batches/batch.go":      "names, and a blank column to sign for goods",
+	"web/referrals/directoryui/services.go": "the balai's own services",
+	"web/office/formeditui/preview.go":      "a blank form",
+	"web/office/reportui/office.go":         "one complaint, as it was taken down",
+	"web/referrals/partnerui/agent.go":      "a partner's own referral, as they wrote it",
+	"web/office/batchui/batch.go":           "names, and a blank column to sign for goods",
 }
 
 func TestAPaperPrintsOnlyWhatWasSaidForIt(t *testing.T) {
@@ -130,7 +130,7 @@ type paperStory struct {
 	t       *testing.T
 	cluster *nodetest.Cluster
 	srk     *nodetest.Balai
-	person  casework.CaseID
+	person  domain.CaseID
 	papers  map[string]string // a letter by its kind and its ends, and a print by the source file of its page
 	kinds   map[letter.Kind]bool
 }
@@ -149,7 +149,7 @@ func (s *paperStory) consent(more object) {
 }
 
 // questionAndWait takes an offer through a question, its reply and the waiting list.
-func (s *paperStory) questionAndWait(to *nodetest.Balai, id casework.HandoffID, marker string) {
+func (s *paperStory) questionAndWait(to *nodetest.Balai, id domain.HandoffID, marker string) {
 	to.WaitStage(id, "offered")
 	to.Act(id, "ask", object{"text": marker + "question"})
 	s.srk.WaitStage(id, "asked")
@@ -180,14 +180,14 @@ func (s *paperStory) referredToPartners() {
 		s.srk.Must("head", http.MethodPost, s.at("outside"), object{"partner": code, "reason": "demam", "wanted": "periksa"}, nil)
 	}
 
-	var made casework.Page[struct {
+	var made domain.Page[struct {
 		ID      string
 		Version uint64
 	}]
 	s.srk.Must("worker", http.MethodPost, "/proposals", object{"cases": []any{s.person}, "partner": office.Code, "programme": "PKH"}, &made)
 	proposal := made.Items[0]
 	s.srk.Must("head", http.MethodPost, "/proposals/"+proposal.ID+"/sign", nodetest.At{Version: proposal.Version, Body: object{}}, nil)
-	s.readPrint(s.srk, "head", "web/letters/proposals.go", "/usulan/"+proposal.ID+"/lampiran")
+	s.readPrint(s.srk, "head", "web/cases/letterui/proposals.go", "/usulan/"+proposal.ID+"/lampiran")
 	s.srk.Must("worker", http.MethodPost, "/letters", object{"kind": "report", "case": s.person}, nil)
 }
 
@@ -198,7 +198,7 @@ func (s *paperStory) takenByAnother() {
 	gwa := s.cluster.Of("GWA")
 	var house care.House
 	s.srk.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": []care.Bed{{Name: "1"}}}, &house)
-	s.srk.Must("worker", http.MethodPost, s.at("stays"), care.Admission{Bed: house.Beds[0].ID, From: casework.DayOf(s.srk.Now().UTC())}, nil)
+	s.srk.Must("worker", http.MethodPost, s.at("stays"), care.Admission{Bed: house.Beds[0].ID, From: domain.DayOf(s.srk.Now().UTC())}, nil)
 	s.readPrint(s.srk, "worker", "house list", "/wisma/"+string(house.ID)+"/cetak")
 	s.readPrint(s.srk, "worker", "medicine cards", "/wisma/"+string(house.ID)+"/kartu-obat")
 
@@ -208,9 +208,9 @@ func (s *paperStory) takenByAnother() {
 	s.srk.WaitStage(h.ID, "accepted")
 	s.srk.Act(h.ID, "depart", object{"text": "Qxjourney"})
 	gwa.WaitStage(h.ID, "departed")
-	s.readPrint(s.srk, "head", "web/referrals/driver.go", "/rujukan/pengantar/"+string(h.ID))
-	s.readPrint(s.srk, "head", "web/referrals/handoffs.go", "/rujukan/cetak?h="+string(h.ID))
-	s.readPrint(s.srk, "worker", "web/casecare/travelsheet.go", "/kasus/"+string(s.person)+"/obat/lembar-jalan")
+	s.readPrint(s.srk, "head", "web/referrals/handoffui/driver.go", "/rujukan/pengantar/"+string(h.ID))
+	s.readPrint(s.srk, "head", "web/referrals/handoffui/handoffs.go", "/rujukan/cetak?h="+string(h.ID))
+	s.readPrint(s.srk, "worker", "web/care/careui/travelsheet.go", "/kasus/"+string(s.person)+"/obat/lembar-jalan")
 	s.readLetters(s.srk) // once the person has left, the sender's letters are closed
 	gwa.WaitPacket(h.ID)
 	gwa.Act(h.ID, "receive", object{"form": object{
@@ -223,8 +223,8 @@ func (s *paperStory) takenByAnother() {
 // helpedOnTheSpot ends the case in the way that asks for no result.
 func (s *paperStory) helpedOnTheSpot() {
 	gwa, page := s.cluster.Of("GWA"), "/kasus/"+string(s.person)
-	s.readPrint(gwa, "head", "web/custodies/custodies.go", "/tanggung-jawab/"+string(s.person))
-	s.readPrint(gwa, "dpo", "web/privacy/caseaccess.go", page+"/akses/cetak")
+	s.readPrint(gwa, "head", "web/referrals/custodyui/custodies.go", "/tanggung-jawab/"+string(s.person))
+	s.readPrint(gwa, "dpo", "web/cases/privacyui/caseaccess.go", page+"/akses/cetak")
 
 	visitor := gwa.Open("Paimin Contoh", nil)
 	help := nodetest.At{Version: visitor.Version, Body: object{"given": "makan siang", "destination": "rumah"}}
@@ -234,9 +234,9 @@ func (s *paperStory) helpedOnTheSpot() {
 	s.readOwnCopy(gwa, s.person)
 
 	gwa.Must("head", http.MethodPut, s.at("restriction"), object{"why": "diminta oleh PM sendiri"}, nil)
-	var wishes casework.Page[struct{ ID string }]
+	var wishes domain.Page[struct{ ID string }]
 	gwa.Must("dpo", http.MethodGet, "/wishes", nil, &wishes)
-	s.readPrint(gwa, "dpo", "web/onward/onward.go", "/privasi/terusan/"+wishes.Items[0].ID+"/lembar")
+	s.readPrint(gwa, "dpo", "web/cases/datarightsui/onward.go", "/privasi/terusan/"+wishes.Items[0].ID+"/lembar")
 }
 
 func (s *paperStory) readPrint(b *nodetest.Balai, login, name, path string) {
@@ -249,7 +249,7 @@ func (s *paperStory) readPrint(b *nodetest.Balai, login, name, path string) {
 	s.papers[name] += dom.Text(dom.Elements(page, "main")[0])
 }
 
-func (s *paperStory) readOwnCopy(b *nodetest.Balai, id casework.CaseID) {
+func (s *paperStory) readOwnCopy(b *nodetest.Balai, id domain.CaseID) {
 	got := signIn(s.t, "head", b, "head").post(rest+"/cases/"+string(id)+"/archive", `{"kind":"subject"}`)
 	archive, err := zip.NewReader(bytes.NewReader(got.body), int64(len(got.body)))
 	if err != nil {
@@ -268,7 +268,7 @@ func (s *paperStory) readOwnCopy(b *nodetest.Balai, id casework.CaseID) {
 
 // readLetters reads the letters that a balai has written, as they are hashed and signed.
 func (s *paperStory) readLetters(b *nodetest.Balai) {
-	var list casework.Page[letter.Card]
+	var list domain.Page[letter.Card]
 	b.Must("head", http.MethodGet, "/letters?limit=100", nil, &list)
 	for _, card := range list.Items {
 		var got letter.View
@@ -278,14 +278,14 @@ func (s *paperStory) readLetters(b *nodetest.Balai) {
 		s.kinds[got.Letter.Kind] = true
 		s.papers[nameOfLetter(got.Letter)] += string(got.Letter.Canonical())
 	}
-	s.papers["web/letters/letterpage.go"] = "" // it shows these letters
+	s.papers["web/cases/letterui/letterpage.go"] = "" // it shows these letters
 }
 
 func nameOfLetter(l letter.Letter) string {
 	name := fmt.Sprintf("%s of %s", l.Kind, l.Balai)
 	switch {
 	case l.Kind == letter.AnswerLetter:
-		decision, _ := casework.First(l.Parts, func(p letter.Part) bool { return p.Key == "answer" })
+		decision, _ := domain.First(l.Parts, func(p letter.Part) bool { return p.Key == "answer" })
 		return name + ": " + decision.Rows[0].Value
 	case l.Kind == letter.ReferralLetter && l.To.Balai != "":
 		return name + " to " + string(l.To.Balai)

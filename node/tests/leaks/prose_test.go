@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/nodetest/dom"
+	"serasi/node/tests/nodetest/dom"
 	"serasi/node/web"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // What protects a person reaches their next case and the next balai, but not from a confidential case. Its allergy

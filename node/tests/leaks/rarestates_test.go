@@ -15,19 +15,19 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"serasi/node"
-	"serasi/node/access"
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/care/fieldwork"
+	"serasi/node/cases/caseload"
 	"serasi/node/client"
-	"serasi/node/directory"
-	"serasi/node/folder"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/partnerapp"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/directory"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // rareStates have forms that the story cannot reach. Each begins with a small federation of its own.
@@ -57,10 +57,10 @@ type scene struct {
 type object = map[string]any
 
 // start founds a federation, and puts the scene at its last balai.
-func (x *scene) start(adjust func(*node.Config), codes ...string) {
+func (x *scene) start(adjust func(*server.Config), codes ...string) {
 	x.cluster = nodetest.Start(x.t, adjust, codes...)
 	x.Balai = x.cluster.Of(codes[len(codes)-1])
-	var users casework.Page[casework.User]
+	var users domain.Page[domain.User]
 	x.Must("admin", http.MethodGet, "/users", nil, &users)
 	for _, u := range users.Items {
 		x.check.staff[string(u.ID)], x.check.staff[u.Name] = true, true
@@ -95,7 +95,7 @@ func (x scene) must(err error) {
 // sweepAccounts has a mail server, a second factor, and a request that waits for a second person.
 func (x scene) sweepAccounts() {
 	alerts := listenForMail(x.t)
-	x.start(func(cfg *node.Config) { cfg.Alerts = alerts }, home)
+	x.start(func(cfg *server.Config) { cfg.Alerts = alerts }, home)
 	ctx, admin := x.t.Context(), x.SignIn("admin")
 	_, err := admin.SetAlerts(ctx, client.AlertAddress{Mail: "admin@balai.test"})
 	x.must(err)
@@ -105,7 +105,7 @@ func (x scene) sweepAccounts() {
 	})
 	x.open("admin", "/akun/kabar")
 
-	_, err = admin.CreateUser(ctx, client.NewUser{Login: "wakil", Name: "Wakil", Roles: []string{string(casework.Head)}})
+	_, err = admin.CreateUser(ctx, client.NewUser{Login: "wakil", Name: "Wakil", Roles: []string{string(domain.Head)}})
 	if !client.IsStatus(err, http.StatusForbidden) {
 		x.t.Fatalf("a second head needs no second person: %v", err)
 	}
@@ -122,7 +122,7 @@ func (x scene) sweepAccounts() {
 }
 
 // listenForMail starts a mail server that takes everything.
-func listenForMail(t *testing.T) node.Alerts {
+func listenForMail(t *testing.T) server.Alerts {
 	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -138,7 +138,7 @@ func listenForMail(t *testing.T) node.Alerts {
 		}
 	})
 	relay := "smtp://" + ln.Addr().String()
-	return node.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+	return server.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 // takeMail ignores errors: the test waits until the node says that a mail has left.
@@ -164,7 +164,7 @@ func (x scene) sweepSettings() {
 	partner := x.Allow("Dinas Sosial", partnerapp.Changes)
 	x.open("head", "/latihan", "/susun-formulir/"+draft.Form.Code, "/mitra/"+partner+"/webhook")
 
-	site := directory.SiteReport{Site: "Gedung utama", Day: casework.DayOf(x.today())}
+	site := directory.SiteReport{Site: "Gedung utama", Day: domain.DayOf(x.today())}
 	for _, item := range slices.Concat(directory.AccessItems, directory.EnvironmentItems, []string{"asrama"}) {
 		site.Findings = append(site.Findings, directory.SiteFinding{Item: item, Condition: directory.Good})
 	}
@@ -194,18 +194,18 @@ func (x scene) sweepOldRows() {
 	x.start(nil, home)
 	id, worker := string(x.Open("Paimin", nil).ID), string(x.Worker())
 	x.RunImport(x.Upload("Nama;L/P\nSuparmi;P\n"))
-	imported, _ := casework.First(x.Cases(), func(c casework.Card) bool { return string(c.ID) != id })
+	imported, _ := domain.First(x.Cases(), func(c domain.Card) bool { return string(c.ID) != id })
 	x.Stop()
-	f, err := folder.Open(folder.Config{Dir: x.Dir, Key: "file:" + x.Dir + ".root", Tuning: folder.Tuning{MinFree: 1}}, nil)
+	f, err := datadir.Open(datadir.Config{Dir: x.Dir, Key: "file:" + x.Dir + ".root", Tuning: datadir.Tuning{MinFree: 1}}, nil)
 	x.must(err)
-	err = f.DB.Update(x.t.Context(), func(tx casework.Tx) error { return writeOldRows(tx, id, imported.ID, worker) })
+	err = f.DB.Update(x.t.Context(), func(tx domain.Tx) error { return writeOldRows(tx, id, imported.ID, worker) })
 	x.must(errors.Join(err, f.Close()))
 	x.Start()
 	x.open("head", "/rahasia", "/impor/lama", "/unit-kerja", "/lapangan")
 	x.open("worker", "/lapangan?draf="+id)
 }
 
-func writeOldRows(tx casework.Tx, id string, imported casework.CaseID, worker string) error {
+func writeOldRows(tx domain.Tx, id string, imported domain.CaseID, worker string) error {
 	type change struct {
 		table     table.Name
 		owner, id string
@@ -215,10 +215,10 @@ func writeOldRows(tx casework.Tx, id string, imported casework.CaseID, worker st
 	unfiled := object{"form": visit, "by": worker, "at": time.Now().AddDate(0, 0, -8), "fields": url.Values{"text": {"Sehat."}}}
 	changes := []change{
 		{table.Cases, id, id, object{"ppks": []string{"16"}}}, // a confidential category in no group
-		{table.Settings, casework.NodeOwner, access.OneUnitRow, object{"since": nil}},
-		{table.Drafts, casework.NodeOwner, worker + " " + visit, unfiled},
+		{table.Settings, domain.NodeOwner, access.OneUnitRow, object{"since": nil}},
+		{table.Drafts, domain.NodeOwner, worker + " " + visit, unfiled},
 	}
-	steps, err := stored.Rows[casework.Step](tx, table.Steps, imported)
+	steps, err := stored.Rows[domain.Step](tx, table.Steps, imported)
 	if err != nil {
 		return err
 	}
@@ -263,7 +263,7 @@ func (x scene) sweepNextMonth() {
 		own, err := x.As("head").GetOwnMonth(x.t.Context(), month)
 		return err == nil && own.Revision > 0
 	})
-	late := object{"day": casework.DayOf(today), "component": "K1", "activity": "sembako", "base": "harian"}
+	late := object{"day": domain.DayOf(today), "component": "K1", "activity": "sembako", "base": "harian"}
 	x.Must("worker", http.MethodPost, "/cases/"+id+"/services", late, nil)
 	x.open("head", "/laporan/"+month+"/ralat", "/nasional/"+month+"/ralat")
 
@@ -279,9 +279,9 @@ func (x scene) sweepNextMonth() {
 func (x scene) sweepRestore() {
 	x.start(nil, away, home)
 	x.GrantAllToHead()
-	grant := object{"user": x.Worker(), "group": casework.SecretHIV, "until": time.Now().AddDate(0, 0, 20), "why": "penanggung jawab"}
+	grant := object{"user": x.Worker(), "group": domain.SecretHIV, "until": time.Now().AddDate(0, 0, 20), "why": "penanggung jawab"}
 	x.Must("head", http.MethodPost, "/grants", grant, nil)
-	x.Open("Suparmi", object{"secrecy": []casework.Secrecy{casework.SecretHIV}})
+	x.Open("Suparmi", object{"secrecy": []domain.Secrecy{domain.SecretHIV}})
 	x.cluster.Cut(home)
 	x.Offer(x.Open("Paimin", nil).ID, away, nil)
 	backup := x.Backup()
@@ -313,11 +313,11 @@ func (x scene) sweepRevert() {
 	x.cluster.WaitFor("the node to notice", func() bool { return x.Checkup().Has("keeper.newer") })
 	x.open("head", "/server-lama", "/titipan")
 	x.Note(c.ID, "progress", "Sudah makan.")
-	x.Edit(hidden, casework.Patch{Secrecy: &[]casework.Secrecy{casework.SecretHIV}})
+	x.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
 
 	x.Stop()
 	former := x.Dir
-	setAside := func() { x.must(os.Rename(former, node.FormerFolder(x.Dir, time.Now()))) }
+	setAside := func() { x.must(os.Rename(former, server.FormerFolder(x.Dir, time.Now()))) }
 	_, err := x.ComeBack(nodetest.Comeback{Key: sheet, Inviter: x.cluster.Of(away), Meanwhile: setAside})
 	x.must(err)
 	x.Start()

@@ -11,16 +11,16 @@ import (
 	"strings"
 	"sync"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
 
 // shortRoles are the names of the roles in the exceptions. Any other role goes by its own name.
-var shortRoles = map[casework.Role]string{
-	casework.Worker: "worker", casework.Supervisor: "supervisor", casework.Head: "head", casework.FrontDesk: "desk",
-	casework.AdminIT: "admin", casework.Auditor: "auditor", casework.DPO: "dpo",
+var shortRoles = map[domain.Role]string{
+	domain.Worker: "worker", domain.Supervisor: "supervisor", domain.Head: "head", domain.FrontDesk: "desk",
+	domain.AdminIT: "admin", domain.Auditor: "auditor", domain.DPO: "dpo",
 }
 
 // hireReaders makes an account of each role. None has a grant or leads a case.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/caseload"
-	"serasi/node/casework/table"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain/data/table"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 

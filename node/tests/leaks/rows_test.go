@@ -4,15 +4,15 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"serasi/node/casework"
-	"serasi/node/casework/table"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/tests/nodetest"
 )
 
 // searchRows opens every row of a balai that has stopped, with the node's own key.
 func (r round) searchRows(b *nodetest.Balai) {
 	disk := &account{name: at("disk", b), balai: b}
-	b.Inside(func(tx casework.Tx) error {
+	b.Inside(func(tx domain.Tx) error {
 		for _, t := range table.All() {
 			name := t.Name
 			err := tx.All(name, func(owner, id string, decode func(any) error) (bool, error) {

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
 	"serasi/node/client"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/tests/nodetest"
 )
 
 // aYearLater is past the age at which a node replaces its key, which it does after its sweeps.
@@ -82,7 +82,7 @@ func (w *world) takeStock() stock {
 }
 
 func (s stock) readRows(b *nodetest.Balai) {
-	b.Inside(func(tx casework.Tx) error {
+	b.Inside(func(tx domain.Tx) error {
 		for _, t := range table.All() {
 			if err := stored.All(tx, t.Name, func(owner, id string, row json.RawMessage) error {
 				if t.Days > 0 {

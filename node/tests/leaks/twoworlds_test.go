@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/web"
 	"serasi/testdata/long"
 )

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/forms"
-	"serasi/node/internal/fieldwork"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/care/fieldwork"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -98,7 +98,7 @@ func (w *world) leaveEntriesWaiting() (words []string) {
 // editAnsweredForm returns the markers of two answers in an ordinary case. After they were given, the section of one
 // became confidential, and the question of the other moved into that section.
 func (w *world) editAnsweredForm() []string {
-	label := func(text string) casework.Label { return casework.Label{ID: text, EN: text} }
+	label := func(text string) domain.Label { return domain.Label{ID: text, EN: text} }
 	question := func(key string) forms.Field { return forms.Field{Key: key, Label: label(key), Kind: forms.FieldText} }
 	form := forms.Form{Code: "X", From: "2020-01-01", Title: label("Rumah"), Sections: []forms.Section{
 		{Key: "uji", Title: label("Uji"), Fields: []forms.Field{question("hasil")}},
@@ -118,7 +118,7 @@ func (w *world) editAnsweredForm() []string {
 		w.write(p, step{call: "saveSection", arguments: "section=" + section, hints: string(hints)})
 	}
 
-	form.Sections[0].Class, form.Sections[0].Secrecy = casework.Secret, casework.SecretHIV
+	form.Sections[0].Class, form.Sections[0].Secrecy = domain.Secret, domain.SecretHIV
 	form.Sections[0].Fields, form.Sections[1].Fields = []forms.Field{question("hasil"), question("obat")}, []forms.Field{question("atap")}
 	b.Must("supervisor", http.MethodPost, "/forms", form, nil)
 

@@ -18,12 +18,12 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/casework"
-	"serasi/node/internal/batch"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/office/batch"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/web"
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 	"serasi/testdata/long"
 )
 
@@ -90,7 +90,7 @@ func (s *formSweep) sweepOpenWork() {
 	if err := png.Encode(&photo, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
 		s.w.t.Fatal(err)
 	}
-	s.w.cluster.Of(home).Document(casework.CaseID(waits.knows["cases"]), "photo", "Pasfoto", photo.String())
+	s.w.cluster.Of(home).Document(domain.CaseID(waits.knows["cases"]), "photo", "Pasfoto", photo.String())
 	s.tell(waits, "first steps, waiting for others, a partner's work, settings")
 }
 
@@ -169,7 +169,7 @@ func (s *formSweep) sweepSecondSteps(p *person) {
 	}
 	for _, action := range batch.Actions {
 		by := s.w.writers["lead"]
-		if action.Permission == casework.Assign {
+		if action.Permission == domain.Assign {
 			by = s.w.writers["head"]
 		}
 		s.submit(by, "/kasus/bersama", url.Values{"aksi": {action.Name}, "kasus": {p.knows["cases"]}})
@@ -204,7 +204,7 @@ func (w *world) newProposalCheck() *proposalCheck {
 	c := &proposalCheck{w: w, stored: map[string]bool{}, staff: map[string]bool{}, sent: map[proposal]bool{}}
 	c.prompts = map[string]bool{"": true}
 	for _, id := range prompts {
-		c.prompts[words.T(w.t.Context(), id)] = true
+		c.prompts[i18n.T(w.t.Context(), id)] = true
 	}
 	for _, l := range linesOf(w.t, "proposals.txt") {
 		columns := l.columns(w.t, 3)
@@ -361,7 +361,7 @@ func (c *proposalCheck) isAnswerWithoutValue(control *html.Node) bool {
 	if control == nil {
 		return false
 	}
-	blank, found := casework.First(dom.Elements(control, "option"), func(n *html.Node) bool { return dom.Attr(n, "value") == "" })
+	blank, found := domain.First(dom.Elements(control, "option"), func(n *html.Node) bool { return dom.Attr(n, "value") == "" })
 	if found {
 		return !c.prompts[dom.Text(blank)]
 	}
@@ -391,7 +391,7 @@ func (c *proposalCheck) look(route web.Route, action string, form *html.Node) {
 
 // controlOf is nil for a hidden field.
 func controlOf(form *html.Node, name string) *html.Node {
-	control, _ := casework.First(dom.Controls(form), func(n *html.Node) bool { return dom.Attr(n, "name") == name })
+	control, _ := domain.First(dom.Controls(form), func(n *html.Node) bool { return dom.Attr(n, "name") == name })
 	return control
 }
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/stored"
-	"serasi/node/casework/table"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // askForAbsentees has the other balai ask for each of some people, and returns what it then has: the tracing in
@@ -39,8 +39,8 @@ func (w *world) askForAbsentees(people map[string]*person) facts {
 		}
 	}
 	mgl.Stop()
-	mgl.Inside(func(tx casework.Tx) error {
-		receipts, err := stored.Rows[json.RawMessage](tx, table.CourierReceipts, casework.NodeOwner)
+	mgl.Inside(func(tx domain.Tx) error {
+		receipts, err := stored.Rows[json.RawMessage](tx, table.CourierReceipts, domain.NodeOwner)
 		told[[2]string{"messages", fmt.Sprint(len(receipts))}]++
 		return err
 	})

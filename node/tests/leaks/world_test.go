@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/access"
-	"serasi/node/casework"
-	"serasi/node/nodetest"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/tests/nodetest"
 	"serasi/node/web"
 )
 
@@ -76,7 +76,7 @@ func newWorld(t *testing.T) *world {
 		w.readers[b.Code] = w.hireReaders(b)
 	}
 	w.writers["stranger"] = w.reader("stranger")
-	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", casework.Supervisor))
+	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", domain.Supervisor))
 	w.dismissed = signIn(t, "dismissed", w.cluster.Of(home), "dismissed")
 	w.common.knows["colleague"] = string(w.cluster.Of(home).Hire("colleague", access.Psychologist))
 	w.writers["colleague"] = signIn(t, "colleague", w.cluster.Of(home), "colleague")

@@ -10,7 +10,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"serasi/node/client"
-	"serasi/node/internal/simyear/truth"
+	"serasi/node/server/bench/simyear/truth"
 )
 
 // rowsOf returns the rows of a sheet of a workbook, without the headings.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"serasi/node/client"
-	"serasi/node/internal/simyear"
-	"serasi/node/internal/simyear/truth"
-	"serasi/node/report"
+	"serasi/node/office/report"
+	"serasi/node/server/bench/simyear"
+	"serasi/node/server/bench/simyear/truth"
 	"serasi/testdata/long"
 )
 
@@ -19,7 +19,7 @@ var unchecked = map[string]string{
 	"budget":    "typed in, not computed",
 	"physical":  "typed in, not computed",
 	"obstacles": "typed in, not computed",
-	"reunions":  "the year has no tracing between balai; the tests of node/tracing count a reunion",
+	"reunions":  "the year has no tracing between balai; the tests of node/cases/familytracing count a reunion",
 }
 
 // A figure that is 0 all year would match whatever the report does.

@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/internal/simyear"
-	"serasi/node/internal/simyear/truth"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server/bench/simyear"
+	"serasi/node/server/bench/simyear/truth"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 func TestTheTruthSharesNoCodeWithTheReport(t *testing.T) {
-	pkg, err := build.ImportDir("../../../node/internal/simyear/truth", 0)
+	pkg, err := build.ImportDir("../../server/bench/simyear/truth", 0)
 	if err != nil {
 		t.Fatal(err)
 	}

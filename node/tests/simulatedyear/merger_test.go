@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/internal/merger"
-	"serasi/node/internal/simyear/truth"
+	"serasi/node/referrals/merger"
+	"serasi/node/server/bench/simyear/truth"
 )
 
 // checkMerger moves a whole year's cases to another balai. No past figure may change at either.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"serasi/node/client"
-	"serasi/node/internal/simyear"
-	"serasi/node/internal/simyear/truth"
+	"serasi/node/server/bench/simyear"
+	"serasi/node/server/bench/simyear/truth"
 )
 
 // smallestShown is the smallest count of people that may leave a balai.

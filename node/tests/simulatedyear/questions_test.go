@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"serasi/node/client"
-	"serasi/node/internal/simyear/truth"
+	"serasi/node/server/bench/simyear/truth"
 )
 
 // A stay is an episode that the head may find. The head has no grant for confidential cases.

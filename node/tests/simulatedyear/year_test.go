@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/internal/simyear"
-	"serasi/node/internal/simyear/truth"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/server"
+	"serasi/node/server/bench/simyear"
+	"serasi/node/server/bench/simyear/truth"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -50,7 +50,7 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 		}
 		log := slog.New(slog.NewTextHandler(storeErrors{t}, &slog.HandlerOptions{Level: slog.LevelError}))
 		r := &run{T: t, year: simyear.Generate(seed, wholeYear, sizes...)}
-		r.cluster, r.clerk = nodetest.StartYear(t, func(cfg *node.Config) { cfg.Log = log }, r.year)
+		r.cluster, r.clerk = nodetest.StartYear(t, func(cfg *server.Config) { cfg.Log = log }, r.year)
 		r.readHolidays()
 		r.rotateKeysInJanuary()
 		for i := range 12 {

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const (
@@ -178,7 +178,7 @@ func TestAnOldCopyDoesNotRepeatADeathThatWasTakenBack(t *testing.T) {
 		destination.Restore(backup)
 		destination.Start()
 		virtual.Sleep(3 * time.Minute)
-		file, err := destination.Case(casework.CaseID(j.vars["there"]))
+		file, err := destination.Case(domain.CaseID(j.vars["there"]))
 		if err != nil || file.Case.Died != "" {
 			t.Errorf("the day of death is %q: %v", file.Case.Died, err)
 		}
@@ -197,7 +197,7 @@ func TestACaseComesBackToABalaiThatErasedItsCopy(t *testing.T) {
 			`head: POST /handoffs/$handoff/receive `+signedForm,
 			`worker: GET /cases/$back -> case.state==open`,
 			`worker: GET /cases/$back/medicines -> status.lines.0.line==$insulin`)
-		if _, err := j.Of("SRK").Case(casework.CaseID(j.vars["case"])); err == nil {
+		if _, err := j.Of("SRK").Case(domain.CaseID(j.vars["case"])); err == nil {
 			t.Error("the erased case opens again")
 		}
 
@@ -207,7 +207,7 @@ func TestACaseComesBackToABalaiThatErasedItsCopy(t *testing.T) {
 			`head@MGL: POST /handoffs/$handoff/accept {"worker":"$workerThere"}`,
 			`head@MGL: GET /handoffs/$handoff -> packet==here`)
 		j.must(handsOver...)
-		erased, err := j.Of("MGL").Case(casework.CaseID(j.vars["there"]))
+		erased, err := j.Of("MGL").Case(domain.CaseID(j.vars["there"]))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 var departsWithMoney = []string{
@@ -25,7 +25,7 @@ func TestBelongingsThatDifferAreToldToBothBalai(t *testing.T) {
 		}
 		j.must("head: GET /handoffs/$handoff -> stage==received")
 		for _, head := range []string{"head", "head@MGL"} {
-			j.wantTasks(head, waits.ToReconcile, 1)
+			j.wantTasks(head, tasklist.ToReconcile, 1)
 			j.wantPage(head, "/rujukan/$handoff", "Berbeda dari daftar barang pengirim", "Rp 500.000, cincin emas", "Rp 100.000")
 		}
 		j.must("head@MGL: GET /letters?handoff=$handoff&kind=handover -> letter=items.0.id")
@@ -41,8 +41,8 @@ func TestAHandoverIsSavedAlthoughItsDifferenceMayNotBeTold(t *testing.T) {
 		j.must(`head@MGL: PUT /cases/$there/restriction {"why":"diminta oleh PM sendiri"}`, receivesLess)
 		j.must("head: GET /handoffs/$handoff -> stage==received talk.last.form.belongings==Rp+100.000")
 		j.must("head@MGL: GET /handoffs/$handoff -> notes.last.kind==differs notes.last.delivery==stopped")
-		j.wantTasks("head@MGL", waits.ToReconcile, 1)
-		j.wantTasks("worker@MGL", waits.NoteUnheard, 1)
+		j.wantTasks("head@MGL", tasklist.ToReconcile, 1)
+		j.wantTasks("worker@MGL", tasklist.NoteUnheard, 1)
 		for _, note := range j.Of("SRK").Handoff(j.handoffID()).Notes {
 			if strings.Contains(note.Text, "Rp 100.000") {
 				t.Error("the note has left in spite of the restriction")

@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/caseload"
-	"serasi/node/casework"
-	"serasi/node/internal/medicines"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/care/medicines"
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
@@ -190,10 +190,10 @@ func (w *world) bothShow(want string) error {
 // summary lists the orders, the doses of the first day, the allergies, bans and consents of a case, and a death.
 func (w *world) summary(login, id string) (string, error) {
 	var (
-		file     struct{ Case casework.Case }
+		file     struct{ Case domain.Case }
 		chart    medicines.MedicineChart
 		circle   caseload.Circle
-		consents struct{ Items []casework.Consent }
+		consents struct{ Items []domain.Consent }
 	)
 	answers := map[string]any{"": &file, "/medicines?day=" + w.vars["firstDay"]: &chart, "/people": &circle, "/consents": &consents}
 	for path, into := range answers {

@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest/virtual"
 )
 
-func (j journey) handoffID() casework.HandoffID { return casework.HandoffID(j.vars["handoff"]) }
+func (j journey) handoffID() domain.HandoffID { return domain.HandoffID(j.vars["handoff"]) }
 
 var erasesOldCopy = []string{
 	`head: POST /cases/$case/erasure {"reason":"permintaan penerima manfaat","letter":"7/2026"} -> erasure=id`,
@@ -48,13 +48,13 @@ func TestAnOfferOutlivesTheErasureOfAnOldCopy(t *testing.T) {
 		first := j.vars["handoff"]
 		j.must(offersBack, `head: GET /handoffs/$handoff -> stage==offered summary.reason==ingin+pulang`)
 		j.must(erasesOldCopy...)
-		j.WaitFor("the erasure", func() bool { return j.Of("SRK").Handoff(casework.HandoffID(first)).ID == "" })
+		j.WaitFor("the erasure", func() bool { return j.Of("SRK").Handoff(domain.HandoffID(first)).ID == "" })
 
 		j.wantPage("head", "/rujukan/$handoff", "ingin pulang")
 		if offer := j.Of("SRK").Handoff(j.handoffID()); offer.Case != "" || !offer.ArrivedBefore.IsZero() || len(offer.Family) > 0 {
 			t.Errorf("the offer tells of the erased file: %+v", offer)
 		}
-		j.wantTasks("head", waits.ToAnswer, 1)
+		j.wantTasks("head", tasklist.ToAnswer, 1)
 		j.must(takesBack...)
 		j.must(`head: GET /cases/$back -> case.state==open`)
 		if j.vars["back"] == j.vars["case"] {
@@ -100,7 +100,7 @@ func TestARestoreThatLosesAReturnedPersonGivesTheHeadATask(t *testing.T) {
 		srk.Start()
 		srk.WaitLevel()
 		clear(j.users)
-		j.wantTasks("head", waits.Troubled, 1)
+		j.wantTasks("head", tasklist.Troubled, 1)
 		j.wantPage("head", "/rujukan/$handoff", "kasusnya hilang saat pemulihan")
 	})
 }

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/nodetest/dom"
+	"serasi/node/tests/nodetest/dom"
 )
 
 // namesOf returns what a story may call a link or a button. Labels are not among them, because they get reworded.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const finalWords = "final dan tidak dapat dibatalkan"

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/casework"
-	"serasi/node/casework/referral"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
-	"serasi/node/waits"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 const (
@@ -33,7 +33,7 @@ func newOffer(t *testing.T) journey {
 func (j journey) wantPrepared(code string, want int) (open []referral.Prepared) {
 	j.T.Helper()
 	j.WaitFor(fmt.Sprint(want, " open drafts at ", code), func() bool {
-		var list casework.Page[referral.Prepared]
+		var list domain.Page[referral.Prepared]
 		j.Of(code).Must("head", http.MethodGet, "/prepared", nil, &list)
 		open = list.Items
 		return len(open) == want
@@ -70,8 +70,8 @@ func TestAProposalIsAStateOfTheTransfersPage(t *testing.T) {
 			t.Errorf("a second try has changed the proposal to %s", first.What.Act)
 		}
 		j.wantPage("head@MGL", "/rujukan/$handoff", "Menolak rujukan", "Tidak ada perawat luka", "perlu asrama")
-		j.wantTasks("head@MGL", waits.ToSign, 1)
-		j.wantTasks("head@MGL", waits.ToAnswer, 0)
+		j.wantTasks("head@MGL", tasklist.ToSign, 1)
+		j.wantTasks("head@MGL", tasklist.ToAnswer, 0)
 		j.wantPage("head", "/rujukan/$handoff", "perlu asrama")
 		if page := dom.Text(j.user("head").page); strings.Contains(page, "perawat luka") || strings.Contains(page, waitsForHead) {
 			t.Errorf("the sender sees the proposal: %s", page)
@@ -79,12 +79,12 @@ func TestAProposalIsAStateOfTheTransfersPage(t *testing.T) {
 
 		j.press("head@MGL", "/rujukan/$handoff", "Kembalikan", url.Values{"text": {"Tanya puskesmas dahulu"}})
 		j.wantPage("worker@MGL", "/rujukan/$handoff", "Usulan ini dikembalikan", "Tanya puskesmas dahulu")
-		j.wantTasks("head@MGL", waits.ToAnswer, 1)
+		j.wantTasks("head@MGL", tasklist.ToAnswer, 1)
 		j.must(proposesDecline)
 		j.vars["draft"] = j.wantPrepared("MGL", 1)[0].ID
 		j.press("head@MGL", "/rujukan/disiapkan/$draft", "Tanda tangani dan kirim", nil)
 		j.must("head: GET /handoffs/$handoff -> stage==declined")
-		j.wantTasks("head@MGL", waits.ToSign, 0)
+		j.wantTasks("head@MGL", tasklist.ToSign, 0)
 		j.Check()
 	})
 }
@@ -111,7 +111,7 @@ func TestNoPageLetsTheHeadOverruleAProposalUnseen(t *testing.T) {
 		j.press("head@MGL", "/rujukan/$handoff", "Terima", nil)
 		j.must("head: GET /handoffs/$handoff -> stage==accepted")
 		j.wantPrepared("MGL", 0)
-		j.wantTasks("head@MGL", waits.ToSign, 0)
+		j.wantTasks("head@MGL", tasklist.ToSign, 0)
 	})
 }
 
@@ -127,11 +127,11 @@ func TestASendersProposalEndsWhenItsStepHasPassed(t *testing.T) {
 		}
 		j.wantPage("worker", "/rujukan/$handoff", waitsForHead)
 		j.wantPage("head", "/rujukan/$handoff/tarik", "Keluarga menjemput")
-		j.wantTasks("head", waits.ToSign, 1)
+		j.wantTasks("head", tasklist.ToSign, 1)
 
 		j.must(`head@MGL: POST /handoffs/$handoff/accept {}`)
 		j.wantPrepared("SRK", 0)
-		j.wantTasks("head", waits.ToSign, 0)
+		j.wantTasks("head", tasklist.ToSign, 0)
 		j.wantPage("worker", "/rujukan/disiapkan/$draft", "Usulan ini berakhir")
 	})
 }

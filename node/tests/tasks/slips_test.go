@@ -12,11 +12,11 @@ import (
 
 	"golang.org/x/net/html"
 
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/web"
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 	"serasi/testdata/long"
 )
 
@@ -235,16 +235,16 @@ func TestEveryFormDeclaresItsWayBack(t *testing.T) {
 }
 
 func TestTheWayBackHasOneLabel(t *testing.T) {
-	books, err := words.Open(time.UTC)
+	books, err := i18n.Open(time.UTC)
 	if err != nil {
 		t.Fatal(err)
 	}
 	withObject := strings.Fields(`undo.entry death.undo reopen.title mistake.registration double.undo import.undo
 		handoff.step.salah-berangkat handoff.step.salah-tiba`)
 	for _, book := range books {
-		ctx := words.With(t.Context(), book)
+		ctx := i18n.With(t.Context(), book)
 		for _, id := range withObject {
-			if label := words.T(ctx, id); !strings.HasPrefix(label, words.T(ctx, "undo.do")+" ") {
+			if label := i18n.T(ctx, id); !strings.HasPrefix(label, i18n.T(ctx, "undo.do")+" ") {
 				t.Errorf("%s is %q", id, label)
 			}
 		}

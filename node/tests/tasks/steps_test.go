@@ -11,21 +11,21 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/casework/table"
-	"serasi/node/folder"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/server/datadir"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // commands are the steps without a user. They act at SRK, or at the balai after an @.
 var commands = map[string]func(w *world, b *nodetest.Balai, args string){
 	"hire": func(w *world, b *nodetest.Balai, args string) { // LOGIN ROLE
 		login, role, _ := strings.Cut(args, " ")
-		w.vars[strings.TrimRight(login, "0123456789")] = string(b.Hire(login, casework.Role(role)))
+		w.vars[strings.TrimRight(login, "0123456789")] = string(b.Hire(login, domain.Role(role)))
 	},
 	"register": func(w *world, b *nodetest.Balai, name string) { w.vars[name] = string(w.openCase(b, "").ID) },
-	"handover": func(w *world, _ *nodetest.Balai, id string) { w.vars["case"] = string(w.handOver(casework.CaseID(id))) },
+	"handover": func(w *world, _ *nodetest.Balai, id string) { w.vars["case"] = string(w.handOver(domain.CaseID(id))) },
 	"renew":    func(_ *world, b *nodetest.Balai, _ string) { b.RenewTokens() },
 	"start":    func(*world, *nodetest.Balai, string) {}, // as every command does
 	"upload":   func(_ *world, b *nodetest.Balai, name string) { b.Upload("Nama;L/P\n" + name + ";P\n") },
@@ -98,11 +98,11 @@ func (w *world) store(b *nodetest.Balai, args string) error {
 		return err
 	}
 	w.stop(b)
-	f, err := folder.Open(folder.Config{Dir: b.Dir, Key: "file:" + b.Dir + ".root", Tuning: folder.Tuning{MinFree: 1}}, nil)
+	f, err := datadir.Open(datadir.Config{Dir: b.Dir, Key: "file:" + b.Dir + ".root", Tuning: datadir.Tuning{MinFree: 1}}, nil)
 	if err != nil {
 		return err
 	}
-	err = f.DB.Update(w.T.Context(), func(tx casework.Tx) error {
+	err = f.DB.Update(w.T.Context(), func(tx domain.Tx) error {
 		if change.Rows != nil {
 			return tx.Put(change.Table, change.Owner, change.ID, change.Rows)
 		}

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/nodetest/virtual"
-	"serasi/node/nodetest/wait"
-	"serasi/node/waits"
+	"serasi/node/office/tasklist"
+	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
 )
 
@@ -151,7 +151,7 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 			played = append(played, m[1])
 		}
 	}
-	for _, name := range waits.Kinds() {
+	for _, name := range tasklist.Kinds() {
 		if !slices.ContainsFunc(played, func(kind string) bool { return covers(name, kind) }) {
 			t.Errorf("no story in node/tests/tasks/testdata has the step \"task %s\"", name)
 		}
@@ -161,23 +161,23 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 // A kind needs a constant in package waits or a text in the catalogue, so it cannot stay out of the registry.
 func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 	kinds := constantsOfWaits(t)
-	for _, name := range filesMatching(t, "../../web/words/catalogue/*.en.json") {
+	for _, name := range filesMatching(t, "../../web/i18n/catalogue/*.en.json") {
 		for _, m := range regexp.MustCompile(`"errand\.([^"]*)":`).FindAllStringSubmatch(readFile(t, name), -1) {
 			kinds = append(kinds, m[1])
 		}
 	}
-	notKinds := []string{"secret", waits.ToReview} // a label, and a released name that nothing raises
+	notKinds := []string{"secret", tasklist.ToReview} // a label, and a released name that nothing raises
 	for _, kind := range kinds {
-		registered := slices.ContainsFunc(waits.Kinds(), func(name string) bool { return covers(name, kind) || covers(kind, name) })
+		registered := slices.ContainsFunc(tasklist.Kinds(), func(name string) bool { return covers(name, kind) || covers(kind, name) })
 		if !registered && !slices.Contains(notKinds, kind) {
-			t.Errorf("the kind %q is missing from node/waits/kinds.go", kind)
+			t.Errorf("the kind %q is missing from node/office/tasklist/kinds.go", kind)
 		}
 	}
 }
 
 // constantsOfWaits returns the values of the exported, untyped texts in the files that raise tasks.
 func constantsOfWaits(t *testing.T) (values []string) {
-	for _, name := range append(filesMatching(t, "../../waits/of*.go"), "../../waits/errand.go", "../../waits/news.go") {
+	for _, name := range append(filesMatching(t, "../../office/tasklist/of*.go"), "../../office/tasklist/errand.go", "../../office/tasklist/news.go") {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 		if err != nil {
 			t.Fatal(err)

@@ -18,9 +18,9 @@ import (
 	"golang.org/x/net/html"
 
 	"serasi/node/client"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/dom"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/dom"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // A user has a token for REST, and a browser without script.

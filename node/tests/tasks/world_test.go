@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
-	"serasi/node/nodetest"
-	"serasi/node/nodetest/virtual"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 var jakarta = time.FixedZone("WIB", 7*3600)
@@ -82,7 +82,7 @@ func (w *world) meetPerson(in situation) {
 	}
 }
 
-func (w *world) openCase(b *nodetest.Balai, again casework.CaseID) casework.Case {
+func (w *world) openCase(b *nodetest.Balai, again domain.CaseID) domain.Case {
 	claim := func(kind, value string) map[string]string {
 		return map[string]string{"kind": kind, "value": value, "standing": "stated"}
 	}
@@ -93,7 +93,7 @@ func (w *world) openCase(b *nodetest.Balai, again casework.CaseID) casework.Case
 }
 
 // handOver brings a case from MGL to SRK.
-func (w *world) handOver(id casework.CaseID) casework.CaseID {
+func (w *world) handOver(id domain.CaseID) domain.CaseID {
 	from, to := w.Of("MGL"), w.Of("SRK")
 	h := from.Offer(id, to.Code, nil).ID
 	w.WaitFor("the offer", func() bool { return to.Handoff(h).Summary != nil })

@@ -21,7 +21,7 @@ import (
 )
 
 func main() {
-	err := errors.Join(run("assets", "static", "assets_gen.go"), keepApart("*_templ.go", "*/*_templ.go", "internal/*/*_templ.go"))
+	err := errors.Join(run("assets", "static", "assets_gen.go"), keepApart("*_templ.go", "*/*_templ.go", "*/*/*_templ.go"))
 	if err != nil {
 		panic(err) // go generate shows it and stops
 	}

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 	"serasi/node/web/handbook"
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 var update = flag.Bool("update", false, "write the words of the catalogue into the sources, and the index")
@@ -35,11 +35,11 @@ const (
 
 func in(t *testing.T, lang string) context.Context {
 	t.Helper()
-	books, err := words.Open(time.UTC)
+	books, err := i18n.Open(time.UTC)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return words.With(t.Context(), books[casework.Language(lang)])
+	return i18n.With(t.Context(), books[domain.Language(lang)])
 }
 
 func read(t *testing.T, file string) string {
@@ -61,7 +61,7 @@ func tasks() (all []string) {
 // faults are what is wrong with the text of one task.
 func faults(ctx context.Context, task, text string) (all []string) {
 	for _, m := range named.FindAllStringSubmatch(text, -1) {
-		if id := cmp.Or(m[1], m[2]); !words.Has(ctx, id) || strings.Contains(words.T(ctx, id), "<no value>") {
+		if id := cmp.Or(m[1], m[2]); !i18n.Has(ctx, id) || strings.Contains(i18n.T(ctx, id), "<no value>") {
 			all = append(all, "the catalogue has no fixed text "+id)
 		}
 	}
@@ -187,20 +187,20 @@ func TestPicturesAreUsedAndSmall(t *testing.T) {
 
 func TestAPageLeadsEachReaderToTheirOwnTask(t *testing.T) {
 	for _, tt := range []struct {
-		role        casework.Role
+		role        domain.Role
 		route, want string
 	}{
-		{casework.Head, "/{$}", "memimpin"},
-		{casework.Worker, "/{$}", "mulai"},
+		{domain.Head, "/{$}", "memimpin"},
+		{domain.Worker, "/{$}", "mulai"},
 		{"perawat", "/{$}", "dampingan"},
 		{"", "/{$}", "mulai"},
-		{casework.FrontDesk, "/loket", "loket"},
-		{casework.Worker, "/loket", "tanpa-ktp"},
-		{casework.Worker, "/kasus/{id}/rujuk/tinjau", "merujuk"},
-		{casework.Worker, "/tidak/ada", ""},
-		{casework.Worker, "", ""},
+		{domain.FrontDesk, "/loket", "loket"},
+		{domain.Worker, "/loket", "tanpa-ktp"},
+		{domain.Worker, "/kasus/{id}/rujuk/tinjau", "merujuk"},
+		{domain.Worker, "/tidak/ada", ""},
+		{domain.Worker, "", ""},
 	} {
-		if got := handbook.ReaderWith([]casework.Role{tt.role}).TaskAt(tt.route); got != tt.want {
+		if got := handbook.ReaderWith([]domain.Role{tt.role}).TaskAt(tt.route); got != tt.want {
 			t.Errorf("%s at %s: %q, want %q", tt.role, tt.route, got, tt.want)
 		}
 	}
@@ -222,8 +222,8 @@ func TestSourcesAreCurrent(t *testing.T) {
 			file := lang + "/" + task + ".md"
 			want[file] = named.ReplaceAllStringFunc(read(t, file), func(mark string) string {
 				m := named.FindStringSubmatch(mark)
-				if id := cmp.Or(m[1], m[2]); words.Has(ctx, id) {
-					return "**" + words.T(ctx, id) + "**<!--" + id + "-->"
+				if id := cmp.Or(m[1], m[2]); i18n.Has(ctx, id) {
+					return "**" + i18n.T(ctx, id) + "**<!--" + id + "-->"
 				}
 				return mark // TestEveryTaskIsWhole names it
 			})
@@ -248,7 +248,7 @@ func index(id, en context.Context) string {
 		"Teks ini ditulis oleh model bahasa, dan belum ditinjau penutur asli. PM berarti penerima manfaat.\n\n" +
 		"A language model wrote the Indonesian, and no native speaker has reviewed it.\n")
 	for _, r := range handbook.Readers {
-		fmt.Fprintf(&b, "\n## %s\n\n| | Bahasa Indonesia | %s |\n|---|---|---|\n", words.T(id, "handbook.reader."+r.Name), words.T(en, "handbook.reader."+r.Name))
+		fmt.Fprintf(&b, "\n## %s\n\n| | Bahasa Indonesia | %s |\n|---|---|---|\n", i18n.T(id, "handbook.reader."+r.Name), i18n.T(en, "handbook.reader."+r.Name))
 		for i, task := range r.Tasks() {
 			number := ""
 			if i < len(r.First) {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/access"
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // A Reader is a kind of people with a part of the handbook. Parts share tasks.
@@ -14,7 +14,7 @@ type Reader struct {
 	First []string // the tasks to learn first, in their order
 	Later []string // the tasks to look up when they arise
 
-	roles []casework.Role
+	roles []domain.Role
 }
 
 // Partner is the one reader who is not of the staff. No task of this part leads to another part.
@@ -31,7 +31,7 @@ var Readers = []Reader{
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
 			"daftar-kasus banyak-kasus kelompok jaga usulan nasional hak-data diteruskan bukti-tanggung-jawab " +
 			"masa-berlaku menyusun-formulir menggabungkan-balai mulai gangguan"),
-		roles: []casework.Role{casework.Head, casework.Supervisor},
+		roles: []domain.Role{domain.Head, domain.Supervisor},
 	},
 	{
 		Name:  "peksos",
@@ -39,33 +39,33 @@ var Readers = []Reader{
 		Later: strings.Fields("kotak-masuk kiriman-mitra persetujuan keluarga telusur asrama mencari-tempat menjawab-rujukan serah-terima merujuk-ke-mitra " +
 			"daftar-kasus banyak-kasus kelompok menandatangani ganda " +
 			"salah-input kasus-rahasia meninggal usulan alat-bantu kursus penjangkauan obat kunjungan kerja-lapangan gangguan"),
-		roles: []casework.Role{casework.Worker},
+		roles: []domain.Role{domain.Worker},
 	},
 	{
 		Name:  "loket",
 		First: strings.Fields("mulai loket tanpa-ktp kotak-masuk"),
 		Later: strings.Fields("kiriman-mitra gangguan"),
-		roles: []casework.Role{casework.FrontDesk},
+		roles: []domain.Role{domain.FrontDesk},
 	},
 	{
 		Name:  "profesi",
 		First: strings.Fields("mulai dampingan bahaya"),
 		Later: strings.Fields("obat kunjungan alat-bantu kursus gangguan"),
-		roles: []casework.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion},
+		roles: []domain.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion},
 	},
 	{
 		Name:  "kantor",
 		First: strings.Fields("mulai"),
 		Later: strings.Fields("menandatangani hak-data diteruskan akun nasional gangguan"),
-		roles: []casework.Role{access.Secretariat, casework.DPO, casework.Auditor, casework.AdminIT, access.Watcher, access.Ministry},
+		roles: []domain.Role{access.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, access.Watcher, access.Ministry},
 	},
 	Partner,
 }
 
 // ReaderWith returns the reader who has one of these roles, or a Reader without name and tasks.
-func ReaderWith(roles []casework.Role) Reader {
+func ReaderWith(roles []domain.Role) Reader {
 	for _, r := range Readers {
-		if slices.ContainsFunc(roles, func(role casework.Role) bool { return slices.Contains(r.roles, role) }) {
+		if slices.ContainsFunc(roles, func(role domain.Role) bool { return slices.Contains(r.roles, role) }) {
 			return r
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/text"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 //go:embed id en pictures
@@ -35,8 +35,8 @@ var (
 
 // source is the Markdown of a task in the language of ctx, without its title.
 func source(ctx context.Context, task string) (title, rest string, err error) {
-	raw, err := files.ReadFile(string(words.Lang(ctx).Base()) + "/" + task + ".md")
-	first, rest, _ := strings.Cut(words.Lang(ctx).NameUnit(string(raw)), "\n")
+	raw, err := files.ReadFile(string(i18n.Lang(ctx).Base()) + "/" + task + ".md")
+	first, rest, _ := strings.Cut(i18n.Lang(ctx).NameUnit(string(raw)), "\n")
 	return strings.TrimPrefix(first, "# "), rest, err
 }
 
@@ -54,7 +54,7 @@ func HTML(ctx context.Context, task string, at Place) (string, error) {
 	}
 	src := []byte(named.ReplaceAllStringFunc(rest, func(mark string) string {
 		m := named.FindStringSubmatch(mark)
-		return "**" + punctuation.ReplaceAllString(words.T(ctx, cmp.Or(m[1], m[2])), `\$0`) + "**"
+		return "**" + punctuation.ReplaceAllString(i18n.T(ctx, cmp.Or(m[1], m[2])), `\$0`) + "**"
 	}))
 	markdown := goldmark.New(goldmark.WithExtensions(extension.Table))
 	tree := markdown.Parser().Parse(text.NewReader(src))

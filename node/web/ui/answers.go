@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"serasi/node/casework"
-	"serasi/node/web/words"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
 )
 
 // savingFormKey marks the context of the fields of a PostForm.
@@ -22,12 +22,12 @@ func selectOptions(ctx context.Context, f *Form, name string, options []Option, 
 	if isFilter || hasBlank || p.ProposeFirst {
 		return options, ""
 	}
-	return append([]Option{{Label: words.T(ctx, "care.choose")}}, options...), ""
+	return append([]Option{{Label: i18n.T(ctx, "care.choose")}}, options...), ""
 }
 
 // AddFault puts a message, in the visitor's language, at a field.
 func (f *Form) AddFault(name, message string) {
-	f.Faults = append(f.Faults, casework.Fault{Field: name, Words: message})
+	f.Faults = append(f.Faults, domain.Fault{Field: name, Words: message})
 }
 
 // RequireChoice puts a fault at each named choice that was left empty. Call it where the use case
@@ -35,7 +35,7 @@ func (f *Form) AddFault(name, message string) {
 func (f *Form) RequireChoice(ctx context.Context, names ...string) {
 	for _, name := range names {
 		if f.Trim(name) == "" {
-			f.AddFault(name, words.T(ctx, "ui.chooseone"))
+			f.AddFault(name, i18n.T(ctx, "ui.chooseone"))
 		}
 	}
 }
@@ -51,9 +51,9 @@ func (f *Form) TextOrNone(ctx context.Context, name, none string) string {
 	case text == "" && isNone:
 		return none
 	case text == "":
-		f.AddFault(name, words.T(ctx, "ui.none.missing"))
+		f.AddFault(name, i18n.T(ctx, "ui.none.missing"))
 	case isNone:
-		f.AddFault(name, words.T(ctx, "ui.none.both"))
+		f.AddFault(name, i18n.T(ctx, "ui.none.both"))
 	}
 	return text
 }

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 )
 
 // Read makes a record from a form. A form field has the JSON name of the record's
@@ -43,7 +43,7 @@ func isListOf(kind reflect.Kind, field reflect.Value) bool {
 func (f *Form) read(prefix string, record reflect.Value, names []string) {
 	eachField(prefix, record, names, func(name string, field reflect.Value) {
 		switch {
-		case field.Type() == reflect.TypeFor[casework.Day]():
+		case field.Type() == reflect.TypeFor[domain.Day]():
 			field.SetString(f.Date(name))
 		case field.Kind() == reflect.String:
 			field.SetString(f.Trim(name))
@@ -65,12 +65,12 @@ func (f *Form) read(prefix string, record reflect.Value, names []string) {
 }
 
 // maxRows is more than a use case accepts, so that it refuses a list that is too long.
-const maxRows = 2 * casework.MaxCodes
+const maxRows = 2 * domain.MaxCodes
 
 func (f *Form) fill(prefix string, record reflect.Value, names []string) {
 	eachField(prefix, record, names, func(name string, field reflect.Value) {
 		switch {
-		case field.Type() == reflect.TypeFor[casework.Day]():
+		case field.Type() == reflect.TypeFor[domain.Day]():
 			f.SetDate(name, field.String())
 		case field.Kind() == reflect.String:
 			f.Set(name, field.String())

@@ -5,25 +5,25 @@ import (
 	"reflect"
 	"testing"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
 	"serasi/node/web/ui"
 )
 
 type Term struct {
-	Until casework.Day `json:"until,omitempty"`
+	Until domain.Day `json:"until,omitempty"`
 }
 
 type record struct {
 	Term
-	Name    string          `json:"name"`
-	Ended   bool            `json:"ended"`
-	Roles   []casework.Role `json:"roles"`
-	Terms   []Term          `json:"terms"`
-	Version uint64          `json:"version"`
+	Name    string        `json:"name"`
+	Ended   bool          `json:"ended"`
+	Roles   []domain.Role `json:"roles"`
+	Terms   []Term        `json:"terms"`
+	Version uint64        `json:"version"`
 }
 
 func TestReadReturnsWhatFillWrote(t *testing.T) {
-	want := record{Term{"2027-01-09"}, "RSUD", true, []casework.Role{casework.Head}, []Term{{"2028-10-30"}}, 0}
+	want := record{Term{"2027-01-09"}, "RSUD", true, []domain.Role{domain.Head}, []Term{{"2028-10-30"}}, 0}
 	f := ui.NewForm(nil)
 	ui.Fill(f, want)
 	if got := ui.Read[record](f); !reflect.DeepEqual(got, want) {
@@ -40,7 +40,7 @@ func TestRead(t *testing.T) {
 		"blanks around a text": {url.Values{"name": {" a "}}, nil, record{Name: "a"}},
 		"a field not offered":  {url.Values{"name": {"a"}, "ended": {"1"}}, []string{"name"}, record{Name: "a"}},
 		"a version":            {url.Values{"version": {"7"}}, nil, record{}},
-		"a code ticked twice":  {url.Values{"roles": {"a", "", "a"}}, nil, record{Roles: []casework.Role{"a"}}},
+		"a code ticked twice":  {url.Values{"roles": {"a", "", "a"}}, nil, record{Roles: []domain.Role{"a"}}},
 		"empty rows":           {url.Values{"terms.2.until.y": {"2027"}}, nil, record{Terms: []Term{{"2027"}}}},
 	}
 	for name, tt := range tests {
@@ -52,7 +52,7 @@ func TestRead(t *testing.T) {
 
 func TestFillKeepsWhatWasTyped(t *testing.T) {
 	f := ui.NewForm(url.Values{"name": {""}, "roles": {"a"}})
-	ui.Fill(f, record{Name: "stored", Roles: []casework.Role{"b"}})
+	ui.Fill(f, record{Name: "stored", Roles: []domain.Role{"b"}})
 	if f.Value("name") != "" || f.Has("roles", "b") {
 		t.Errorf("the form has %v", f.Values)
 	}

@@ -9,7 +9,7 @@ package ui
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "serasi/node/web/words"
+import "serasi/node/web/i18n"
 
 // Circle holds Someone items. It stands under an h2.
 //
@@ -115,7 +115,7 @@ func Someone(name string, p SomeoneProps) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = NamedLink(p.Href, words.Stored(ctx, name)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = NamedLink(p.Href, i18n.Stored(ctx, name)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

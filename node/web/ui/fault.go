@@ -7,7 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // Most faults are a predicate whose subject is the field, such as "is missing". REST gives them so, and a page adds the subject.
@@ -40,18 +40,18 @@ func labelledFault(ctx context.Context, label, fault string) string {
 		id = "ui.fault.field"
 	}
 	values := []any{"label", label, "fault", fault}
-	return words.Sentences(words.T(ctx, id, values...))
+	return i18n.Sentences(i18n.T(ctx, id, values...))
 }
 
 // unlabelledFault may begin with a small letter.
 func unlabelledFault(ctx context.Context, fault string) string {
 	switch {
 	case pluralPredicate.MatchString(fault):
-		return words.Sentences(words.T(ctx, "ui.fault.these", "fault", fault))
+		return i18n.Sentences(i18n.T(ctx, "ui.fault.these", "fault", fault))
 	case lacksSubject(fault):
-		return words.Sentences(words.T(ctx, "ui.fault.this", "fault", fault))
+		return i18n.Sentences(i18n.T(ctx, "ui.fault.this", "fault", fault))
 	}
-	return words.Sentences(fault)
+	return i18n.Sentences(fault)
 }
 
 // FaultSentence is Fault as a whole sentence, to stand beside the field.

@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 func TestFaultsAreWholeSentences(t *testing.T) {
-	books, err := words.Open(time.UTC)
+	books, err := i18n.Open(time.UTC)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,8 +23,8 @@ func TestFaultsAreWholeSentences(t *testing.T) {
 		{"id", "Nama", "belum diisi", "“Nama” belum diisi.", "Isian ini belum diisi."},
 		{"id", "Nomor", "tidak ada kasus itu", "Periksa “Nomor”: tidak ada kasus itu.", "Tidak ada kasus itu."},
 	} {
-		ctx, f := words.With(t.Context(), books[casework.Language(c.lang)]), ui.NewForm(nil)
-		f.Faults = []casework.Fault{{Field: "x", Words: c.fault}}
+		ctx, f := i18n.With(t.Context(), books[domain.Language(c.lang)]), ui.NewForm(nil)
+		f.Faults = []domain.Fault{{Field: "x", Words: c.fault}}
 		f.Called("x", c.label)
 		var page strings.Builder
 		if err := ui.Page(ui.PageProps{Form: f}).Render(ctx, &page); err != nil {

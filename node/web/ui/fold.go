@@ -9,7 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // FormFold folds the fields that few people need. It counts their answers, and is
@@ -30,9 +30,9 @@ func FormFold(f *Form, title string) templ.Component {
 			}
 			props.Open = props.Open || f.Fault(name) != ""
 		}
-		props.Note = words.N(ctx, "ui.questions", len(names))
+		props.Note = i18n.N(ctx, "ui.questions", len(names))
 		if answers > 0 {
-			props.Note = words.T(ctx, "ui.answered", "answers", answers, "all", len(names))
+			props.Note = i18n.T(ctx, "ui.answered", "answers", answers, "all", len(names))
 		}
 		fields = optionalMark.ReplaceAllString(fields, "")
 		return Fold(title, props).Render(templ.WithChildren(ctx, templ.Raw(fields)), w)

@@ -10,9 +10,9 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/casework"
-	"serasi/node/internal/inputlimit"
-	"serasi/node/web/words"
+	"serasi/node/domain"
+	"serasi/node/domain/input/inputlimit"
+	"serasi/node/web/i18n"
 )
 
 // A Form is what stands in a form: what was typed, and what is wrong with it.
@@ -20,12 +20,12 @@ import (
 // that the summary above the page can name them.
 type Form struct {
 	Values url.Values
-	Faults []casework.Fault // said in the visitor's language
-	Words  string           // what is wrong with the form as a whole
-	Draft  string           // name that its draft is kept under, or ""
-	Case   casework.CaseID  // case that the draft belongs to, if it is known
-	Found  bool             // Values come from a draft
-	Action string           // where it is sent
+	Faults []domain.Fault // said in the visitor's language
+	Words  string         // what is wrong with the form as a whole
+	Draft  string         // name that its draft is kept under, or ""
+	Case   domain.CaseID  // case that the draft belongs to, if it is known
+	Found  bool           // Values come from a draft
+	Action string         // where it is sent
 	labels map[string]string
 	texts  []TextField
 	drawn  []string // names of the fields, in the order of the page
@@ -205,7 +205,7 @@ func (p FieldProps) lengthLimit(ctx context.Context) templ.Attributes {
 		return nil
 	}
 	limit := strconv.Itoa(p.Max)
-	return templ.Attributes{"data-max": limit, "data-long": words.T(ctx, "ui.toolong", "max", limit)}
+	return templ.Attributes{"data-max": limit, "data-long": i18n.T(ctx, "ui.toolong", "max", limit)}
 }
 
 // An Option is one choice of a list.

@@ -12,9 +12,9 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/casework"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 // with is what braces are in a template: it gives a component its children.
@@ -26,11 +26,11 @@ func with(parent templ.Component, children ...templ.Component) templ.Component {
 
 func render(t *testing.T, c templ.Component) string {
 	t.Helper()
-	books, err := words.Open(time.UTC)
+	books, err := i18n.Open(time.UTC)
 	if err != nil {
 		t.Fatal(err)
 	}
-	html, err := templ.ToGoHTML(words.WithNow(words.With(t.Context(), books[casework.Indonesian]), noon), c)
+	html, err := templ.ToGoHTML(i18n.WithNow(i18n.With(t.Context(), books[domain.Indonesian]), noon), c)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"context"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // OfflineProps is what the script of OfflineVisits needs.
@@ -98,7 +98,7 @@ func OfflineVisits(p OfflineProps) templ.Component {
 func (p OfflineProps) Data(ctx context.Context) map[string]string {
 	data := map[string]string{"visits": p.User, "seal": p.Key, "cookie": p.TrainingCookie}
 	for _, id := range []string{"ready", "unable", "kept", "signin", "sent", "unfiled", "open", "missing", "failed", "refused", "training", "others", "left", "signout", "unreachable"} {
-		data[id] = words.T(ctx, "offline.say."+id)
+		data[id] = i18n.T(ctx, "offline.say."+id)
 	}
 	return data
 }

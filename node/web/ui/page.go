@@ -8,8 +8,8 @@ import (
 
 	"github.com/a-h/templ"
 
-	"serasi/node/casework"
-	"serasi/node/web/words"
+	"serasi/node/domain"
+	"serasi/node/web/i18n"
 )
 
 // PageProps is what the frame around a page shows.
@@ -27,7 +27,7 @@ type PageProps struct {
 	Tabs    []Tab           // the pages beside this one
 	Form    *Form           // whose errors stand above the page
 	Flash   string
-	Look    casework.Display
+	Look    domain.Display
 	Style   string // address of the style sheet
 	Script  string // address of the script
 	Number  string // of the event, on error pages
@@ -95,7 +95,7 @@ const SavedName = "{person}"
 // flashParts divides the notice at the person. One without a SavedName begins with the name.
 func (p PageProps) flashParts(ctx context.Context) (before string, person NavItem, after string) {
 	if len(p.Saved) == 0 {
-		return strings.ReplaceAll(p.Flash, SavedName, words.T(ctx, "ui.saved.person")), NavItem{}, ""
+		return strings.ReplaceAll(p.Flash, SavedName, i18n.T(ctx, "ui.saved.person")), NavItem{}, ""
 	}
 	if before, after, found := strings.Cut(p.Flash, SavedName); found {
 		return before, p.Saved[0], after
@@ -108,7 +108,7 @@ type summaryLine struct{ href, words string }
 
 func (f *Form) summary(ctx context.Context) (lines []summaryLine) {
 	if f.Words != "" && len(f.Faults) == 0 {
-		lines = append(lines, summaryLine{"", words.Sentences(f.Words)})
+		lines = append(lines, summaryLine{"", i18n.Sentences(f.Words)})
 	}
 	for _, x := range f.Faults {
 		if label, ok := f.labels[x.Field]; ok {
@@ -116,7 +116,7 @@ func (f *Form) summary(ctx context.Context) (lines []summaryLine) {
 			continue
 		}
 		line := unlabelledFault(ctx, x.Words)
-		if called := words.Code(ctx, "field", x.Field); called != strings.ToLower(called) { // else it is a name of the program
+		if called := i18n.Code(ctx, "field", x.Field); called != strings.ToLower(called) { // else it is a name of the program
 			line = labelledFault(ctx, called, x.Words)
 		}
 		lines = append(lines, summaryLine{"", line})
@@ -152,7 +152,7 @@ type subject struct{ whose, alert string }
 // WithSubject has the Head of a page say whose file the page belongs to, and what must
 // be known at once about that person.
 func WithSubject(ctx context.Context, whose, alert string) context.Context {
-	return context.WithValue(ctx, subjectKey{}, subject{words.Stored(ctx, whose), alert})
+	return context.WithValue(ctx, subjectKey{}, subject{i18n.Stored(ctx, whose), alert})
 }
 
 func subjectOf(ctx context.Context) subject {

@@ -13,7 +13,7 @@ import (
 	"fmt"
 	"image"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // ServerMap shows where servers are, which one leads, and which do not answer. It cuts itself to them.
@@ -271,7 +271,7 @@ func ServerMap(description, caption, land string, servers []Server) templ.Compon
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, entry := range serverKey(servers, func(id string) string { return words.T(ctx, id) }) {
+			for _, entry := range serverKey(servers, func(id string) string { return i18n.T(ctx, id) }) {
 				y := serverMapHeight - serverKeyHeight/2 - 1
 				templ_7745c5c3_Err = serverShape(entry.state, image.Pt(entry.x, y)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // NextStep is the one panel of a page that says what to do now. Title is the small
@@ -60,9 +60,9 @@ func NextStep(title, what string, acts ...Act) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var3 string
-			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(words.Stored(ctx, what))
+			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Stored(ctx, what))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/step.templ`, Line: 16, Col: 45}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/step.templ`, Line: 16, Col: 44}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 			if templ_7745c5c3_Err != nil {
@@ -194,7 +194,7 @@ func Tick(label, href string, done bool) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = Spoken(words.T(ctx, "ui.tick.notyet")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = Spoken(i18n.T(ctx, "ui.tick.notyet")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -464,7 +464,7 @@ func Stop(progress Progress, title, note string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if progress == Later {
-			templ_7745c5c3_Err = Spoken(words.T(ctx, "ui.tick.notyet")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = Spoken(i18n.T(ctx, "ui.tick.notyet")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

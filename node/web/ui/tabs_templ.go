@@ -9,7 +9,7 @@ package ui
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "serasi/node/web/words"
+import "serasi/node/web/i18n"
 
 // A Tab leads to one part of a thing.
 type Tab struct {
@@ -102,13 +102,13 @@ func Tabs(label string, tabs []Tab) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if tab.Count > 0 {
-				templ_7745c5c3_Err = Soft(words.Of(ctx).Int(tab.Count)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = Soft(i18n.Of(ctx).Int(tab.Count)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
 			if tab.Waits > 0 {
-				templ_7745c5c3_Err = Tag(Wait, words.T(ctx, "tab.waits", "n", tab.Waits)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = Tag(Wait, i18n.T(ctx, "tab.waits", "n", tab.Waits)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"serasi/node/nodetest/virtual"
+	"serasi/node/tests/nodetest/virtual"
 )
 
 // stuckFirstCall never answers the first call, like a TCP connection that has backed off. It answers later calls once

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/server"
 )
 
 func (a Commands) benchBackup() *cobra.Command {
@@ -22,11 +22,11 @@ func (a Commands) benchBackup() *cobra.Command {
 			if err := exit.CheckRange("--days", days, 1, 1000); err != nil {
 				return err
 			}
-			recipient, _, err := node.NewRecoveryKey()
+			recipient, _, err := server.NewRecoveryKey()
 			if err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error {
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error {
 				return n.DailyBackups(ctx, megabytes, days, recipient, restic)
 			})
 		},

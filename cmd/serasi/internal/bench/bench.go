@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/terminal"
-	"serasi/node"
-	"serasi/node/nodetest/cable"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/node/server"
+	"serasi/node/server/bench/faultproxy"
 )
 
 // bench holds the flags of the benchmarks.
@@ -26,7 +26,7 @@ type bench struct {
 
 func (a Commands) BenchCommand() *cobra.Command {
 	return a.Group("bench", a.T("Ukur komputer ini, dengan fsync sungguhan", "Measure this machine, with real fsync"),
-		a.benchOne("ledger", "1,16,64,256", a.T("komit catatan antarbalai, 5 server", "ledger commits, 5 nodes"), node.Bench.Ledger),
+		a.benchOne("ledger", "1,16,64,256", a.T("komit catatan antarbalai, 5 server", "ledger commits, 5 nodes"), server.Bench.Ledger),
 		a.benchCases(),
 		a.benchSearch(), a.benchPublic(), a.benchCatchUp(), a.benchFailover(), a.benchIdle(), a.benchMemory(), a.benchScale(), a.benchLine(),
 		a.benchRestore(), a.benchCarried(), a.benchImport(), a.benchGrow(), a.benchStaff(), a.benchNational(), a.benchTracing(),
@@ -41,7 +41,7 @@ func (a Commands) benchFlags(cmd *cobra.Command, b *bench) {
 }
 
 // runBench runs one benchmark and prints its figures, the disk's first.
-func (a Commands) runBench(cmd *cobra.Command, b bench, do func(ctx context.Context, n node.Bench) error) error {
+func (a Commands) runBench(cmd *cobra.Command, b bench, do func(ctx context.Context, n server.Bench) error) error {
 	if b.seconds <= 0 || b.seconds > 3600 {
 		return exit.Usagef("--seconds", "%s", a.T("lebih dari 0, paling banyak 3600", "more than 0, at most 3600"))
 	}
@@ -51,11 +51,11 @@ func (a Commands) runBench(cmd *cobra.Command, b bench, do func(ctx context.Cont
 	if asJSON, err := cmd.Flags().GetBool("json"); err == nil && asJSON {
 		a.Output = "json"
 	}
-	var all []node.Figure
-	n := node.Bench{Dir: b.dir, Each: time.Duration(b.seconds * float64(time.Second)), Out: func(f node.Figure) {
+	var all []server.Figure
+	n := server.Bench{Dir: b.dir, Each: time.Duration(b.seconds * float64(time.Second)), Out: func(f server.Figure) {
 		all = append(all, f)
 		if a.Output != "json" {
-			node.WriteFigure(a.Stdout, f)
+			server.WriteFigure(a.Stdout, f)
 		}
 	}}
 	if err := n.Disk(cmd.Context()); err != nil {
@@ -70,7 +70,7 @@ func (a Commands) runBench(cmd *cobra.Command, b bench, do func(ctx context.Cont
 	return nil
 }
 
-func (a Commands) benchOne(use, at, short string, do func(node.Bench, context.Context, []int) error) *cobra.Command {
+func (a Commands) benchOne(use, at, short string, do func(server.Bench, context.Context, []int) error) *cobra.Command {
 	var b bench
 	cmd := &cobra.Command{
 		Use: use, Short: short, Args: cobra.NoArgs,
@@ -79,7 +79,7 @@ func (a Commands) benchOne(use, at, short string, do func(node.Bench, context.Co
 			if err != nil {
 				return exit.Usagef("--at-once", "%q: 1-1024, %s", b.at, a.T("dipisah koma", "separated by commas"))
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return do(n, ctx, workers) })
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return do(n, ctx, workers) })
 		},
 	}
 	a.benchFlags(cmd, &b)
@@ -95,7 +95,7 @@ func (a Commands) benchSearch() *cobra.Command {
 			if err := cmp.Or(exit.CheckRange("--people", b.people, 1, 50_000_000), exit.CheckRange("--queries", b.queries, 1, b.people)); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Search(ctx, b.people, b.queries) })
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return n.Search(ctx, b.people, b.queries) })
 		},
 	}
 	a.benchFlags(cmd, &b)
@@ -107,7 +107,7 @@ func (a Commands) benchSearch() *cobra.Command {
 func (a Commands) benchCatchUp() *cobra.Command {
 	var b bench
 	var events, day int
-	var worst cable.Poor
+	var worst faultproxy.Poor
 	cmd := &cobra.Command{
 		Use: "catchup",
 		Short: a.T("server yang absen menyusul catatan antarbalai: lewat log, dan lewat snapshot",
@@ -118,7 +118,7 @@ func (a Commands) benchCatchUp() *cobra.Command {
 			if err := cmp.Or(exit.CheckRange("--events", events, 100, 1_000_000), exit.CheckRange("--day", day, 0, 100_000), err); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error {
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error {
 				if err := n.CatchUp(ctx, events); err != nil || day == 0 {
 					return err
 				}

@@ -9,16 +9,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node/nodetest/cable"
+	"serasi/node/server/bench/faultproxy"
 )
 
 func (a Commands) benchCarried() *cobra.Command {
 	var in, profile string
 	var handoffs, kib int
-	line := cable.Poor{Whole: time.Hour} // it is never cut
+	line := faultproxy.Poor{Whole: time.Hour} // it is never cut
 	cmd := &cobra.Command{
 		Use: "carried",
 		Short: a.T("rujukan berlampiran lewat perantara, dibanding yang langsung",
@@ -50,7 +50,7 @@ type passage struct {
 // carriedBesideDirect has two nodes that can be dialled, and two that cannot, hand cases over
 // in turns. The first node leads and carries. Any two nodes have a line of the same
 // quality, so the way through the carrier has twice the delay.
-func (f *Fleet) carriedBesideDirect(ctx context.Context, profile string, p cable.Poor, handoffs, size int) ([]finding, error) {
+func (f *Fleet) carriedBesideDirect(ctx context.Context, profile string, p faultproxy.Poor, handoffs, size int) ([]finding, error) {
 	nodes := f.State.Nodes
 	direct, carried := &passage{from: nodes[1], to: nodes[2]}, &passage{from: nodes[3], to: nodes[4]}
 	if err := poll.InParallel(nodes[1:], func(n *demo.Node) error { return f.CreateAllAccounts(ctx, n) }); err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/unix"
 
-	"serasi/cmd/serasi/internal/exit"
+	"serasi/cmd/serasi/internal/cli/exit"
 )
 
 // A cheapMachine runs a node on one core, with little memory and a slow fsync.

@@ -11,9 +11,9 @@ import (
 	"syscall"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
 )
 
 // diskOfANode is what an empty node takes: its journals, a file of the raft log and its reserve are written beforehand.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
 )
 
 // statementsADay is how many a member is taken to make: eight of health and two as a keeper. A quiet one makes half as many.

@@ -15,11 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 // A finding is one line of a measurement of whole nodes.
@@ -34,10 +34,10 @@ type finding struct {
 // it, in a folder that is removed afterwards.
 type Fleet struct {
 	*demo.Cluster
-	officer  node.OfficerKey // who alone decides
-	Seats    int             // voters at most
-	founding time.Duration   // from the first node's charter to the last one's approval
-	news     func(finding)   // called with each figure as soon as it is measured
+	officer  server.OfficerKey // who alone decides
+	Seats    int               // voters at most
+	founding time.Duration     // from the first node's charter to the last one's approval
+	news     func(finding)     // called with each figure as soon as it is measured
 }
 
 // note collects figures and prints them at once: the rest may take long.
@@ -127,7 +127,7 @@ func (f *Fleet) federate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	made, err := node.Init(ctx, cfg, node.Founding{
+	made, err := server.Init(ctx, cfg, server.Founding{
 		Code:     first.Code,
 		Zone:     first.Zone,
 		K:        1,

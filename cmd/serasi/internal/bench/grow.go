@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 func (a Commands) benchGrow() *cobra.Command {
@@ -44,7 +44,7 @@ func (a Commands) benchGrow() *cobra.Command {
 		}
 		slices.SortStableFunc(all, func(x, y finding) int { return cmp.Compare(x.Name, y.Name) })
 		if len(handoffs) > 0 {
-			err = node.Bench{Dir: in, Each: min(time.Duration(rounds)*250*time.Millisecond, 3*time.Second), Out: func(f node.Figure) {
+			err = server.Bench{Dir: in, Each: min(time.Duration(rounds)*250*time.Millisecond, 3*time.Second), Out: func(f server.Figure) {
 				all = append(all, finding{f.Name, f.PerSec, "/s", cmp.Or(f.Note, fmt.Sprintf("5 nodes, %d at once", f.Workers))})
 			}}.LedgerAt(ctx, handoffs, rounds)
 		}
@@ -157,7 +157,7 @@ func (o *benchOffice) chooseRecoveryKey(ctx context.Context) (recipient string, 
 		return "", err
 	}
 	o.only.Tokens[demo.Admin] = proven.Token
-	if recipient, _, err = node.NewRecoveryKey(); err != nil {
+	if recipient, _, err = server.NewRecoveryKey(); err != nil {
 		return "", err
 	}
 	_ = backUpToNowhere(ctx, o.As(code, demo.Admin), recipient) // refused until the head has confirmed

@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 

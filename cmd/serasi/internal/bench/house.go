@@ -16,10 +16,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 // houseNurse is her login and her role.
@@ -103,13 +103,13 @@ func (r *houseRun) fillResidents(ctx context.Context) (cases []string, _ error) 
 		return nil, err
 	}
 	for range r.residents {
-		id, err := node.Bench{}.FillResident(ctx, cfg, r.doseDays, lead.User, lead.Unit)
+		id, err := server.Bench{}.FillResident(ctx, cfg, r.doseDays, lead.User, lead.Unit)
 		if err != nil {
 			return nil, err
 		}
 		cases = append(cases, id)
 	}
-	return cases, node.Bench{}.FillOldNotes(ctx, cfg, cases, max(0, r.days-r.doseDays))
+	return cases, server.Bench{}.FillOldNotes(ctx, cfg, cases, max(0, r.days-r.doseDays))
 }
 
 func (r *houseRun) openHouse(ctx context.Context, nurse string, cases []string) (string, error) {

@@ -14,16 +14,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/files"
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest/cable"
+	"serasi/node/server"
+	"serasi/node/server/bench/faultproxy"
 )
 
 // poorLine adds the flags that say how poor a line is.
-func (a Commands) poorLine(cmd *cobra.Command, p *cable.Poor) {
+func (a Commands) poorLine(cmd *cobra.Command, p *faultproxy.Poor) {
 	cmd.Flags().IntVar(&p.Rate, "kbit", 32, a.T("kecepatan saluran tiap arah, kbit/s", "bandwidth of a connection each way, kbit/s"))
 	cmd.Flags().DurationVar(&p.Delay, "delay", 60*time.Millisecond, a.T("jeda tiap arah", "delay each way"))
 	cmd.Flags().DurationVar(&p.Whole, "whole", 40*time.Second,
@@ -32,7 +32,7 @@ func (a Commands) poorLine(cmd *cobra.Command, p *cable.Poor) {
 }
 
 // checkLine validates the flags of a line, and returns it with its rate in bytes.
-func (a Commands) checkLine(p cable.Poor) (cable.Poor, error) {
+func (a Commands) checkLine(p faultproxy.Poor) (faultproxy.Poor, error) {
 	switch {
 	case p.Rate < 1 || p.Rate > 1_000_000:
 		return p, exit.Usagef("--kbit", "1-1000000")
@@ -48,7 +48,7 @@ func (a Commands) checkLine(p cable.Poor) (cable.Poor, error) {
 func (a Commands) benchLine() *cobra.Command {
 	var in, profile string
 	var nodes, handoffs, atOnce, kib, day int
-	var worst cable.Poor
+	var worst faultproxy.Poor
 	cmd := &cobra.Command{
 		Use: "line",
 		Short: a.T("rujukan berlampiran lewat saluran buruk yang sering putus",
@@ -80,7 +80,7 @@ func (a Commands) benchLine() *cobra.Command {
 		if err != nil || day == 0 {
 			return all, err
 		}
-		err = node.Bench{Dir: in, Out: func(f node.Figure) {
+		err = server.Bench{Dir: in, Out: func(f server.Figure) {
 			all = append(all, finding{f.Name, float64(f.Ops) / f.PerSec, "s", f.Note})
 		}}.Return(ctx, day, p)
 		return all, err
@@ -95,7 +95,7 @@ func (a Commands) dayAway(cmd *cobra.Command, day *int) {
 
 // line puts the fleet on poor lines, as it runs in the field, and runs handoffs from offer
 // to receipt.
-func (f *Fleet) line(ctx context.Context, profile string, p cable.Poor, handoffs, atOnce, size int) ([]finding, error) {
+func (f *Fleet) line(ctx context.Context, profile string, p faultproxy.Poor, handoffs, atOnce, size int) ([]finding, error) {
 	l, err := f.newLoad(ctx, len(f.State.Nodes), handoffs)
 	if err != nil {
 		return nil, err
@@ -151,33 +151,33 @@ func (f *Fleet) AttachTo(ctx context.Context, s Sending, size int) (client.Docum
 
 // network is the poor lines between all nodes, and the goroutines that cut them.
 type network struct {
-	pairs [][2]*cable.Cable
-	of    map[string][]*cable.Cable // by node: those from it and to it
+	pairs [][2]*faultproxy.Cable
+	of    map[string][]*faultproxy.Cable // by node: those from it and to it
 	cuts  atomic.Int64
 	stop  context.CancelFunc
 	all   sync.WaitGroup
 }
 
 // layCables makes the lines and tells the nodes of them. Nobody cuts yet.
-func (f *Fleet) layCables(p cable.Poor) (*network, error) {
-	w := &network{stop: func() {}, of: map[string][]*cable.Cable{}}
+func (f *Fleet) layCables(p faultproxy.Poor) (*network, error) {
+	w := &network{stop: func() {}, of: map[string][]*faultproxy.Cable{}}
 	peerFiles := map[string]*strings.Builder{}
 	for _, n := range f.State.Nodes {
 		peerFiles[n.Code] = &strings.Builder{}
 	}
 	for i, a := range f.State.Nodes {
 		for _, b := range f.State.Nodes[:i] {
-			there, err := cable.New()
+			there, err := faultproxy.New()
 			if err != nil {
 				return w, err
 			}
-			back, err := cable.New()
+			back, err := faultproxy.New()
 			if err != nil {
 				there.Close()
 				return w, err
 			}
-			w.pairs = append(w.pairs, [2]*cable.Cable{there, back})
-			cable.Slow(p.Quality, there, back)
+			w.pairs = append(w.pairs, [2]*faultproxy.Cable{there, back})
+			faultproxy.Slow(p.Quality, there, back)
 			w.of[a.Code], w.of[b.Code] = append(w.of[a.Code], there, back), append(w.of[b.Code], there, back)
 			there.Cut(b.Closed) // a router lets no byte in
 			back.Cut(a.Closed)
@@ -198,7 +198,7 @@ func (f *Fleet) layCables(p cable.Poor) (*network, error) {
 
 // cutting cuts each line now and then, none at the same time as all others,
 // until close.
-func (w *network) cutting(ctx context.Context, p cable.Poor) {
+func (w *network) cutting(ctx context.Context, p faultproxy.Poor) {
 	ctx, w.stop = context.WithCancel(ctx)
 	for _, pair := range w.pairs {
 		w.all.Go(func() { w.cuts.Add(int64(p.Sever(ctx, pair[:]...))) })
@@ -243,7 +243,7 @@ type journey struct {
 
 // journeys sends the cases, some at once, and tells how long each step took and
 // what went over the lines for it.
-func (l *Load) journeys(ctx context.Context, w *network, p cable.Poor, n, atOnce int) ([]finding, error) {
+func (l *Load) journeys(ctx context.Context, w *network, p faultproxy.Poor, n, atOnce int) ([]finding, error) {
 	before, err := l.readCounters(ctx)
 	if err != nil {
 		return nil, err

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/server"
 )
 
 func (a Commands) benchList() *cobra.Command {
@@ -18,7 +18,7 @@ func (a Commands) benchList() *cobra.Command {
 			if err := exit.CheckRange("--people", b.people, 1, 1_000_000); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return n.List(ctx, b.people, postgres) })
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return n.List(ctx, b.people, postgres) })
 		},
 	}
 	a.benchFlags(cmd, &b)

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
+	"serasi/node/server"
 )
 
 func (a Commands) benchMemory() *cobra.Command {
@@ -45,7 +45,7 @@ func (f *Fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := node.FillInvented(ctx, cfg, cases); err != nil {
+	if err := server.FillInvented(ctx, cfg, cases); err != nil {
 		return nil, err
 	}
 	served, searched, ready, err := f.timedStart(ctx, only)

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 // A benchOffice is one running node with staff and with invented cases.
@@ -78,13 +78,13 @@ func (f *Fleet) fillOffice(ctx context.Context, plan officePlan) (*benchOffice, 
 		return nil, err
 	}
 	if plan.Years {
-		o.names, err = node.Bench{}.FillYears(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
+		o.names, err = server.Bench{}.FillYears(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
 			u := leads[i%len(leads)]
 			return u.ID, u.Unit
 		})
 		return o, err
 	}
-	o.names, err = node.Bench{}.FillServed(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
+	o.names, err = server.Bench{}.FillServed(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
 		if i < ownCases {
 			return leads[0].ID, leads[0].Unit
 		}

@@ -10,11 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 func (a Commands) benchRestore() *cobra.Command {
@@ -55,8 +55,8 @@ func (f *Fleet) burnAndRestore(ctx context.Context, cases int) (all []finding, e
 	}
 	restoring, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
-	_, err = node.RestoreNewest(restoring, cfg, node.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
-		if err := f.Approve(ctx, c, lost, node.Made{Fingerprint: fingerprint}, f.officer); err != nil {
+	_, err = server.RestoreNewest(restoring, cfg, server.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
+		if err := f.Approve(ctx, c, lost, server.Made{Fingerprint: fingerprint}, f.officer); err != nil {
 			refuse(err)
 		}
 	}})
@@ -79,7 +79,7 @@ func (f *Fleet) fillAndKeep(ctx context.Context, n *demo.Node, cases int, all *[
 	}
 	cfg, err := f.Prepare(n)
 	if err == nil {
-		err = node.FillInvented(ctx, cfg, cases)
+		err = server.FillInvented(ctx, cfg, cases)
 	}
 	if err != nil {
 		return "", err

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
 )
 
 // officeFlags are the flags of the benchmarks that can keep their invented balai, and run two programs on it.

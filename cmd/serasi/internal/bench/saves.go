@@ -12,15 +12,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node"
-	"serasi/node/casework"
 	"serasi/node/client"
+	"serasi/node/domain"
+	"serasi/node/server"
 )
 
 func (a Commands) benchCases() *cobra.Command {
 	var beside string
 	short := a.T("membuka kasus di antara 20.000, dengan pencarian data ganda", "opening cases among 20,000, with the search for duplicates")
-	cmd := a.benchOne("cases", "1,16,64", short, func(b node.Bench, ctx context.Context, writers []int) error {
+	cmd := a.benchOne("cases", "1,16,64", short, func(b server.Bench, ctx context.Context, writers []int) error {
 		if err := b.Cases(ctx, writers); err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (a Commands) benchCases() *cobra.Command {
 }
 
 // openThroughREST measures a node in a process of its own. Each request has an Idempotency-Key. program "" is this one.
-func (a Commands) openThroughREST(ctx context.Context, b node.Bench, writers []int, name, program string) error {
+func (a Commands) openThroughREST(ctx context.Context, b server.Bench, writers []int, name, program string) error {
 	_, err := a.withFleet(ctx, b.Dir, 1, "lan", func(f *Fleet) ([]finding, error) {
 		o := &benchOffice{Fleet: f, only: f.State.Nodes[0]}
 		if err := o.fillInvented(ctx, b.CasesBefore()); err != nil {
@@ -54,7 +54,7 @@ func (a Commands) openThroughREST(ctx context.Context, b node.Bench, writers []i
 		worker := f.As(o.only.Code, demo.Worker)
 		worker.HTTP = &http.Client{Timeout: time.Minute, Transport: &http.Transport{MaxIdleConnsPerHost: slices.Max(writers)}}
 		defer worker.HTTP.CloseIdleConnections()
-		return nil, b.OpenThrough(ctx, name, writers, func(ctx context.Context, in casework.Intake) error {
+		return nil, b.OpenThrough(ctx, name, writers, func(ctx context.Context, in domain.Intake) error {
 			_, err := worker.OpenCase(ctx, intakeInput(in))
 			return err
 		})
@@ -72,10 +72,10 @@ func (o *benchOffice) fillInvented(ctx context.Context, cases int) error {
 	if err != nil {
 		return err
 	}
-	return node.FillInvented(ctx, cfg, cases)
+	return server.FillInvented(ctx, cfg, cases)
 }
 
-func intakeInput(in casework.Intake) client.IntakeInput {
+func intakeInput(in domain.Intake) client.IntakeInput {
 	out := client.IntakeInput{
 		Mode: string(in.Mode), Cluster: in.Cluster, PPKS: in.PPKS, Ragam: in.Ragam,
 		Urgency: string(in.Urgency), Basis: string(in.Basis), Source: in.Source, Need: in.Need,

@@ -14,8 +14,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 )
 
 func (a Commands) benchStaff() *cobra.Command {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/server"
 )
 
 func (a Commands) benchTracing() *cobra.Command {
@@ -19,7 +19,7 @@ func (a Commands) benchTracing() *cobra.Command {
 			if err := cmp.Or(exit.CheckRange("--nodes", balai, 2, 100), exit.CheckRange("--people", b.people, 1, 1_000_000)); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n node.Bench) error { return n.Tracing(ctx, balai, b.people) })
+			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return n.Tracing(ctx, balai, b.people) })
 		},
 	}
 	a.benchFlags(cmd, &b)

@@ -11,19 +11,19 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
 	"serasi/node/client"
-	"serasi/node/nodetest/cable"
+	"serasi/node/server"
+	"serasi/node/server/bench/faultproxy"
 )
 
 // A transferRun is three balai on office connections. The first leads and relays, and the third sends.
 type transferRun struct {
 	*Fleet
 	lines *network
-	line  cable.Poor
+	line  faultproxy.Poor
 
 	profile               string
 	days, photos, photoKB int
@@ -33,7 +33,7 @@ type transferRun struct {
 func (a Commands) benchTransfer() *cobra.Command {
 	var in string
 	var steps stepsRun
-	r := transferRun{line: cable.Poor{Whole: time.Hour}} // it is never cut
+	r := transferRun{line: faultproxy.Poor{Whole: time.Hour}} // it is never cut
 	cmd := &cobra.Command{
 		Use: "transfer",
 		Short: a.T("pemindahan penghuni lama pergi-pulang, satu keluarga, dan satu rombongan",
@@ -119,7 +119,7 @@ func (r *transferRun) admitResident(ctx context.Context, at *demo.Node) (string,
 	if err != nil {
 		return "", err
 	}
-	id, err := node.Bench{}.FillResident(ctx, cfg, r.days, lead.User, lead.Unit)
+	id, err := server.Bench{}.FillResident(ctx, cfg, r.days, lead.User, lead.Unit)
 	if err != nil {
 		return "", err
 	}

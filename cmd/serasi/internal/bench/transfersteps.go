@@ -7,17 +7,17 @@ import (
 	"slices"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
 	"serasi/node/client"
-	"serasi/node/nodetest/cable"
+	"serasi/node/server/bench/faultproxy"
 )
 
 // A stepsRun times what staff wait for in a transfer between two followers.
 type stepsRun struct {
 	*Fleet
-	line            cable.Poor
+	line            faultproxy.Poor
 	profile, beside string
 	transfers       int
 }

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

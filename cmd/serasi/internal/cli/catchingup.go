@@ -3,10 +3,10 @@ package cli
 import (
 	"context"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/node/casework"
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/node/client"
-	"serasi/node/membership"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
 )
 
 // UnlessCatchingUp returns noMember, which says that a balai is no member, unless the node cannot know that yet.
@@ -15,6 +15,6 @@ func (a *App) UnlessCatchingUp(ctx context.Context, c *client.Client, noMember e
 	if err != nil || !status.Raft.CatchingUp {
 		return noMember
 	}
-	_, words := casework.Explain(membership.ErrCatchingUp)
+	_, words := domain.Explain(membership.ErrCatchingUp)
 	return exit.New(a.Translate(words))
 }

@@ -17,9 +17,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/format"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
+	"serasi/node/server"
 )
 
 // Finish prints what went wrong and returns the exit code.
@@ -73,7 +73,7 @@ func (a *App) Explain(err error) *exit.Error {
 	if errors.Is(err, context.Canceled) {
 		return exit.New(a.T("dihentikan", "interrupted"))
 	}
-	words, fields := node.Explain(string(a.Language()), err)
+	words, fields := server.Explain(string(a.Language()), err)
 	if words == "" {
 		return &exit.Error{Code: exit.Failed, Message: err.Error(), Cause: err}
 	}

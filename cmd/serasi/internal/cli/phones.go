@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

@@ -4,7 +4,7 @@ import (
 	"crypto/tls"
 	"strings"
 
-	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/node/client"
 )
 

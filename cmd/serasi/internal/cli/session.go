@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/node/client"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strconv"
 
-	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/cli/files"
 )
 
 const bookmarksFile = "stories.json"

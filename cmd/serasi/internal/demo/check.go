@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/terminal"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node"
-	"serasi/node/circular"
 	"serasi/node/client"
-	"serasi/node/council"
+	"serasi/node/cluster/multisig"
+	"serasi/node/office/circular"
+	node "serasi/node/server"
 )
 
 // demoLaws is invented, and no letter cites it.
@@ -26,7 +26,7 @@ func (d *Cluster) publishCircular(ctx context.Context, officers []node.OfficerKe
 	}
 	text, err := circular.Compose(circular.Laws, "Pedoman baru tentang arsip kasus", []byte(demoLaws), time.Now())
 	for i := 0; i < len(officers) && err == nil; i++ {
-		approval := officers[i].SignText(council.Council(all.Council).Text(circular.Purpose, text.String()))
+		approval := officers[i].SignText(multisig.Council(all.Council).Text(circular.Purpose, text.String()))
 		_, err = c.SignCircular(ctx, client.CircularSignature{Text: text.String(), Approval: client.OfficerApproval(approval), File: []byte(demoLaws)})
 	}
 	d.scene(first, Admin, "%s", d.T("dua admin pusat menerbitkan edaran; semua kepala balai diberi tahu",

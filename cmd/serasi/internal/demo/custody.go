@@ -5,9 +5,9 @@ import (
 	"io"
 	"net/http"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/custody"
+	"serasi/node/referrals/custody"
 )
 
 // askForBed has two balai say yes to a question without a name. The offer that follows frees the second.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

@@ -17,9 +17,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/cmd/serasi/internal/terminal"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
+	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
 	"serasi/testdata"
 )

@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
-	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
 	"serasi/testdata"
 )

@@ -12,12 +12,12 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/nodeconfig"
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/cmd/serasi/internal/cli/poll"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	"serasi/node/settings"
+	node "serasi/node/server"
+	"serasi/node/server/settings"
 )
 
 // backUpEarly keeps a node from being seen without a backup, which would stay in its history as a fault.

@@ -11,9 +11,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
+	node "serasi/node/server"
 )
 
 // founder and its neighbour come up first, because the first stories are played there.

@@ -6,7 +6,7 @@ import (
 	"net/netip"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
 )
 

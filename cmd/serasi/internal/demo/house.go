@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

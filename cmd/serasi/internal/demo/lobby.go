@@ -18,11 +18,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
-	"serasi/node/casework"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/node/domain"
 	"serasi/node/web"
+	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
-	"serasi/node/web/words"
 )
 
 //go:embed lobby.html
@@ -40,7 +40,7 @@ const displayCookie = "tampilan"
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
 type lobby struct {
 	*Cluster
-	books words.Books
+	books i18n.Books
 	page  *template.Template
 
 	observer *observer
@@ -58,7 +58,7 @@ func (d *Cluster) openLobby() (address string, stop func(), err error) {
 	if staff, err := netip.ParseAddrPort(d.State.Nodes[0].People); err == nil && d.Port != 0 && PortIsFree(int(staff.Port())-1) {
 		at = Loopback(int(staff.Port()) - 1)
 	}
-	books, err1 := words.Open(format.WIB)
+	books, err1 := i18n.Open(format.WIB)
 	page, err2 := template.New("").Funcs((&lobby{}).helpers(context.Background())).Parse(lobbyHTML)
 	if err := errors.Join(err1, err2); err != nil {
 		return "", nil, err
@@ -106,7 +106,7 @@ func (l *lobby) underItsName(next http.Handler) http.Handler {
 
 func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 	either := func(id, en string) string {
-		if words.Lang(ctx) == "en" {
+		if i18n.Lang(ctx) == "en" {
 			return en
 		}
 		return id
@@ -115,9 +115,9 @@ func (l *lobby) helpers(ctx context.Context) template.FuncMap {
 		"t":     either,
 		"town":  townOf,
 		"towns": townsOf,
-		"lang":  func() string { return string(words.Lang(ctx)) },
-		"label": func(id string) string { return words.T(ctx, id) },
-		"role":  func(role string) string { return words.Code(ctx, "role", role) },
+		"lang":  func() string { return string(i18n.Lang(ctx)) },
+		"label": func(id string) string { return i18n.T(ctx, id) },
+		"role":  func(role string) string { return i18n.Code(ctx, "role", role) },
 		"say":   func(text [2]string) template.HTML { return stepHTML(ctx, either(text[0], text[1])) },
 	}
 }
@@ -129,15 +129,15 @@ type lobbyRole struct {
 }
 
 // language is that of the terminal, unless the visitor has chosen the other.
-func (l *lobby) language(r *http.Request) casework.Language {
-	if chosen := casework.Language(r.URL.Query().Get("lang")); l.books[chosen] != nil {
+func (l *lobby) language(r *http.Request) domain.Language {
+	if chosen := domain.Language(r.URL.Query().Get("lang")); l.books[chosen] != nil {
 		return chosen
 	}
-	return words.Pick(l.Lang, r)
+	return i18n.Pick(l.Lang, r)
 }
 
 func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
-	ctx := words.With(r.Context(), l.books[l.language(r)])
+	ctx := i18n.With(r.Context(), l.books[l.language(r)])
 	var roles, professions []lobbyRole
 	for _, p := range Accounts {
 		roles = append(roles, lobbyRole{p.login, p.role, p.day})
@@ -149,7 +149,7 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	now := l.observer.look(ctx)
 	now.Arrived = l.arrivedSteps(ctx, now)
 	tours := toursAt(p.Reached, now, l.marks.Load())
-	serverMap := ui.ServerMap(words.T(ctx, "watch.map"), "", web.MapOutline, now.mapped(p.Reached == checked))
+	serverMap := ui.ServerMap(i18n.T(ctx, "watch.map"), "", web.MapOutline, now.mapped(p.Reached == checked))
 	var body, drawing bytes.Buffer
 	page, err := l.page.Clone()
 	if err == nil {

@@ -22,12 +22,12 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/nodeconfig"
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/cmd/serasi/internal/cli/poll"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	"serasi/node/settings"
+	"serasi/node/server/settings"
 )
 
 // Process is one node in a process of its own. It holds the other end of its

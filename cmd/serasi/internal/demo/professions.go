@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
 )
 

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
 )
 

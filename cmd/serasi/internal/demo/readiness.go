@@ -12,10 +12,10 @@ import (
 	"slices"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	"serasi/node/settings"
+	node "serasi/node/server"
+	"serasi/node/server/settings"
 )
 
 // openGateway stands in for a provider of phone messages. It appends what the nodes send to messages.txt.

@@ -8,8 +8,8 @@ import (
 	"net/http"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node/casework"
+	"serasi/cmd/serasi/internal/cli/poll"
+	"serasi/node/domain"
 )
 
 // slowAnswer is below the 30 seconds after which a node ends a read itself, perhaps with an error that looks final.
@@ -98,7 +98,7 @@ func (d *Cluster) untilAvailable(ctx context.Context, what string, call func() e
 	}
 	return d.until(ctx, what, func() (bool, error) {
 		err := call()
-		if errors.Is(err, casework.Unavailable) {
+		if errors.Is(err, domain.Unavailable) {
 			return false, nil
 		}
 		return err == nil, err

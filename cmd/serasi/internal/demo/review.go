@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"path/filepath"
 
-	"serasi/cmd/serasi/internal/accountcmd"
+	"serasi/cmd/serasi/internal/command/accountcmd"
 	"serasi/node/client"
 )
 

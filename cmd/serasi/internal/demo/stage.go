@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"serasi/cmd/serasi/internal/format"
-	"serasi/cmd/serasi/internal/terminal"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
 )
 

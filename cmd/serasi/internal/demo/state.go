@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"serasi/cmd/serasi/internal/exit"
-	"serasi/cmd/serasi/internal/files"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 )
 
 // State is what a demo folder remembers from one start to the next. It

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"serasi/node/web/words"
+	"serasi/node/web/i18n"
 )
 
 // The text of a step marks what the visitor acts on. TestTheStoriesOfTheDemo plays the marks in their order.
@@ -33,8 +33,8 @@ func stepHTML(ctx context.Context, text string) template.HTML {
 func pageText(ctx context.Context, mark string) string {
 	id, value, hasValue := strings.Cut(strings.Trim(mark, "{}"), "|")
 	if !hasValue {
-		return words.T(ctx, id)
+		return i18n.T(ctx, id)
 	}
 	name, value, _ := strings.Cut(value, "=")
-	return words.T(ctx, id, name, value)
+	return i18n.T(ctx, id, name, value)
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

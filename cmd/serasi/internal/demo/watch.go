@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"serasi/cmd/serasi/internal/files"
-	"serasi/cmd/serasi/internal/format"
+	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 

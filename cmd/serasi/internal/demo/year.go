@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"serasi/cmd/serasi/internal/poll"
-	"serasi/node/bench"
+	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
+	"serasi/node/server/bench"
 )
 
 // yearWorkers share the simulated clients with the account peksos. Their logins are their first names.

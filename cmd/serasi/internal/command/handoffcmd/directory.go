@@ -1,0 +1,99 @@
+package handoffcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/node/client"
+)
+
+func (a Commands) DirectoryCommand() *cobra.Command {
+	return a.Group("directory", a.T("Layanan dan tempat kosong tiap balai", "What each balai offers, and its free places"),
+		a.SignedInCommand("list", a.T("Semua balai", "All balai"), a.listDirectory),
+		a.SignedInCommand("show CODE", a.T("Satu balai, dengan asrama dan bengkelnya", "One balai, with its houses and workshop"),
+			a.showListedBalai),
+		a.directorySet(), a.directoryName())
+}
+
+func (a Commands) listDirectory(ctx context.Context, c *client.Client, _ []string) error {
+	all, err := c.Directory(ctx, client.DirectoryQuery{})
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	for _, b := range all.Items {
+		p, free, text := b.Profile, 0, "" // empty where a balai has not said
+		for _, house := range p.Places {
+			free += house.Free
+			text = format.Number(free)
+		}
+		rows = append(rows, []string{p.Code, p.Name, p.Mode, text})
+	}
+	return a.Show(all, a.Columns("KODE|BALAI|MODE|KOSONG", "CODE|BALAI|MODE|FREE"), rows)
+}
+
+func (a Commands) showListedBalai(ctx context.Context, c *client.Client, args []string) error {
+	all, err := c.Directory(ctx, client.DirectoryQuery{})
+	named := slices.DeleteFunc(all.Items, func(b client.ListedBalai) bool { return !strings.EqualFold(b.Profile.Code, args[0]) })
+	b, unknown := cli.OnlyMatch(a.App, named, "directory")
+	return a.showProfile(b.Profile, cmp.Or(err, unknown))
+}
+
+func (a Commands) showProfile(p client.Profile, err error) error {
+	if err != nil {
+		return err
+	}
+	pairs := []string{
+		"balai", p.Name, "sentra", format.IfPositive(uint64(p.Sentra)), "mode", p.Mode,
+		a.T("kemampuan", "capabilities"), strings.Join(p.Capabilities, ", "),
+	}
+	for _, house := range p.Places {
+		pairs = append(pairs, house.Name, fmt.Sprintf(a.T("%d dari %d kosong", "%d of %d free"), house.Free, house.Total))
+	}
+	for _, q := range p.Registers.Workshop {
+		pairs = append(pairs, q.Device, fmt.Sprintf(a.T("%d antre, %d hari", "%d waiting, %d days"), q.Waiting, q.Days))
+	}
+	return a.Facts(p, pairs...)
+}
+
+func (a Commands) directorySet() *cobra.Command {
+	var in client.Profile
+	short := a.T("Ubah mode atau kemampuan balai ini", "Change the mode or the capabilities of this balai")
+	cmd := a.SignedInCommand("set", short, func(ctx context.Context, c *client.Client, _ []string) error {
+		p, err := c.OwnProfile(ctx)
+		if err != nil || in.Mode == "" && in.Capabilities == nil {
+			return a.showProfile(p, err)
+		}
+		p.Mode, p.Registers = cmp.Or(in.Mode, p.Mode), client.Registers{}
+		if in.Capabilities != nil {
+			p.Capabilities = in.Capabilities
+		}
+		return a.showProfile(c.SetOwnProfile(ctx, p.Version, p))
+	})
+	cmd.Flags().StringVar(&in.Mode, "mode", "", "SRP, SEP, OSS")
+	cmd.Flags().StringSliceVar(&in.Capabilities, "capabilities", nil,
+		a.T("seluruh daftar, misalnya braille,hidroterapi", "the whole list, such as braille,hidroterapi"))
+	return cmd
+}
+
+func (a Commands) directoryName() *cobra.Command {
+	var in client.BalaiIdentity
+	short := a.T("Sebutkan balai mana ini, atau beri nama baru", "Say which balai this is, or give it a new name")
+	cmd := a.SignedInCommand("name NAME", short, func(ctx context.Context, c *client.Client, args []string) error {
+		in.Name = args[0]
+		return a.showProfile(c.IdentifyBalai(ctx, in))
+	})
+	cmd.Example = "  serasi directory name Kartini\n  serasi directory name \"Sentra Cenderawasih\" --region \"Kota Jayapura\""
+	cmd.Flags().IntVar(&in.Sentra, "sentra", 0,
+		a.T("nomornya di daftar kementerian, bila unit itu berganti nama", "its number in the ministry's list, if that unit was renamed"))
+	cmd.Flags().StringVar(&in.Region, "region", "",
+		a.T("kabupaten atau kota, untuk balai di luar daftar kementerian", "regency or city, for a balai outside the ministry's list"))
+	return cmd
+}

@@ -1,0 +1,273 @@
+package nodecmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/command/accountcmd"
+	"serasi/cmd/serasi/internal/command/backupcmd"
+	"serasi/cmd/serasi/internal/command/federationcmd"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/cmd/serasi/internal/host/systemd"
+	"serasi/node/server"
+)
+
+func (a Commands) RestoreCommand() *cobra.Command {
+	var recovery string
+	var r server.Restoring
+	var invited func() (string, error)
+	cmd := &cobra.Command{
+		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
+		Short: a.T("Pulihkan balai ini, apa pun yang hilang atau rusak", "Bring this balai back, whatever is lost or damaged"),
+		Long: a.T(
+			"Di terminal: memeriksa apa yang ada dan siapa yang menjawab, menyebutkan langkahnya dan apa yang hilang, lalu bertanya.\n"+
+				"Bila terputus, atau sesudah yang ditunggunya datang, ulangi perintahnya.\n\n"+
+				"Tanpa terminal, atau dengan --yes, --dry-run, --file-only, atau --undo-erasures, hanya satu langkah:\n"+
+				"memperbaiki basis data yang rusak, atau mengisi folder kosong dari FILE atau, dengan --invitation, dari server cadangan.\n\n"+
+				"Kode keluar di terminal: 0 petugas dapat bekerja, 3 masih menunggu sesuatu, 6 tanpa mayoritas.",
+			"At a terminal it looks at what is there and who answers, says what it will do and what would be lost, and asks.\n"+
+				"If it is cut short, or once what it waits for has come, repeat it.\n\n"+
+				"Without a terminal, or with --yes, --dry-run, --file-only or --undo-erasures, it takes one step:\n"+
+				"it repairs a damaged database, or fills an empty folder from FILE or, with --invitation, from the backup peers.\n\n"+
+				"Exit codes at a terminal: 0 staff can work, 3 it waits for something, 6 no majority."),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if len(args) > 0 {
+				f, err := os.Open(args[0])
+				if err != nil {
+					return exit.Usagef("FILE", "%s", exit.Reason(err))
+				}
+				defer func() { _ = f.Close() }()
+				r.File = f
+			}
+			if systemd.IsRepair(a.App, cmd) {
+				return a.repair(cmd, recovery, r.File)
+			}
+			if r.Invitation, err = invited(); err != nil {
+				return err
+			}
+			uninvited := r.Invitation == "" && !server.RestoreUnfinished(a.Dir)
+			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
+				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
+					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
+			}
+			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
+				return err
+			}
+			r.From, r.AskKeepers = strings.ToUpper(r.From), a.IsStep
+			return a.restore(cmd, r)
+		},
+	}
+	nodeconfig.AddFlags(a.App, cmd.Flags())
+	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
+	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau server cadangan punya yang lebih baru",
+		"with --invitation: take FILE although the backup peers have newer work"))
+	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
+		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
+	cmd.Flags().StringVar(&r.From, "from", "", a.T("server cadangan yang salinannya berlaku, bila yang lain tidak menjawab atau isinya berbeda",
+		"the backup peer whose copy counts, if the other is silent or differs"))
+	invited = federationcmd.New(a.App).InvitationFlag(cmd)
+	a.dryFlag(cmd)
+	return cmd
+}
+
+func (a Commands) restore(cmd *cobra.Command, r server.Restoring) error {
+	if err := a.clearCutRestore(); err != nil {
+		return err
+	}
+	if a.DryRun {
+		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
+	}
+	r.Waiting = func(fingerprint string) {
+		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
+			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
+	}
+	r.Fetching = func() {
+		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
+	}
+	r.StandingIn = a.tellStandIn
+	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
+	r.LeaveUnfinished = !a.DryRun // until the settings are written
+	var got server.Restored
+	made, err := a.makeNode(cmd, func(cfg server.Config) (_ server.Made, err error) {
+		got, err = server.RestoreNewest(cmd.Context(), cfg, r)
+		if server.RestoreUnfinished(cfg.Dir) {
+			a.CreatedFiles = nil // the next try needs the same root key
+		}
+		return got.Made, err
+	})
+	if err != nil {
+		return err
+	}
+	if !a.DryRun {
+		backupcmd.New(a.App).RestoreSettings(cmd, got.Settings, &made)
+		if err := server.EndRestore(a.Dir); err != nil {
+			return err
+		}
+		a.tellRestored(got)
+		a.tellOfSetAside(got)
+		a.tellOfKeys(got)
+		a.tellIfAlone(got)
+	}
+	return a.showMade(made)
+}
+
+// clearCutRestore lets an interrupted restore go on. That of an earlier release left what it fetched, and no
+// settings. It removes only what a restore makes. Any other folder must be empty.
+func (a Commands) clearCutRestore() error {
+	entries, _ := nodeconfig.Contents(a.App) // CheckEmptyFolder says what is wrong
+	has := func(name string) bool {
+		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
+	}
+	ofEarlierRelease := has(server.FetchedFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
+	if !server.RestoreUnfinished(a.Dir) && !ofEarlierRelease {
+		return nodeconfig.CheckEmptyFolder(a.App)
+	}
+	if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return !isMadeByRestore(e.Name()) }); i >= 0 {
+		return exit.Usagef("--dir", a.T("%s bukan buatan pemulihan: pindahkan ke luar folder, lalu ulangi perintahnya",
+			"no restore has made %s: move it out of the folder, and repeat the command"), a.Path(entries[i].Name()))
+	}
+	if a.DryRun {
+		return nil
+	}
+	var err error
+	for _, e := range entries {
+		if e.Name() != server.FetchedFolder {
+			err = errors.Join(err, os.RemoveAll(a.Path(e.Name())))
+		}
+	}
+	return err
+}
+
+func isMadeByRestore(name string) bool {
+	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
+		server.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
+		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
+	}, name)
+}
+
+func (a Commands) tellRestored(got server.Restored) {
+	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
+	for _, s := range got.Sources {
+		switch {
+		case s.False:
+			warn(a.T("%s memberikan sesuatu yang tidak ditandatangani balai ini, atau tidak punya yang diakuinya. Beri tahu admin pusat.",
+				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
+		case s.GivenUp:
+			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."),
+				s.Balai, a.Time(s.Until))
+		case s.Silent:
+			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
+		case s.Until.IsZero():
+			warn(a.T("%s tidak punya salinan lengkap: ruangnya penuh, atau disknya sendiri hilang.",
+				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
+		case s.Short:
+			warn(a.T("%s punya lebih sedikit daripada server cadangan lain: servernya sempat mati, atau bagian akhirnya ditahan.",
+				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
+		case got.Lacking > 0:
+			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
+		default:
+			a.Tell(a.T("%s punya semuanya.", "%s has it all."), s.Balai)
+		}
+	}
+	if got.Lacks != nil {
+		warn(a.T("Cadangan ini dibuat saat basis data sudah rusak: paling banyak %d kasus tidak lengkap. Perbaiki dengan cadangan sebelumnya: %s",
+			"This backup was made while the database was damaged: at most %d cases are incomplete. Repair it from an earlier backup: %s"),
+			got.Lacks.Cases, a.CommandLine("restore", "FILE"))
+	}
+	if got.Lacking > 0 && len(got.Sources) == 0 {
+		warn(a.T("%d dokumen tidak ada di cadangan ini. Server mencarinya di server cadangan, dan menandai sisanya di kasusnya.",
+			"%d documents are not in this backup. The node asks its backup peers for them, and their cases show the rest."), got.Lacking)
+	}
+	if got.Lacking > 0 && len(got.Sources) > 0 {
+		warn(a.T("%d dokumen belum sampai ke server cadangan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
+			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
+	}
+	a.Tell("%s", a.T("Server menanyakan catatan antarbalai dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
+		"The node first asks the ledger what became of its cases before it edits them."))
+	if got.Lacking > 0 && len(got.Sources) > 0 {
+		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All other work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
+		return
+	}
+	if len(got.Sources) > 0 {
+		a.Tell(a.T("Semua pekerjaan sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
+			"All work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
+		return
+	}
+	if !got.Newer.IsZero() {
+		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, jalankan serasi restore di terminal sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up. Sementara itu pendaftaran, surat, dan rujukan menunggu.",
+			"The backup peers have work until %s, which this file lacks. To get it, run serasi restore at a terminal before anybody works here. Otherwise the head gives it up: serasi keeper give-up. Registering, letters and offers wait meanwhile."), a.Time(got.Newer))
+	}
+	if !got.Heard {
+		accountcmd.New(a.App).RemindOfLostTime()
+		return
+	}
+	a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, kerahasiaan baru, dan pencabutan akses sesudah berkas ini diulang sendiri saat server dinyalakan.",
+		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
+}
+
+func (a Commands) tellOfSetAside(got server.Restored) {
+	for _, former := range got.SetAside {
+		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama. Simpan folder itu selama halaman itu memintanya.",
+			"Lists of work that only %s has: %d. Staff see them under /server-lama. Keep that folder for as long as that page says so."),
+			former.Name, former.Open)
+		if former.Incomplete {
+			a.Tell("%s", a.Paint(terminal.Amber, a.T("Tidak seluruh folder itu terbaca, jadi isinya mungkin lebih banyak.",
+				"Not all of that folder could be read, so it may have more.")))
+		}
+	}
+}
+
+// tellStandIn shows who has dialled the replacement of the only balai that can be dialled.
+func (a Commands) tellStandIn(s server.StandInState) {
+	connected, missing := strings.Join(s.Connected, ", "), strings.Join(s.Missing, ", ")
+	switch {
+	case connected == "":
+		a.Tell(a.T("Menunggu %s menghubungi %s. Alamat itu harus menuju %s di komputer ini: periksa router dan --listen.",
+			"Waiting for %s to dial %s. That address must lead to %s on this machine: check the router and --listen."),
+			missing, s.Address, s.Listen)
+	case missing != "":
+		a.Tell(a.T("Tersambung: %s. Belum: %s. Bila tetap begini, tanyakan apakah servernya menyala.",
+			"Connected: %s. Not yet: %s. If it stays so, ask whether those nodes are on."), connected, missing)
+	default:
+		a.Tell(a.T("Tersambung: %s.", "Connected: %s."), connected)
+	}
+}
+
+// tellOfKeys says when a node that came back from a file needs an invitation.
+func (a Commands) tellOfKeys(got server.Restored) {
+	var warning string
+	switch {
+	case got.KeysRefused:
+		warning = a.T("Balai lain tidak lagi menerima kunci dalam berkas ini, jadi server ini terputus dan perlu undangan.",
+			"The other balai no longer accept the keys in this file, so this node is cut off and needs an invitation.")
+	case got.KeysUnconfirmed:
+		warning = a.T("Tidak ada balai yang menjawab. Bila server tetap terputus padahal jaringan baik, berkas ini terlalu lama dan server perlu undangan.",
+			"No balai answered. If the node stays cut off although the network works, this file is too old and the node needs an invitation.")
+	}
+	if warning == "" || a.IsStep {
+		return
+	}
+	file := got.Code + ".undangan"
+	a.Tell("%s", a.Paint(terminal.Amber, warning))
+	a.Tell("%s serasi invite %s --out %s", a.T("Di balai lain:", "At another balai:"), got.Code, file)
+	a.Tell("%s %s", a.T("Lalu di sini:", "Then here:"), a.CommandLine("rejoin", "--invitation", "@"+file))
+}
+
+// tellIfAlone is for a restore without a terminal, which cannot ask whether anybody has joined since.
+func (a Commands) tellIfAlone(got server.Restored) {
+	facts := restoreplan.Facts{Backup: &restoreplan.Backup{Members: got.Members}}
+	if !a.IsStep && restoreplan.Choose(facts).Case == restoreplan.LoneBalai {
+		a.Tell("%s %s", a.Paint(terminal.Amber, a.T(
+			"Cadangan ini tidak mengenal anggota lain, jadi kasusnya tetap tertahan. Lanjutkan di terminal:",
+			"This backup knows no other member, so its cases stay on hold. Go on at a terminal:")), a.CommandLine("restore"))
+	}
+}

@@ -1,0 +1,93 @@
+package restorecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server"
+)
+
+func (g *guide) ask(ctx context.Context, q restoreplan.Question) (err error) {
+	why, question := g.questionWords(q)
+	if why != "" {
+		g.Tell("\n%s", why)
+	}
+	var answer bool
+	switch q {
+	case restoreplan.WhichBackup:
+		answer, err = g.askFile(question, "", func(path string) error { return g.takeBackup(ctx, path) })
+	case restoreplan.WhichInvitation:
+		answer, err = g.askFile(question, "", g.takeInvitation)
+	case restoreplan.WhichOfficerKeys:
+		answer, err = g.askFile(question, strings.Join(OfficerKeysHere(g.App), " "), g.takeOfficers)
+	default:
+		answer, err = askYes(g.App, question)
+	}
+	g.facts.Said[q] = answer
+	return err
+}
+
+// askFile asks again while use refuses what was typed. It reports false for an empty answer.
+func (g *guide) askFile(question, suggestion string, use func(string) error) (bool, error) {
+	if suggestion != "" {
+		question = fmt.Sprintf("%s [%s]", question, suggestion)
+	}
+	for {
+		line, err := g.Ask("no-input", question)
+		line = cmp.Or(strings.Trim(line, " \t'\""), suggestion)
+		if err != nil || line == "" {
+			return false, err
+		}
+		if err = use(line); err == nil || errors.Is(err, context.Canceled) {
+			return err == nil, err
+		}
+		g.Tell("%s", g.Paint(terminal.Amber, g.Explain(err).Error()))
+	}
+}
+
+func (g *guide) takeOfficers(line string) error {
+	paths := strings.Fields(strings.ReplaceAll(line, ",", " "))
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return exit.New(exit.Reason(err))
+		}
+		if _, err := server.ParseOfficerPublic(string(text)); err != nil {
+			return exit.Errorf(g.T("%s bukan kunci publik admin pusat", "%s is not the public key of a federation officer"), path)
+		}
+	}
+	g.officers = paths
+	return nil
+}
+
+// askYes has no default, because each answer leads another way.
+func askYes(a *cli.App, question string) (bool, error) {
+	for {
+		line, err := a.Ask("no-input", question+a.T(" (ya/tidak)", " (yes/no)"))
+		if err != nil {
+			return false, err
+		}
+		switch strings.ToLower(strings.Trim(line, " .")) {
+		case "y", "ya", "iya", "yes":
+			return true, nil
+		case "t", "n", "tidak", "no", "belum":
+			return false, nil
+		}
+	}
+}
+
+func confirm(a *cli.App) error {
+	yes, err := askYes(a, a.T("Lanjutkan?", "Go on?"))
+	if err == nil && !yes {
+		return exit.New(a.T("tidak jadi; langkah ini tidak mengubah apa pun", "stopped; this step has changed nothing"))
+	}
+	return err
+}

@@ -1,0 +1,192 @@
+// Package restorecmd implements serasi restore at a terminal. It gathers facts, lets package restoreplan choose, and
+// runs the older commands as its steps. It stores no progress of its own, so an interrupted run is simply repeated.
+package restorecmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/poll"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/host/localnode"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server"
+)
+
+// Given are the files that the command line names. Each may be empty.
+type Given struct {
+	Backup     string
+	Invitation string // its text, or its file with or without @
+	Officers   []string
+}
+
+// A guide is one run.
+type guide struct {
+	*cli.App
+	node  *localnode.Node
+	facts restoreplan.Facts
+
+	backup     string
+	inspected  server.Inspected
+	invitation server.Invitation
+	officers   []string
+	peer       string // the backup peer whose copy is to count
+
+	invitationArgument string // names its file if it has one, because anybody on this machine can read a unit's arguments
+
+	settings   []string // as flags for the steps
+	checkup    server.Checkup
+	federation string // of the backup or the running node
+
+	hasAgreed bool // to go on with this run
+
+	since   time.Time // of the last step
+	awaited string    // what was last said to be awaited
+}
+
+func newGuide(a *cli.App, n *localnode.Node) *guide {
+	g := &guide{App: a, node: n, settings: nodeconfig.TypedFlags(a.Cmd), since: time.Now()}
+	g.forgetSteps()
+	return g
+}
+
+func (g *guide) forgetSteps() {
+	g.facts.Said = map[restoreplan.Question]bool{}
+	g.facts.Done, g.facts.Failed = map[restoreplan.Action]bool{}, map[restoreplan.Action]bool{}
+}
+
+// IsGuided reports whether a person sits at the command, and no flag has chosen the way already.
+func IsGuided(a *cli.App) bool {
+	chosen := slices.ContainsFunc([]string{"dry-run", "file-only", "undo-erasures"}, a.Cmd.Flags().Changed)
+	isScripted := a.Yes || a.IsStep || a.Output == "json"
+	return a.Interactive() && !chosen && !isScripted
+}
+
+// Guided makes the command restore lead a person from any loss to a working balai. Otherwise it takes its one step.
+func Guided(a *cli.App, cmd *cobra.Command) *cobra.Command {
+	oneStep := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if !IsGuided(a) {
+			return oneStep(cmd, args)
+		}
+		if a.URL != "" {
+			return exit.Usagef("--url", "%s", a.T("restore dijalankan di server itu sendiri", "restore is run on the server itself"))
+		}
+		g := newGuide(a, localnode.New(a))
+		g.peer = cmd.Flag("from").Value.String()
+		err := g.run(cmd.Context(), Given{Backup: cmp.Or(args...), Invitation: cmd.Flag("invitation").Value.String()}, false)
+		if errors.Is(err, context.Canceled) {
+			err = &exit.Error{Code: exit.Failed, Message: a.T("dihentikan", "interrupted"), Hint: g.resumeHint()}
+		}
+		if !g.node.RunsHere() {
+			return err
+		}
+		a.Tell(a.T("Server hanya berjalan selama perintah ini. Hidupkan: %s", "The node ran only during this command. Start it: %s"),
+			a.CommandLine("run"))
+		return errors.Join(err, g.node.Stop())
+	}
+	return cmd
+}
+
+// UntilReview is serasi restore for setup. It returns once the node runs, and nothing but the review of access is left.
+func UntilReview(ctx context.Context, a *cli.App, n *localnode.Node, given Given) error {
+	return newGuide(a, n).run(ctx, given, true)
+}
+
+func (g *guide) run(ctx context.Context, given Given, untilReview bool) error {
+	err := g.takeSteps(ctx, given, untilReview)
+	if err != nil && ctx.Err() != nil { // Ctrl-C also stops a node that runs here, and a step may notice that first
+		return ctx.Err()
+	}
+	return err
+}
+
+func (g *guide) takeSteps(ctx context.Context, given Given, untilReview bool) error {
+	g.TellsOfMajority()
+	if err := g.take(ctx, given); err != nil {
+		return err
+	}
+	for {
+		if err := g.look(ctx); err != nil {
+			return err
+		}
+		if untilReview && g.facts.Node != nil {
+			g.facts.Node.AwaitsReview = false
+		}
+		p := restoreplan.Choose(g.facts)
+		if p.Action == restoreplan.Finish {
+			g.finish(untilReview)
+			return nil
+		}
+		if err := g.follow(ctx, p); err != nil {
+			return err
+		}
+	}
+}
+
+func (g *guide) follow(ctx context.Context, p restoreplan.Plan) error {
+	switch p.Action {
+	case restoreplan.Ask:
+		return g.ask(ctx, p.Question)
+	case restoreplan.Watch:
+		if words := g.awaitedWords(p.Awaits); words != g.awaited {
+			g.awaited = words
+			g.Tell("%s", words)
+		}
+		return poll.Pause(ctx, time.Second)
+	case restoreplan.Stop:
+		return g.stop(ctx, p.Awaits)
+	default:
+		err := g.step(ctx, p)
+		g.since, g.awaited = time.Now(), ""
+		return err
+	}
+}
+
+func (g *guide) stop(ctx context.Context, what restoreplan.Awaited) error {
+	end := &exit.Error{Code: exit.Unhealthy, Message: g.awaitedWords(what), Hint: g.resumeHint()}
+	switch what {
+	case restoreplan.Majority, restoreplan.Election:
+		end.Code = exit.NoQuorum
+	case restoreplan.AnotherFault:
+		_ = g.RunStep(ctx, append([]string{"doctor"}, g.settings...)...) // it fails, because it finds the fault
+	case restoreplan.NewServer:
+		end.Hint = ""
+	default:
+	}
+	return end
+}
+
+func (g *guide) finish(isPartOfSetup bool) {
+	if isPartOfSetup {
+		return
+	}
+	hasRestored := slices.ContainsFunc(changing, func(a restoreplan.Action) bool { return g.facts.Done[a] })
+	words := g.T("Tidak ada lagi yang perlu dipulihkan. Petugas dapat bekerja.", "Nothing is left to restore. Staff can work.")
+	if hasRestored {
+		words = g.T("Balai sudah pulih. Petugas dapat bekerja.", "The balai is restored. Staff can work.")
+	}
+	g.Tell("\n%s", g.Paint(terminal.Green, words))
+	if hasRestored || g.facts.Done[restoreplan.Suspend] {
+		g.Tell("%s", g.T("Minta petugas membuka /server-lama, yang menyebut pekerjaan yang mungkin hilang.",
+			"Ask staff to open /server-lama, which names any work that may be missing."))
+	}
+	if g.checkup.AwaitsBackupPeers && !g.facts.Done[restoreplan.Fetch] {
+		g.Tell("%s", g.Paint(terminal.Amber, g.silentPeerWords()))
+	}
+	if len(g.checkup.Ailments)+len(g.checkup.Unready()) > 0 {
+		g.Tell("%s %s", g.T("Yang masih perlu dilihat:", "For what still needs a look:"), g.CommandLine("doctor"))
+	}
+}
+
+func (g *guide) resumeHint() string {
+	return g.T("Sesudah itu, ulangi: ", "After that, repeat: ") + g.CommandLine("restore")
+}

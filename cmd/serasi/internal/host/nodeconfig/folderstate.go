@@ -1,0 +1,24 @@
+package nodeconfig
+
+import (
+	"os"
+	"slices"
+
+	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server"
+)
+
+// FolderState says what the data folder holds. It needs no key, and so never finds the folder locked.
+func FolderState(a *cli.App) restoreplan.Folder {
+	entries, _ := os.ReadDir(a.Dir) // the command that follows says what is wrong
+	switch {
+	case server.RestoreUnfinished(a.Dir):
+		return restoreplan.Empty
+	case server.NeedsRepair(a.Dir):
+		return restoreplan.Damaged
+	case slices.ContainsFunc(entries, BelongsToNode):
+		return restoreplan.Intact
+	}
+	return restoreplan.Empty
+}

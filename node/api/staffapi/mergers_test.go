@@ -1,0 +1,33 @@
+package staffapi_test
+
+import (
+	"encoding/json"
+
+	"serasi/node/api/staffapi"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/merger"
+)
+
+var _ = addRoom("mergers", func(w *world) staffapi.Calls {
+	runsEarlierRelease := func(domain.BalaiCode) (bool, bool) { return false, true }
+	noKeepers := func() feature.Keepers { return nil }
+	return staffapi.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), IsUpgraded: runsEarlierRelease, Keepers: noKeepers}))
+}, everyMergerCall)
+
+func everyMergerCall(w *world, do doer) {
+	err := w.store.Update(w.t.Context(), func(tx domain.Tx) error {
+		return tx.Put(table.Settings, domain.NodeOwner, "mergers", json.RawMessage(`[{"from":"SRK","to":"TMG"}]`))
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	var m merger.Merger
+	do(w, "head", "GET", base+"/mergers", "", 200)
+	do(w, "head", "POST", base+"/mergers/approvals", `{"from":"KPG"}`, 404)
+	do(w, "head", "POST", base+"/mergers/approvals", `{"from":"SRK"}`, 200).into(&m)
+	if m.Stage != merger.NeedsUpgrade {
+		w.t.Errorf("beside an earlier release the merger stands at %q", m.Stage)
+	}
+}

@@ -1,0 +1,153 @@
+package staffapi
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+)
+
+// Access knows people and decides what needs no case.
+type Access interface {
+	Permissions
+	Accounts
+	Tokens
+	SecondFactor
+	Links
+	Seconds
+	Reviews
+}
+
+// Permissions decide about acts that concern no case.
+type Permissions interface {
+	// Allow returns nil if by may do act where no case is concerned. A refusal
+	// is in the audit trail before it is returned; it is Forbidden.
+	Allow(ctx context.Context, by domain.Actor, act domain.Action) error
+	// NeedsStepUp reports whether a refusal would be lifted by signing in again.
+	NeedsStepUp(err error) bool
+}
+
+// Accounts are the people of this balai.
+type Accounts interface {
+	// ClaimFirst makes the first account for whoever has the code from the
+	// console. The error is Invalid, Forbidden or TooMany.
+	ClaimFirst(ctx context.Context, code, login, password string) (User, error)
+	// Users returns all accounts. Only admin IT may.
+	Users(ctx context.Context, by domain.Actor) ([]User, error)
+	// CreateUser makes an account. The error is Invalid, Conflict if the login
+	// is taken, or Forbidden.
+	CreateUser(ctx context.Context, by domain.Actor, in NewUser) (User, error)
+	// ChangeUser edits an account that was read at version. A stale edit is a
+	// Conflict with both versions.
+	ChangeUser(ctx context.Context, by domain.Actor, id domain.UserID, version uint64, p UserPatch) (User, error)
+	// SetPassword sets a password; old is needed for one's own.
+	SetPassword(ctx context.Context, by domain.Actor, id domain.UserID, old, password string) error
+	// DropSecondFactor takes a lost second factor off another's account.
+	DropSecondFactor(ctx context.Context, by domain.Actor, id domain.UserID) error
+}
+
+// Tokens are what programs show at the door.
+type Tokens interface {
+	// Authenticate returns who a token belongs to. The error is Unknown.
+	Authenticate(ctx context.Context, bearer string) (domain.Actor, error)
+	// Issue makes a token for whoever proves to be somebody. The bearer is
+	// given out this once. The error is Unknown, TooMany, or Invalid with the
+	// fields of the token.
+	Issue(ctx context.Context, who access.SignIn, in NewToken) (bearer string, t Token, err error)
+	// Tokens returns the tokens of an account: one's own, or any for admin IT.
+	Tokens(by domain.Actor, of domain.UserID) ([]Token, error)
+	// RevokeToken ends a token for good; twice is once.
+	RevokeToken(ctx context.Context, by domain.Actor, id string) error
+}
+
+// Ledger is the history that all balai share. It names nobody.
+type Ledger interface {
+	// Events returns at most limit events with numbers from from on, oldest
+	// first.
+	Events(ctx context.Context, from uint64, limit int) ([]membership.Event, error)
+	Head(ctx context.Context) (membership.Head, error)
+}
+
+// Members are the balai of the federation. What officers decide comes signed;
+// the node only carries it.
+type Members interface {
+	List(ctx context.Context) ([]membership.Member, error)
+	// Invite lets one balai ask to join. The text is given out this once.
+	Invite(ctx context.Context, by domain.Actor, code domain.BalaiCode, hours int) (membership.Invitation, error)
+	// Realm is the federation as a whole.
+	Realm(ctx context.Context) (membership.Realm, error)
+	// NameOfficers takes names that officers' keys have signed. The error is Invalid.
+	NameOfficers(ctx context.Context, by domain.Actor, signed []string) error
+	// Estate is what a balai answers for. The error is NotFound.
+	Estate(ctx context.Context, code domain.BalaiCode) (membership.Estate, error)
+	// Motion returns what an officer signs to decide a matter as it stands now.
+	// The error is NotFound, Conflict or Invalid.
+	Motion(ctx context.Context, m membership.Matter) (membership.Motion, error)
+	// Sign hands in one officer's signature, and does the act once there are
+	// enough. The error is Invalid if the signature does not fit, Conflict if
+	// the motion is no longer the one that was signed.
+	Sign(ctx context.Context, by domain.Actor, m membership.Matter, s membership.Signature) (membership.Decision, error)
+}
+
+// Own is what this balai does about its own membership. Each asks for permission
+// itself.
+type Own interface {
+	Membership(ctx context.Context, by domain.Actor) (membership.Membership, error)
+	// Relocate tells the federation where others dial this node from now on. The
+	// error is Invalid if nobody could, Conflict if it is so already.
+	Relocate(ctx context.Context, by domain.Actor, address string) (membership.Membership, error)
+	// Rotate replaces a key: sign, tls or seal. A new signing key makes the node
+	// open again by itself once the ledger has it.
+	Rotate(ctx context.Context, by domain.Actor, use string) (membership.Membership, error)
+	// Leave ends the membership for good. The error is Conflict while this balai
+	// answers for something, Invalid unless code is its own.
+	Leave(ctx context.Context, by domain.Actor, code domain.BalaiCode) (membership.Membership, error)
+	LedgerTime(ctx context.Context, by domain.Actor) (membership.LedgerTime, error)
+	// ConfirmTime lets the only voter go on after a leap of its clock. The error is
+	// Invalid unless that clock shows about now.
+	ConfirmTime(ctx context.Context, by domain.Actor, now time.Time) (membership.LedgerTime, error)
+}
+
+// Node is the machine itself.
+type Node interface {
+	Status(ctx context.Context) (Status, error)
+	// Health is for a load balancer: quick, and without a secret in it.
+	Health(ctx context.Context) Health
+	// Checkup is the whole of what the node knows of its health.
+	Checkup(ctx context.Context) health.Checkup
+	// Watch is the whole federation as the node knows it. Watching says of which balai the caller is told when they
+	// fall gravely ill. All three ask for permission themselves.
+	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
+	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
+	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
+	// Tail returns the last lines of the log, oldest first. They name nobody.
+	Tail(ctx context.Context) []string
+	// VerifyTrail recomputes the chain of the audit trail, and records that it
+	// was done. It asks for permission itself.
+	VerifyTrail(ctx context.Context, by domain.Actor) (lines uint64, head string, err error)
+	// Footprint is what the node used since it started. It asks for permission
+	// itself.
+	Footprint(ctx context.Context, by domain.Actor) (health.Footprint, error)
+	// Backups is what is kept on the node itself; BackUp adds one. Both ask for
+	// permission themselves; the error of BackUp is Conflict before a recovery
+	// key is known.
+	Backups(ctx context.Context, by domain.Actor) (health.Backups, error)
+	BackUp(ctx context.Context, by domain.Actor) error
+	// SetBackupKey sets the recovery key, or asks a second person and reports that it waits. It asks for permission itself.
+	SetBackupKey(ctx context.Context, by domain.Actor, recipient string) (waits bool, err error)
+	// Backup writes an age file for a recipient, or for the node's own if it is
+	// empty. An error before the first byte is one of the kinds. It writes the
+	// audit line.
+	Backup(ctx context.Context, by domain.Actor, recipient string, w io.Writer) error
+}
+
+// Trail is the audit trail.
+type Trail interface {
+	// Lines returns a page of the lines that by may see, newest first, and
+	// records the look.
+	Lines(ctx context.Context, by domain.Actor, f LineFilter, cursor string, limit int) (domain.Page[domain.Line], error)
+}

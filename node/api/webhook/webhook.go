@@ -1,0 +1,97 @@
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/partnerapp"
+	"serasi/node/referrals/partnerintake"
+)
+
+// Config is what the room needs. All but Point and Poll is required.
+type Config struct {
+	feature.Base
+	Desk *partnerintake.Desk
+	// Callers returns the programs that have a scope and would be let in now.
+	Callers func(partnerapp.Scope) ([]partnerapp.Caller, error)
+	Tell    func(domain.Tx, access.Notice, ...domain.UserID) error
+	Line    Line
+	Point   func(name string) // as datadir.Config.Point
+	Poll    time.Duration     // between two looks; 0: a second
+}
+
+// A Service holds the use cases. Its methods may be called concurrently; Run is called once.
+type Service struct {
+	cfg    Config
+	events rowcache.Extracts[eventRow, eventRow]
+
+	passedOver sync.Map // rows that the feed left out, so that a cursor may be behind them
+	catchingUp sync.Mutex
+	looking    chan struct{} // lets one look run at a time, and guards last
+	last       lastLook
+	sending    sync.Map // partners whose address is being called
+}
+
+// New returns the room, or says what cfg lacks. It starts nothing: see Run.
+func New(cfg Config) (*Service, error) {
+	if cfg.Poll = cmp.Or(cfg.Poll, time.Second); cfg.Point == nil {
+		cfg.Point = func(string) {}
+	}
+	return &Service{cfg: cfg, looking: make(chan struct{}, 1)}, domain.Lacking("webhook", map[string]bool{
+		"Desk":    cfg.Desk == nil,
+		"Callers": cfg.Callers == nil,
+		"Tell":    cfg.Tell == nil,
+		"Line":    cfg.Line.Lookup == nil || cfg.Line.Source == nil || cfg.Line.Dial == nil,
+	})
+}
+
+func (s *Service) now() time.Time { return s.cfg.Clock().UTC().Round(0) }
+
+// Run makes events and sends them until ctx ends. Each address has a goroutine of its own, so none waits for another.
+func (s *Service) Run(ctx context.Context) {
+	var all sync.WaitGroup
+	defer all.Wait()
+	all.Go(func() {
+		s.repeat(ctx, "the events of partners could not be made", func() error { return s.lookInTurn(ctx, &s.last) })
+	})
+	s.repeat(ctx, "the webhooks of partners could not be read", func() error { return s.dispatch(ctx, &all) })
+}
+
+// hasListeners reports whether any partner's program may be told of changes. Rests and retries then go by the time.
+func (s *Service) hasListeners() bool {
+	callers, err := s.cfg.Callers(partnerapp.Changes)
+	return err != nil || len(callers) > 0
+}
+
+// repeat says a failure once, and not at each round.
+func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
+	failing := false
+	for turn := range s.cfg.Changes.Every(ctx, s.cfg.Poll, nil) {
+		err := f()
+		turn.AgainIf(err != nil || s.hasListeners())
+		err = unlessStarting(err)
+		if err != nil && !failing && ctx.Err() == nil {
+			s.cfg.Log.Error(failure, "err", err)
+		}
+		failing = err != nil
+	}
+}
+
+// Answers say that nothing follows here from any fact.
+func (s *Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("events follow from district.Desk, which reads the death from the case"),
+		Handover:        feature.Nothing[feature.Handover]("events follow from district.Desk, which reads where the case is"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("events follow from district.Desk, which reads the closure from the case"),
+		Joined:          feature.Nothing[feature.Joined]("an event is about one referral"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a webhook belongs to a partner"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("events are sent on any day"),
+		Retracted:       feature.Nothing[feature.Retracted]("an event quotes no entry"),
+	}
+}

@@ -1,0 +1,69 @@
+package fieldwork
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// Answers returns the handlers of domain events.
+func (*Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("the case is checked when a phone asks or an entry is filed"),
+		Handover:        feature.Nothing[feature.Handover]("an entry about somebody who was taken along follows their case"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("the case is checked when a phone asks or an entry is filed"),
+		Joined:          feature.Nothing[feature.Joined]("an entry is filed in the case that it names"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("an entry of a closed account waits for a decision"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a pack expires after calendar days"),
+		Retracted:       feature.Nothing[feature.Retracted]("a phone gets the changed card at its next contact"),
+	}
+}
+
+// Keepers returns the hooks for erasure and retention.
+func (s *Service) Keepers() []feature.Keeper {
+	return []feature.Keeper{
+		{Table: table.FieldPacks, Sweep: s.sweep},
+		{
+			Table: table.FieldEntries, Label: domain.Label{ID: "Isian dari lapangan", EN: "Entry from the field"},
+			Search: feature.Each(table.FieldCards, s.whoIsIn), Erase: s.erase,
+			Unfinished: feature.UnfinishedWhere(table.FieldCards, func(c Card) (bool, []domain.CaseID) { return true, []domain.CaseID{c.Case} }),
+		},
+	}
+}
+
+func (s *Service) whoIsIn(tx domain.Tx, card Card, row *feature.Row) (err error) {
+	if card.Kind == KindPerson {
+		var e FieldEntry
+		e, err = card.entry(tx)
+		row.Who = feature.WhoIs(e.intake(card.At).Claims...)
+	}
+	row.Cases = []domain.CaseID{card.Case}
+	row.Day = domain.DayOf(card.At.In(s.cfg.Zone))
+	return err
+}
+
+func (s *Service) erase(ctx context.Context, _ feature.Who, rows []feature.Row) error {
+	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
+		card, err := readCard(tx, row.ID)
+		if card.ID == "" {
+			return err
+		}
+		return card.discard(tx)
+	})
+}
+
+func (s *Service) sweep(ctx context.Context) error {
+	life := time.Duration(table.FieldPacks.Days()) * 24 * time.Hour
+	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return domain.Since(s.cfg.Clock(), p.At) > life })
+		for _, id := range old {
+			err = errors.Join(err, tx.Delete(table.FieldPacks, domain.NodeOwner, id))
+		}
+		return err
+	})
+}

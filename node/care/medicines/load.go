@@ -1,0 +1,284 @@
+package medicines
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/care/medchart"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// usualEntries is room for the doses of two days.
+const usualEntries = 24
+
+// A File is the chart of a case, with the allergies and the cases of its person.
+type File struct {
+	*medchart.Chart
+	Person caseload.PersonRecords
+}
+
+// CaseIDs returns the cases whose changes can change the chart.
+func (f File) CaseIDs() (ids []domain.CaseID) {
+	for _, c := range f.Person.Cases {
+		ids = append(ids, c.ID)
+	}
+	return ids
+}
+
+// A Loader reads charts for a caller who has passed the access check. They can show every day from yesterday on.
+type Loader struct {
+	Tx   domain.Tx
+	Here domain.BalaiCode
+	Now  time.Time // in the balai's time zone
+
+	First, Last domain.Day // further days to show; their flags may be incomplete
+	Day         domain.Day // one earlier day to show, with its flags
+	Everything  bool       // use no digest
+
+	// ForOnlooker leaves confidential allergies out of the check. Somebody who gives no doses has no need to infer them.
+	ForOnlooker bool
+}
+
+// Load reads the chart of a case.
+func (l Loader) Load(c domain.Case) (File, error) {
+	person, err := caseload.PersonRecordsOf(l.Tx, c)
+	if err != nil {
+		return File{}, err
+	}
+	l.Tx = person.Rows
+	h := &medchart.History{Case: c.ID, Allergies: person.Checked, OutOfCare: map[domain.CaseID][]medchart.Period{}}
+	if l.ForOnlooker {
+		h.Allergies = slices.DeleteFunc(slices.Clone(h.Allergies), func(a medchart.Allergy) bool {
+			isSecret := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Secrecy != "" }
+			return person.HiddenIn[a.ID] != "" || slices.ContainsFunc(person.Allergies.Unlisted, isSecret)
+		})
+	}
+	h.Upgraded, err = upgraded(l.Tx)
+	if err != nil {
+		return File{}, err
+	}
+	if h.Upgraded.IsZero() || h.Upgraded.After(l.Now) {
+		h.Upgraded = l.Now
+	}
+	steps, err := l.stepsOf(person.Cases)
+	if err != nil {
+		return File{}, err
+	}
+	if l.Day != "" && l.Day < digestDay(l.Now) {
+		reach := medchart.Reach(slices.Concat(steps...))
+		l.First, l.Last = l.Day.Plus(-reach), l.Day.Plus(reach)
+	}
+	for i, one := range person.Cases {
+		if err := l.addMedicines(h, one, steps[i], person.DeathNoted); err != nil {
+			return File{}, err
+		}
+		if err := l.addAbsences(h, one.ID); err != nil {
+			return File{}, err
+		}
+	}
+	h.ReturnChecks, err = stored.Rows[medchart.ReturnCheck](l.Tx, table.ReturnChecks, c.ID)
+	if err != nil {
+		return File{}, err
+	}
+	if err := l.addTransfers(h, c); err != nil {
+		return File{}, err
+	}
+	return File{medchart.New(*h), person}, nil
+}
+
+func (l Loader) stepsOf(cases []domain.Case) ([][]medchart.Step, error) {
+	all := make([][]medchart.Step, len(cases))
+	for i, c := range cases {
+		steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		all[i] = steps
+	}
+	return all, nil
+}
+
+func (l Loader) addMedicines(h *medchart.History, c domain.Case, steps []medchart.Step, deathNoted time.Time) error {
+	if len(steps) == 0 {
+		return nil
+	}
+	h.Steps, h.Entries = append(h.Steps, steps...), slices.Grow(h.Entries, usualEntries)
+	if c.Died != "" {
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestOn(c.Died, deathNoted)})
+	}
+	if !c.InCare() {
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestFor(c.Ended, time.Time{})})
+	}
+	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
+	if err != nil {
+		return err
+	}
+	if l.Everything || digest.Before > digestDay(l.Now) { // the clock was set back
+		return l.addEntries(h, c.ID, "", "")
+	}
+	h.Digests = append(h.Digests, digest)
+	if l.First != "" && l.First < digest.Before {
+		if err := l.addEntries(h, c.ID, l.First, min(l.Last.Plus(1), digest.Before)); err != nil {
+			return err
+		}
+	}
+	return l.addEntries(h, c.ID, digest.Before, "")
+}
+
+// addEntries reads the days from one until before another. Either may be "".
+func (l Loader) addEntries(h *medchart.History, id domain.CaseID, from, before domain.Day) error {
+	return l.Tx.Each(table.Rounds, string(id), care.RoundPrefix(from), func(row string, decode func(any) error) (bool, error) {
+		if before != "" && row >= care.RoundPrefix(before) {
+			return false, nil
+		}
+		var r care.Record[care.Round]
+		err := decode(&r)
+		for _, d := range r.Data.Doses {
+			h.Entries = append(h.Entries, medchart.Entry{Day: r.Data.Day, WrittenDose: care.WrittenDose{Dose: d, By: r.By, Balai: r.Balai}})
+		}
+		return true, err
+	})
+}
+
+// latestOn returns the last moment at which something can have happened that has only a day. written may be zero.
+func (l Loader) latestOn(day domain.Day, written time.Time) time.Time {
+	return slices.MinFunc([]time.Time{day.Plus(1).In(l.Now.Location()), cmp.Or(written, l.Now), l.Now}, time.Time.Compare)
+}
+
+// latestFor is latestOn for a stored instant, which may stand for a day.
+func (l Loader) latestFor(at, written time.Time) time.Time {
+	if !isNoon(at, offsetMinutes(l.Now)) {
+		return at
+	}
+	return l.latestOn(domain.DayOf(at.In(l.Now.Location())), written)
+}
+
+// isNoon reports whether t has only a day. An earlier day of a closure or a handover is stored as its noon.
+func isNoon(t time.Time, utcOffset int) bool {
+	t = t.In(time.FixedZone("", 60*utcOffset))
+	return t.Hour() == 12 && t.Truncate(time.Hour).Equal(t) // all zones of the country are whole hours
+}
+
+// toDoctor is the kind of absence after which the return always asks.
+const toDoctor = "rumah sakit"
+
+func (l Loader) addAbsences(h *medchart.History, id domain.CaseID) error {
+	stays, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, id)
+	for _, stay := range stays {
+		for _, a := range stay.Data.Away {
+			away := medchart.Absence{Period: medchart.Period{From: cmp.Or(a.LeftAt, a.From.In(l.Now.Location()))}}
+			away.Outing, away.LeftSometime = a.Kind != toDoctor, a.LeftAt.IsZero()
+			if until := cmp.Or(a.Until, stay.Data.Until); until != "" {
+				away.Until, away.BackSometime = cmp.Or(a.BackAt, until.In(l.Now.Location())), a.BackAt.IsZero()
+				away.NeedsCheck = stay.Balai == l.Here && (!a.BackAt.IsZero() || away.Until.After(h.Upgraded))
+			} else if stay.Balai != l.Here {
+				continue
+			}
+			h.Absences = append(h.Absences, away)
+		}
+	}
+	return err
+}
+
+// addTransfers adds arrivals, journeys and the times during which the case was closed.
+func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
+	h.UTCOffset = offsetMinutes(l.Now)
+	if len(h.Steps) == 0 && c.From == "" {
+		return nil
+	}
+	steps, err := stored.Rows[domain.Step](l.Tx, table.Steps, c.ID)
+	if err != nil {
+		return err
+	}
+	slices.SortFunc(steps, func(a, b domain.Step) int {
+		return cmp.Or(cmp.Or(a.Written, a.At).Compare(cmp.Or(b.Written, b.At)), cmp.Compare(a.What, b.What))
+	})
+	var closed time.Time
+	for _, s := range steps {
+		switch s.What {
+		case domain.WasClosed:
+			closed = l.latestFor(s.At, s.Written)
+		case domain.WasReopened:
+			if !closed.IsZero() && !s.Cancelled {
+				h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: closed, Until: s.At})
+			}
+			if written := cmp.Or(s.Written, s.At); !s.Cancelled && written.After(h.Upgraded) { // the old list may be out of date
+				h.ReturnChecks = append(h.ReturnChecks, medchart.ReturnCheck{At: written, Changed: true})
+			}
+		case domain.WasReceived:
+			err = l.addArrival(h, s, steps)
+		case domain.WasThawed:
+			err = l.addThaw(h, c, s, steps)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	switch {
+	case c.AwaitsHandover():
+		return l.addArrival(h, domain.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
+	case c.State == domain.OnOffer:
+		return l.addOpenTransfer(h, c.Handoff)
+	}
+	return nil
+}
+
+// addArrival takes the step of a handover, or what is known of one that is still to come.
+func (l Loader) addArrival(h *medchart.History, received domain.Step, steps []domain.Step) error {
+	came := firstFile(steps, received.Handoff)
+	at := cmp.Or(received.Arrived, received.At)
+	arrival := medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai}
+	const halfDay = 12 * time.Hour
+	arrival.Sometime = isNoon(at, l.offsetOf(h, received.Balai)) && !cmp.Or(received.Written, l.Now).Before(at.Add(halfDay))
+	l.addLeg(h, received.Other, arrival)
+	way := medchart.Absence{Period: medchart.Period{Until: at}, NeedsCheck: received.Balai == l.Here}
+	if arrival.Sometime {
+		way.Until, way.BackSometime = at.Add(-halfDay), true
+	}
+	transfer, err := l.transfer(received.Handoff)
+	hasMoves := !journey.AwaySince(transfer).IsZero() || len(transfer.Trips) > 0
+	if err == nil && !hasMoves { // a later transfer may not have inherited the departure
+		transfer, err = l.transfer(came.Handoff)
+	}
+	l.addJourney(h, transfer, way)
+	return err
+}
+
+func (l Loader) addLeg(h *medchart.History, from domain.BalaiCode, arrival medchart.Arrival) {
+	arrival.UTCOffset = l.offsetOf(h, arrival.Balai)
+	if n := len(h.Arrivals); n == 0 {
+		h.UTCOffset = l.offsetOf(h, from)
+	} else if before := h.Arrivals[n-1].At; !arrival.At.After(before) { // its day was typed in
+		arrival.At = before.Add(time.Microsecond)
+	}
+	h.Arrivals = append(h.Arrivals, arrival)
+}
+
+// offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.
+func (l Loader) offsetOf(h *medchart.History, balai domain.BalaiCode) int {
+	if balai == l.Here {
+		return offsetMinutes(l.Now)
+	}
+	for _, s := range h.Steps {
+		if s.Balai == balai && s.Data.Format >= care.MedicineFormat {
+			return s.Data.UTCOffset
+		}
+	}
+	for _, e := range h.Entries {
+		if e.Balai == balai && !e.GivenAt.IsZero() {
+			return offsetMinutes(e.GivenAt)
+		}
+	}
+	return offsetMinutes(l.Now)
+}
+
+func offsetMinutes(t time.Time) int {
+	_, seconds := t.Zone()
+	return seconds / 60
+}

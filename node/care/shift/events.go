@@ -1,0 +1,153 @@
+package shift
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/care/medchart"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// An EventKind is something that the next shift must know.
+type EventKind string
+
+// The kinds of HouseEvent.
+const (
+	Incident        EventKind = "incident"
+	MissedDose      EventKind = "dose"
+	FlaggedDose     EventKind = "flagged"
+	Arrival         EventKind = "arrival"
+	ChangedMedicine EventKind = "medicine"
+)
+
+// EventKinds has the most pressing kind first.
+var EventKinds = []EventKind{Incident, FlaggedDose, MissedDose, ChangedMedicine, Arrival}
+
+// A HouseEvent is something that happened to a resident.
+type HouseEvent struct {
+	Kind      EventKind     `json:"kind" doc:"incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine or arrival"`
+	Case      domain.CaseID `json:"case"`
+	At        time.Time     `json:"at"`
+	State     string        `json:"state,omitempty" doc:"The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; bed or back"`
+	Medicines []string      `json:"medicines,omitempty"`
+}
+
+// incidents goes by the entries that each incident leaves beside its note, so that years of notes are not read.
+func (r request) incidents(o occupant, since time.Time) (events []HouseEvent, _ error) {
+	entries, err := stored.Rows[care.Record[danger.Entry]](r.tx, table.Dangers, o.ID())
+	for _, entry := range entries {
+		if entry.Data.Reported == "" || entry.Written.Before(since) {
+			continue
+		}
+		event, readable, err := r.incident(o, entry.Data.Reported)
+		if err != nil {
+			return nil, err
+		}
+		if readable {
+			events = append(events, event)
+		}
+	}
+	return events, err
+}
+
+func (r request) incident(o occupant, id string) (_ HouseEvent, readable bool, _ error) {
+	note, err := stored.Row[domain.Note](r.tx, table.Notes, o.ID(), id)
+	if err != nil {
+		return HouseEvent{}, false, err
+	}
+	if note.ID != "" {
+		shown, err := o.ReadNote(note)
+		return HouseEvent{Kind: Incident, At: note.At, State: note.Event}, shown != nil, err
+	}
+	entry, err := stored.Row[care.Record[care.Incident]](r.tx, table.CareIncidents, o.ID(), id)
+	return HouseEvent{Kind: Incident, At: entry.Written, State: entry.Data.Kind}, entry.ID != "" && o.ReadsFile(), err
+}
+
+// arrivals leaves out an imported stay, which is written long after it began.
+func arrivals(stay care.Record[care.Stay], since time.Time) (events []HouseEvent) {
+	firstDay := domain.DayOf(since)
+	if stay.Written.After(since) && stay.Data.From >= firstDay.Plus(-PaperDays) {
+		events = append(events, HouseEvent{Kind: Arrival, At: stay.Written, State: "bed"})
+	}
+	if away := stay.Data.Away; len(away) > 0 && away[len(away)-1].Until >= firstDay {
+		events = append(events, HouseEvent{Kind: Arrival, At: away[len(away)-1].Until.In(since.Location()), State: "back"})
+	}
+	return events
+}
+
+var missedStates = []string{care.DoseRefused, care.DoseWithheld, care.DoseUnknown, care.DoseLate, care.DoseMissed}
+
+// isHarmless is true for a flag that says only when or where a dose was given.
+func isHarmless(flag care.DoseHold) bool { return flag == care.HoldLate || flag == care.HoldAway }
+
+func doseEvents(recent []MedicineRound, since time.Time) (events []HouseEvent) {
+	add := func(kind EventKind, at time.Time, state, name string) {
+		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.Kind == kind && e.State == state && e.At.Equal(at) })
+		if i < 0 {
+			i = len(events)
+			events = append(events, HouseEvent{Kind: kind, At: at, State: state})
+		}
+		events[i].Medicines = append(events[i].Medicines, name)
+	}
+	for _, round := range recent {
+		for _, dose := range round.Doses {
+			switch flags := slices.DeleteFunc(slices.Clone(dose.Slot.Flags), isHarmless); {
+			case !round.At.After(since):
+			case len(flags) > 0:
+				add(FlaggedDose, round.At, string(flags[0]), dose.Name)
+			case slices.Contains(missedStates, dose.State) || dose.State == care.DoseAway && dose.IsOpen():
+				add(MissedDose, round.At, dose.State, dose.Name)
+			}
+		}
+	}
+	return events
+}
+
+// StillOpen is the state of the one MissedDose that stands for all open doses from before the other events.
+const StillOpen = "open"
+
+func olderDoses(status medchart.Status, since time.Time) []HouseEvent {
+	if status.Oldest.IsZero() || status.Oldest.After(since) {
+		return nil
+	}
+	return []HouseEvent{{Kind: MissedDose, At: status.Oldest, State: StillOpen}}
+}
+
+// lastChange counts a planned order once more when it starts.
+func lastChange(changes []medchart.Step, now time.Time) (last medchart.Step) {
+	for _, step := range changes {
+		if start := step.Data.StartsAt; step.Data.Stopped == "" && last.Data.Stopped == "" && start.After(step.Written) && !start.After(now) {
+			step.Written = start
+		}
+		if step.Data.Stopped != "" || !step.Written.Before(last.Written) {
+			last = step
+		}
+	}
+	return last
+}
+
+func changedMedicines(chart *medchart.Chart, since, now time.Time) (events []HouseEvent) {
+	for _, line := range chart.Lines() {
+		changes := line.Changes()
+		step, state := lastChange(changes, now), "changed"
+		switch {
+		case step.Written.Before(since):
+			continue
+		case line.Head().Data.Stopped != "":
+			state = "stopped"
+		case len(changes) == 1:
+			state = "added"
+		}
+		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.State == state && distance(e.At, step.Written) < time.Hour })
+		if i < 0 {
+			i = len(events)
+			events = append(events, HouseEvent{Kind: ChangedMedicine, At: step.Written, State: state})
+		}
+		events[i].Medicines = append(events[i].Medicines, step.Data.Name)
+	}
+	return events
+}

@@ -1,0 +1,137 @@
+package shift
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// The states of a roll call that have a rule of their own. The others are in care.AbsenceKinds.
+const (
+	Present = "hadir"
+	Missing = "tanpa izin"
+)
+
+// The incident that a missing person gets. The texts are stored.
+const (
+	missingEvent   = "meninggalkan balai"
+	missingAccount = "Tidak ditemukan saat kehadiran di asrama diperiksa."
+)
+
+// A RollCall names only the people whose state has changed. Whoever is away stays away until a roll call finds them present.
+type RollCall struct {
+	Day     domain.Day       `json:"day,omitempty" maxLength:"10" doc:"Without it: today"`
+	Changes []RollCallChange `json:"changes,omitempty"`
+}
+
+// A RollCallChange is where one resident is.
+type RollCallChange struct {
+	Case  domain.CaseID `json:"case"`
+	State string        `json:"state" enum:"hadir,rumah sakit,izin,tanpa izin,lainnya" doc:"tanpa izin also reports an incident"`
+}
+
+// A RollCallStamp says who took a roll call. It is a row of table.RollCalls.
+type RollCallStamp struct {
+	At time.Time     `json:"at"`
+	By domain.UserID `json:"by"`
+}
+
+// StateOf returns the state of a roll call that an absence stands for.
+func StateOf(away *care.Absence) string {
+	if away == nil {
+		return Present
+	}
+	return away.Kind
+}
+
+// TakeRollCall saves all changes or none. A state that is recorded already changes nothing, so two colleagues who
+// miss the same person report one incident. The error is Invalid with the fields, NotFound or Forbidden.
+func (s *Service) TakeRollCall(ctx context.Context, by domain.Actor, id care.ID, in RollCall) error {
+	return s.write(ctx, by, ofRollCall, func(r request) error {
+		house, err1 := r.house(id)
+		day, err2 := s.recentDay(in.Day)
+		err3 := checkList("changes", in.Changes, func(c RollCallChange) domain.CaseID { return c.Case })
+		if err := cmp.Or(err1, err2, err3); err != nil {
+			return err
+		}
+		for i, change := range in.Changes {
+			if err := r.changeState(house, change, day); err != nil {
+				return within(domain.Indexed("changes", i), err)
+			}
+		}
+		if err := r.checkWorksAt(house); err != nil || day != s.base.Today() {
+			return err
+		}
+		return r.tx.Put(table.RollCalls, domain.NodeOwner, string(id), RollCallStamp{At: s.base.Clock().UTC(), By: by.User})
+	})
+}
+
+// checkWorksAt keeps somebody who sees no resident from saying that all were counted.
+func (r request) checkWorksAt(house care.House) error {
+	for _, bed := range house.Beds {
+		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, domain.NodeOwner, bed.ID)
+		if err != nil {
+			return err
+		}
+		if o, err := r.findOccupant(house, use.Case); o != nil || err != nil {
+			return err
+		}
+	}
+	return domain.Forbidden.Because("nobody in this house is on your list; ask a supervisor to assign you")
+}
+
+func (r request) changeState(house care.House, change RollCallChange, day domain.Day) error {
+	o, err := r.occupant(house, change.Case)
+	if o == nil || err != nil {
+		return cmp.Or(err, notListed("case"))
+	}
+	if StateOf(o.stay.Data.NowAway()) == change.State {
+		return nil
+	}
+	if err := setState(&o.stay.Data, change.State, day, r.base.Now()); err != nil {
+		return err
+	}
+	if change.State != Missing {
+		return o.SaveStay(o.stay, nil)
+	}
+	return o.SaveStay(o.stay, &caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
+}
+
+// setState leaves the hour of an earlier day unknown.
+func setState(stay *care.Stay, state string, day domain.Day, now time.Time) error {
+	var at time.Time
+	if day == domain.DayOf(now) {
+		at = now.UTC()
+	}
+	var faults domain.Checker
+	faults.OneOf("state", state, append([]string{Present}, care.AbsenceKinds...)...)
+	lastChange := stay.From
+	if len(stay.Away) > 0 {
+		last := &stay.Away[len(stay.Away)-1]
+		lastChange = max(last.From, last.Until)
+		if last.Until == "" {
+			last.Until, last.BackAt = day, at
+		}
+	}
+	if day < lastChange {
+		faults.Addf("state", "a later day is recorded for this person already; enter the days in their order")
+	}
+	if state != Present {
+		stay.Away = append(stay.Away, care.Absence{Kind: state, From: day, LeftAt: at})
+	}
+	return domain.Faulty(faults...)
+}
+
+// timeOn is zero, which means now, for today. A list on paper gives only its day, so its entries get noon.
+func (s *Service) timeOn(day domain.Day) time.Time {
+	if day == s.base.Today() {
+		return time.Time{}
+	}
+	return day.In(s.base.Zone).Add(12 * time.Hour)
+}

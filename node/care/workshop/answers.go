@@ -1,0 +1,122 @@
+package workshop
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// The notes of a device or a place that the node has ended. They go into the file, which is Indonesian.
+const (
+	endedByDeath  = "Penerima meninggal dunia"
+	endedAsDouble = "Orang yang sama sudah terdaftar di kursus ini"
+)
+
+// Answers say what follows here from each fact.
+func (s *Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Follows(s.answerDeath),
+		Handover:        feature.Follows(s.answerHandover),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("a place is free with its case, and people go home while their wheelchair is made"),
+		Joined:          feature.Follows(s.answerJoined),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a device to whoever else makes them"),
+		ChangedCalendar: feature.Follows(s.tellOfClosedDays),
+		Retracted:       feature.Nothing[feature.Retracted]("an order is withdrawn once its device is no longer in the file"),
+	}
+}
+
+// answerDeath cancels devices with their fittings and orders, and frees places. If the death is taken
+// back they go on, but an order has to be placed again.
+func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
+	c, all, err := provisionsOf(tx, d.Case.ID)
+	for _, r := range all {
+		switch {
+		case c.Died != "" && r.Data.IsUnderWay():
+			err = errors.Join(err, s.end(tx, r, c.Died, endedByDeath))
+		case c.Died == "" && r.Data.Work.Note == endedByDeath:
+			err = errors.Join(err, s.resume(tx, r))
+		}
+	}
+	return err
+}
+
+func (s *Service) end(tx domain.Tx, r provision, day domain.Day, why string) (err error) {
+	p, day := &r.Data, max(day, r.Data.Since)
+	if p.Kind != care.ProvisionAid {
+		p.Asked, p.State, p.Since = p.DayOf(care.Asked), stopped, day
+	} else if *p = p.AtStep(care.Cancelled, day); IsOpen(p.Order) {
+		err = s.withdraw(tx, OrderOf(r, s.cfg.Balai))
+		p.Order.State = Withdrawn
+	}
+	p.Work.Appointment, p.Work.Hour, p.Work.Note = "", "", why
+	return errors.Join(err, s.saveAsNode(tx, r))
+}
+
+// resume leaves a place ended if somebody else has got it meanwhile.
+func (s *Service) resume(tx domain.Tx, r provision) error {
+	p := &r.Data
+	switch p.Work.Note = ""; p.State {
+	case care.Cancelled:
+		s.followWork(p)
+	case stopped:
+		c, taken, err := loadCourse(tx, p.Course)
+		if err != nil && !errors.Is(err, domain.NotFound) {
+			return err
+		}
+		if err != nil || taken < c.Places { // a training need not be a course of ours
+			p.State, p.Since = Attending, p.DayOf(care.Asked)
+		}
+	}
+	return s.saveAsNode(tx, r)
+}
+
+func (s *Service) saveAsNode(tx domain.Tx, r provision) error {
+	line := nodeLine()
+	line.Case, line.What = r.Case, "provision"
+	return errors.Join(s.cfg.Cases.SaveProvision(tx, "", &r), s.cfg.Record(tx, line))
+}
+
+// answerHandover withdraws the orders of a case: the balai that has it now orders for itself.
+func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
+	all, err := stored.Rows[provision](tx, table.Provisions, h.Case.ID)
+	for _, r := range all {
+		if order := OrderOf(r, s.cfg.Balai); IsOpen(order) {
+			err = errors.Join(err, s.withdrawUnwanted(tx, placedOrder{Order: order, Case: r.Case, Row: r.ID}))
+		}
+	}
+	return err
+}
+
+// answerJoined leaves one person one place in each course: the one that was taken first.
+func (s *Service) answerJoined(tx domain.Tx, j feature.Joined) error {
+	cases, err := domain.CasesWithSecret(tx, j.Cases[0])
+	if err != nil || j.Apart {
+		return err
+	}
+	var seats []seat
+	for _, one := range cases {
+		c, all, also := provisionsOf(tx, one.ID)
+		err = errors.Join(err, also)
+		for _, r := range all {
+			if x := (seat{r, c}); x.isTaken() && r.Data.Course != "" {
+				seats = append(seats, x)
+			}
+		}
+	}
+	slices.SortStableFunc(seats, func(a, b seat) int {
+		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.of.Number, b.of.Number))
+	})
+	sameCourse := func(a, b seat) bool { return a.Data.Course == b.Data.Course }
+	return errors.Join(err, feature.Doubles(tx, seats, func(x seat) domain.Case { return x.of }, sameCourse, func(x, _ seat) error {
+		return errors.Join(
+			s.end(tx, x.provision, s.cfg.Today(), endedAsDouble),
+			tx.Delete(table.Enrolments, domain.NodeOwner, string(x.Data.Course+"/"+x.ID)),
+		)
+	}))
+}

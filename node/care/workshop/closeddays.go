@@ -1,0 +1,87 @@
+package workshop
+
+import (
+	"cmp"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+)
+
+// tellOfClosedDays tells those who must move a fitting or a lesson, and ring up whoever was to come.
+func (s *Service) tellOfClosedDays(tx domain.Tx, changed feature.ChangedCalendar) error {
+	days := changed.Now.ClosedSince(changed.Was, s.cfg.Today())
+	if days == nil {
+		return nil
+	}
+	return cmp.Or(s.tellOfFittings(tx, table.Provisions, days), s.tellOfFittings(tx, table.WorkOrders, days), s.tellOfLessons(tx, days))
+}
+
+func (s *Service) tellOfFittings(tx domain.Tx, in table.Name, days []domain.Day) error {
+	var met []Order
+	err := tx.All(in, func(_, _ string, decode func(any) error) (bool, error) {
+		var o Order
+		var err error
+		if in == table.WorkOrders {
+			err = decode(&o)
+		} else {
+			err = decode(&o.Record)
+		}
+		if o.Data.IsAwaited() && slices.Contains(days, o.Data.Work.Appointment) {
+			met = append(met, o)
+		}
+		return true, err
+	})
+	for _, o := range met {
+		n := access.Notice{Number: Reference(o.Record), Day: o.Data.Work.Appointment, About: "/bengkel/" + string(o.ID)}
+		makers := []domain.Role{access.Therapist, access.Instructor}
+		var c domain.Case
+		if in == table.Provisions {
+			if c, err = domain.CaseOf(tx, o.Case); err != nil {
+				return err
+			}
+			if n.Case = c.ID; c.NeedsGrant() {
+				makers = nil
+			}
+		}
+		if c.State == domain.HandedOver {
+			continue
+		}
+		if err := access.TellOfClosedDay(tx, s.cfg.Now(), n, []domain.UserID{c.Lead}, makers...); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// ClosedOn returns the first of some days on which the course would have met, or "".
+func (c Course) ClosedOn(days []domain.Day) domain.Day {
+	day, _ := domain.First(days, func(d domain.Day) bool { return !c.Cancelled && c.From <= d && d <= c.Until })
+	return day
+}
+
+// tellOfLessons tells the instructors, who see the class before. On its first day they have not, so
+// then the lead of each participant is told too.
+func (s *Service) tellOfLessons(tx domain.Tx, days []domain.Day) error {
+	courses, err := stored.Rows[Course](tx, table.Courses, domain.NodeOwner)
+	for _, course := range courses {
+		n := access.Notice{Number: course.Name, Day: course.ClosedOn(days), About: "/kursus/" + string(course.ID)}
+		if n.Day == "" {
+			continue
+		}
+		seats, err := seatsOf(tx, course.ID, everyCase)
+		err = cmp.Or(err, access.TellOfClosedDay(tx, s.cfg.Now(), n, nil, access.Instructor))
+		for _, x := range seats {
+			if n.Case, n.Number = x.of.ID, x.of.Number; n.Day == course.From && x.isTaken() {
+				err = cmp.Or(err, access.TellOfClosedDay(tx, s.cfg.Now(), n, []domain.UserID{x.of.Lead}))
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
+}

@@ -1,0 +1,44 @@
+package caseload
+
+import (
+	"errors"
+
+	"serasi/node/domain"
+	"serasi/node/platform/feature"
+)
+
+// Answers say what follows here from each fact.
+func (cs *Cases) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Follows(cs.answerDeath),
+		Handover:        feature.Follows(cs.answerHandover),
+		ClosedCase:      feature.Follows(cs.answerClosedCase),
+		Joined:          feature.Follows(cs.answerJoined),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
+		Retracted:       feature.Follows(cs.answerRetracted),
+		ChangedCalendar: feature.Follows(cs.tellOfClosedDays),
+	}
+}
+
+func (cs *Cases) answerHandover(tx domain.Tx, h feature.Handover) error {
+	f := cs.caseIn(tx, h.Case, "")
+	if err := f.dropAsksWhichGoesOn(); err != nil {
+		return err
+	}
+	if err := f.dependants().AskAfterHandover(); err != nil {
+		return err
+	}
+	if err := f.askToPassOn(f.c, askToPassOnThere); err != nil {
+		return err
+	}
+	if err := (versions{f}).drop(); err != nil {
+		return err
+	}
+	return f.endReview()
+}
+
+// answerClosedCase has no bed to free: vacate has done that.
+func (cs *Cases) answerClosedCase(tx domain.Tx, closed feature.ClosedCase) error {
+	f := cs.caseIn(tx, closed.Case, "")
+	return errors.Join(f.dropAsksWhichGoesOn(), f.endReview())
+}

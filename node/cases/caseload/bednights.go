@@ -1,0 +1,117 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+)
+
+// bedNights is a row of BedNights: when one stay had a bed. It names no case, so it tells whether
+// a bed was free on a day without a look at anybody's file.
+type bedNights struct {
+	From  domain.Day `json:"from"`
+	Until domain.Day `json:"until,omitempty"` // the morning on which it was left; "": not yet
+}
+
+func (a bedNights) overlaps(b bedNights) bool {
+	return (b.Until == "" || a.From < b.Until) && (a.Until == "" || b.From < a.Until)
+}
+
+// noteNights follows every stay that is written. A stay at another balai has no bed here.
+func noteNights(tx domain.Tx, r care.Record[care.Stay]) error {
+	if here, err := tx.Get(table.Houses, domain.NodeOwner, string(r.Data.House), new(care.House)); err != nil || !here {
+		return err
+	}
+	var err error
+	for _, bed := range r.Data.Beds() {
+		err = errors.Join(err, tx.Put(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}))
+	}
+	return err
+}
+
+// nightsOfOthers returns when a bed was used, apart from one stay.
+func nightsOfOthers(tx domain.Tx, bed, stay care.ID) (list []bedNights, err error) {
+	var now BedUse
+	if _, err := tx.Get(table.Beds, domain.NodeOwner, string(bed), &now); err != nil {
+		return nil, err
+	}
+	err = tx.Each(table.BedNights, domain.NodeOwner, string(bed), func(id string, decode func(any) error) (bool, error) {
+		other, ofBed := strings.CutPrefix(id, string(bed)+"/")
+		var n bedNights
+		if !ofBed {
+			return false, nil
+		}
+		err := decode(&n)
+		// The stay of an erased case, or of an import that was taken back, never ended.
+		gone := n.Until == "" && (care.ID(other) != now.Stay || caseErased(tx, now.Case))
+		if care.ID(other) != stay && !gone {
+			list = append(list, n)
+		}
+		return true, err
+	})
+	return list, err
+}
+
+// freeSince is the day on which a bed was last left, or "".
+func freeSince(tx domain.Tx, bed care.ID) (day domain.Day, err error) {
+	all, err := nightsOfOthers(tx, bed, "")
+	for _, n := range all {
+		day = max(day, n.Until)
+	}
+	return day, err
+}
+
+// checkNights refuses a stay for whose nights somebody else had the bed. The fault is at field.
+func checkNights(tx domain.Tx, r care.Record[care.Stay], field string) error {
+	var others []bedNights
+	for _, bed := range r.Data.Beds() {
+		nights, err := nightsOfOthers(tx, bed, r.ID)
+		if err != nil {
+			return err
+		}
+		others = append(others, nights...)
+	}
+	for _, n := range others {
+		if n.overlaps(bedNights{r.Data.From, r.Data.Until}) {
+			var f domain.Checker
+			if n.Until == "" {
+				f.Addf(field, "would put two people into one bed: somebody else has it since %s", n.From)
+			} else {
+				f.Addf(field, "would put two people into one bed: somebody else had it from %s to %s", n.From, n.Until)
+			}
+			return domain.Faulty(f...)
+		}
+	}
+	return nil
+}
+
+// noteEarlierNights reads the stays once, at the first start after an upgrade.
+func (cs *Cases) noteEarlierNights(ctx context.Context) error {
+	const doneRow = "bed nights" // in Settings
+	var done bool
+	err := cs.cfg.Plain(func(tx domain.Tx) (err error) {
+		_, err = tx.Get(table.Settings, domain.NodeOwner, doneRow, &done)
+		return err
+	})
+	if done || err != nil {
+		return err
+	}
+	return cs.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		var stays []care.Record[care.Stay]
+		err := tx.All(table.Stays, func(_, _ string, decode func(any) error) (bool, error) {
+			var r care.Record[care.Stay]
+			if decode(&r) == nil { // doctor tells of damage
+				stays = append(stays, r)
+			}
+			return true, ctx.Err()
+		})
+		for _, r := range stays {
+			err = errors.Join(err, noteNights(tx, r))
+		}
+		return errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, doneRow, true))
+	})
+}

@@ -1,0 +1,339 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// BedUse is a row of Beds: who has a bed that is taken. There is one row per bed, so no bed can go
+// to two people.
+type BedUse care.BedUse
+
+// Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
+// Conflict if the bed is taken or closed or the person has one or died before, else those of Cases.Edit.
+// During a transfer it is Frozen only at the destination, until the person has arrived.
+func (k *Care) Admit(ctx context.Context, by domain.Actor, id domain.CaseID, in care.Admission) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
+		// An admission from before the death can be entered late, but not for a person who died on the way here.
+		if f.c.Died != "" && (in.From > f.c.Died || f.c.State == domain.Arriving) {
+			return errDied
+		}
+		if now != nil {
+			return domain.Conflict.Because("case %s has a bed already: %s", f.c.Number, now.Data.Place)
+		}
+		r, err = f.admit(in)
+		return err
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// ErrSameBeds comes with the Conflict of a move that would change nothing.
+var ErrSameBeds = errors.New("the same beds")
+
+// MoveBed ends the stay that the caller saw at version and begins another one
+// the same day. The errors are those of Admit; Conflict also if the person has
+// no bed.
+func (k *Care) MoveBed(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
+		if now.Data.Bed == in.Bed && slices.Equal(now.Data.FamilyBeds, in.FurtherBeds()) {
+			return errors.Join(domain.Conflict.Because("case %s has this bed already", f.c.Number), ErrSameBeds)
+		}
+		return versions{f}.keep(ChangeBed, allRowsOf(table.Stays), func() error {
+			if err := f.leave(now, in.From, "pindah kamar"); err != nil {
+				return err
+			}
+			*now, err = f.admit(in)
+			return err
+		})
+	})
+}
+
+// Leave ends the stay that the caller saw at version. The errors are those of
+// MoveBed.
+func (k *Care) Leave(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day, why string) (care.Record[care.Stay], error) {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
+}
+
+// GoAway notes that the person is elsewhere for a while, as in a hospital. The
+// bed is kept, and this balai stays responsible. The errors are those of
+// MoveBed; Conflict also if the person is away already.
+func (k *Care) GoAway(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, a care.Absence) (care.Record[care.Stay], error) {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
+		if now.Data.NowAway() != nil {
+			return domain.Conflict.Because("case %s is away already", f.c.Number)
+		}
+		var hourFaults []domain.Fault
+		a.Until, a.BackAt = "", time.Time{}
+		a.LeftAt, hourFaults = f.instantOn(a.From, a.LeftAt, time.Time{})
+		s := now.Data
+		s.Away = append(slices.Clone(s.Away), a)
+		faults := slices.Concat(a.Check(), f.futureDayFaults("from", a.From), hourFaults)
+		if a.From.Valid() && a.From < s.From {
+			faults = append(faults, domain.Fault{Field: "from", Words: "is before it begins"})
+		}
+		if err := domain.Faulty(faults...); err != nil {
+			return err
+		}
+		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
+	})
+}
+
+// ComeBack ends the absence under way. The errors are those of MoveBed;
+// Conflict also if the person is not away.
+func (k *Care) ComeBack(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day) (care.Record[care.Stay], error) {
+	return k.ComeBackAt(ctx, by, id, version, day, time.Time{})
+}
+
+// instantOn checks the time that somebody gave for a day. Without one it is now for today, and else stays unknown.
+func (f *caseTx) instantOn(day domain.Day, given, earliest time.Time) (time.Time, []domain.Fault) {
+	var faults domain.Checker
+	switch {
+	case given.IsZero() && day == f.day(f.now):
+		return f.now, nil
+	case given.IsZero():
+	case f.day(given) != day || given.After(f.now):
+		faults.Addf("at", "must be a time on that day that has passed")
+	case given.Before(earliest.Truncate(time.Minute)):
+		faults.Addf("at", "is before it begins")
+	}
+	return given.UTC(), faults
+}
+
+// ComeBackAt is ComeBack with the time of the return, which may be zero.
+func (k *Care) ComeBackAt(
+	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day, at time.Time,
+) (care.Record[care.Stay], error) {
+	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
+		if now.Data.NowAway() == nil {
+			return domain.Conflict.Because("case %s is not away", f.c.Number)
+		}
+		s := now.Data
+		s.Away = slices.Clone(s.Away)
+		last := &s.Away[len(s.Away)-1]
+		backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
+		last.Until, last.BackAt = day, backAt
+		if err := domain.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
+			return err
+		}
+		return changeRecord(f, ChangeReturn, table.Stays, now, now.Version, s)
+	})
+}
+
+// stay runs do with the stay under way here, or nil.
+func (k *Care) stay(ctx context.Context, by domain.Actor, id domain.CaseID, do func(*caseTx, *care.Record[care.Stay]) error) error {
+	return k.cs.write(ctx, by, domain.AddToCase, ofStay, id, func(f *caseTx) error {
+		if err := k.cs.checkInCare(f.c); err != nil {
+			return err
+		}
+		now, err := f.stayNow()
+		if err != nil {
+			return err
+		}
+		return do(f, now)
+	})
+}
+
+// changeStay lets do change the current stay, which the caller saw at version. If that version is
+// stale, do still runs so that the error can show both results; the error then rolls back what do
+// wrote.
+func (k *Care) changeStay(
+	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, do func(*caseTx, *care.Record[care.Stay]) error,
+) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) error {
+		if now == nil {
+			return domain.Conflict.Because("case %s has no bed here", f.c.Number)
+		}
+		r = *now
+		if err := do(f, &r); err != nil || now.Version == version {
+			return err
+		}
+		return domain.Stale(now.Data, r.Data)
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// stayNow returns the stay here that has not ended, or nil.
+func (f *caseTx) stayNow() (*care.Record[care.Stay], error) {
+	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	if err != nil {
+		return nil, err
+	}
+	r, ok := care.CurrentStay(all, f.cfg.Balai)
+	if !ok {
+		return nil, nil
+	}
+	return &r, nil
+}
+
+// admit begins a stay.
+func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
+	var r care.Record[care.Stay]
+	h, bed, err := houseOfBed(f.tx, in.Bed)
+	if err != nil {
+		return r, err
+	}
+	p, err := domain.PersonOf(f.tx, f.c)
+	if err != nil {
+		return r, err
+	}
+	faults := slices.Concat(dayFaults(f, "from", in.From), beforeBirthFaults("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
+	if err := domain.Faulty(faults...); err != nil {
+		return r, err
+	}
+	if err := checkBedIsFree(f.tx, bed); err != nil {
+		return r, err
+	}
+	further, err := f.checkFamilyBeds(in, h)
+	if err != nil {
+		return r, err
+	}
+	place := strings.Join(append([]string{placeOfBed(h, bed)}, further...), "; ")
+	before, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	if err != nil {
+		return r, err
+	}
+	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion, FamilyBeds: in.FurtherBeds()})
+	for _, one := range before { // whoever saw the stay before has not seen this one
+		r.Version = max(r.Version, one.Version+1)
+		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
+			return r, domain.Faulty(domain.Fault{
+				Field: "from",
+				Words: "is before the person left the bed they had until then",
+			})
+		}
+	}
+	if err := checkNights(f.tx, r, "from"); err != nil {
+		return r, err
+	}
+	if err := f.takeBeds(r); err != nil {
+		return r, err
+	}
+	if err := saveRecord(f, table.Stays, r); err != nil {
+		return r, err
+	}
+	err = f.fitStay(&r)
+	return r, err
+}
+
+func checkBedIsFree(tx domain.Tx, bed care.Bed) error {
+	var taken BedUse
+	found, err := tx.Get(table.Beds, domain.NodeOwner, string(bed.ID), &taken)
+	switch {
+	case err != nil:
+		return fmt.Errorf("read who has a bed: %w", err)
+	case found && !caseErased(tx, taken.Case):
+		return domain.Conflict.Because("the bed %s is taken", bed.Name)
+	case bed.Closed:
+		return domain.Conflict.Because("the bed %s is out of use", bed.Name)
+	}
+	return nil
+}
+
+func placeOfBed(h care.House, bed care.Bed) string {
+	return strings.Join(slices.DeleteFunc([]string{h.Site, h.Name, bed.Room, bed.Name}, func(s string) bool { return s == "" }), ", ")
+}
+
+func (f *caseTx) takeBeds(r care.Record[care.Stay]) (err error) {
+	for _, bed := range r.Data.Beds() {
+		err = errors.Join(err, put(f.tx, table.Beds, domain.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}))
+	}
+	return err
+}
+
+func (f *caseTx) freeBeds(s care.Stay) (err error) {
+	for _, bed := range s.Beds() {
+		err = errors.Join(err, f.tx.Delete(table.Beds, domain.NodeOwner, string(bed)))
+	}
+	return err
+}
+
+// caseErased reports whether a case was erased, and its stay with it.
+func caseErased(tx domain.Tx, id domain.CaseID) bool {
+	_, err := domain.UnopenedCase(tx, id)
+	return errors.Is(err, domain.NotFound)
+}
+
+// leave ends a stay and frees its bed.
+func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) error {
+	s := r.Data
+	s.Until, s.Left = day, why
+	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
+		s.Away = slices.Clone(s.Away)
+		s.Away[n-1].Until = max(day, s.Away[n-1].From)
+		s.Away[n-1].BackAt, _ = f.instantOn(day, time.Time{}, time.Time{})
+	}
+	faults := dayFaults(f, "day", day)
+	for _, x := range s.Check() {
+		if x.Field == "until" {
+			x.Field = "day"
+		}
+		faults = append(faults, x)
+	}
+	if why == "" {
+		faults = append(faults, domain.Fault{Field: "left", Words: "is missing"})
+	}
+	if err := domain.Faulty(faults...); err != nil {
+		return err
+	}
+	if err := f.freeBeds(s); err != nil {
+		return fmt.Errorf("free a bed: %w", err)
+	}
+	kind := ChangeStayEnd
+	if why == care.LeftByDeath { // it is taken back with the death
+		kind = ChangeDeath
+	}
+	return changeRecord(f, kind, table.Stays, r, r.Version, s)
+}
+
+// vacate frees the bed of a case that ended here or went elsewhere. Whoever
+// closes a case or follows the ledger need not think of beds.
+func (f *caseTx) vacate() error {
+	was, now := f.was.State, f.c.State
+	if was == now || now != domain.Closed && now != domain.HandedOver {
+		return nil
+	}
+	r, err := f.stayNow()
+	if err != nil || r == nil {
+		return err
+	}
+	why := "selesai"
+	switch {
+	case now == domain.HandedOver:
+		why = leftForOtherBalai
+	case f.c.Reason == "meninggal dunia":
+		why = "meninggal"
+	case f.c.Reason == "meninggalkan balai tanpa izin":
+		why = "tanpa izin"
+	case f.c.Reason == "reunifikasi":
+		why = "keluarga"
+	}
+	return f.putStayEnd(*r, why)
+}
+
+const leftForOtherBalai = "pindah balai"
+
+// putStayEnd is leave for an end that follows from another fact, and so can neither be refused nor taken back.
+func (f *caseTx) putStayEnd(r care.Record[care.Stay], why string) error {
+	s := r.Data
+	s.Until, s.Left = max(f.day(f.eventTime()), s.From), why
+	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
+		s.Away = slices.Clone(s.Away)
+		s.Away[n-1].Until = s.Until
+	}
+	r.Data, r.Version = s, r.Version+1
+	if err := f.freeBeds(s); err != nil {
+		return fmt.Errorf("free a bed: %w", err)
+	}
+	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
+}

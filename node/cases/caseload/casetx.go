@@ -1,0 +1,259 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"time"
+
+	"serasi/node/cases/caseload/casenumbers"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
+	"serasi/node/platform/access"
+)
+
+// Words of the audit trail for what is read or written of a case. They are
+// stored: add, never rename.
+const (
+	ofCase      = "case"
+	ofList      = "list"
+	ofClaims    = "claims"
+	ofStage     = "stage"
+	ofClosing   = "closing"
+	ofReopening = "reopening"
+	ofNotes     = "notes"
+	ofDocuments = "documents"
+	ofContent   = "document content"
+	ofConsents  = "consents"
+	ofTimeline  = "timeline"
+	ofTrail     = "audit trail"
+	ofCustody   = "custody"
+	ofEpisode   = "new episode"
+	ofSecrecy   = "secrecy"
+)
+
+// caseTx is one case inside one transaction.
+type caseTx struct {
+	*Cases
+	tx  domain.Tx
+	by  domain.UserID // empty: the node itself
+	was domain.Case   // as stored
+	c   domain.Case   // as it shall be
+	now time.Time
+	at  time.Time      // when the recorded event happened; zero: now
+	own *domain.Person // the row under the case as written in this transaction; nil: as stored
+
+	numbers casenumbers.Counter // save writes it
+
+	newConsent domain.ConsentID // written in this transaction: its row has only the time when it was given
+
+	alreadyWaits bool // of a new case: see domain.Intake
+
+	whyAidChanges string // see aidLog
+
+	isKeeping bool // see versions.keep
+
+	sentBack map[revocation.RowRef]bool // see merger.noteSentBack
+}
+
+func (cs *Cases) caseIn(tx domain.Tx, c domain.Case, by domain.UserID) *caseTx {
+	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}
+}
+
+// loadCase is for a caller who has asked the gate, or is the node.
+func (cs *Cases) loadCase(tx domain.Tx, id domain.CaseID, by domain.UserID) (*caseTx, error) {
+	c, err := domain.CaseOf(tx, id)
+	if err != nil {
+		return nil, err
+	}
+	return cs.caseIn(tx, c, by), nil
+}
+
+// errNoCase is all that is heard of a case that is secret, erased or unknown.
+var errNoCase = domain.NotFound.Because("there is no such case, or it needs a grant that you do not have")
+
+// Other rooms bring their own transaction. If that is a Reader, listed and unlock open cases in it.
+// They leave its line alone.
+
+// listed is Reader.Listed for any transaction.
+func (cs *Cases) listed(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) (domain.Case, bool, error) {
+	if r, ok := tx.(*domain.Reader); ok {
+		return r.Listed(act, id)
+	}
+	c, err := cs.permitted(tx, by, act, id)
+	if errors.Is(err, domain.NotFound) || errors.Is(err, domain.Forbidden) {
+		return domain.Case{}, false, nil
+	}
+	return c, err == nil, err
+}
+
+// unlock is Reader.Admit for any transaction. c is nil for a case that is being opened.
+func (cs *Cases) unlock(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID, c *domain.Case) error {
+	if r, ok := tx.(*domain.Reader); ok {
+		return r.Admit(act, string(id), c, errNoCase)
+	}
+	return cs.gate.Check(tx, by, act, c)
+}
+
+// permitted returns a case if by may do act to it, and else the refusal.
+func (cs *Cases) permitted(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) (c domain.Case, err error) {
+	r, ok := tx.(*domain.Reader)
+	if !ok {
+		if c, err = domain.CaseOf(tx, id); err == nil {
+			err = cs.gate.Check(tx, by, act, &c)
+		}
+		return stored.UnlessFailed(c, err)
+	}
+	u, err := domain.UnopenedCase(r, id)
+	if err != nil {
+		return c, err
+	}
+	opened, err := r.Open(act, u, errNoCase)
+	if err != nil {
+		return c, err
+	}
+	return *opened, nil
+}
+
+// writeIn is write inside the caller's transaction. The caller records a refusal.
+func (cs *Cases) writeIn(tx domain.Tx, by domain.Actor, act domain.Action, what string, id domain.CaseID, f func(*caseTx) error) error {
+	c, err := cs.permitted(tx, by, act, id)
+	if err != nil {
+		return err
+	}
+	if err := f(cs.caseIn(tx, c, by.User)); err != nil {
+		return err
+	}
+	return cs.record(tx, by, act, what, c)
+}
+
+func put(tx domain.Tx, t table.Name, owner domain.CaseID, id string, v any) error {
+	if err := tx.Put(t, string(owner), id, v); err != nil {
+		return fmt.Errorf("write %s: %w", t, err)
+	}
+	if stay, ok := v.(care.Record[care.Stay]); ok {
+		return noteNights(tx, stay)
+	}
+	return voidDoseDigest(tx, t, owner, id)
+}
+
+func count(tx domain.Tx, t table.Name, owner domain.CaseID) (int, error) {
+	ids, err := stored.IDs(tx, t, string(owner))
+	return len(ids), err
+}
+
+// save writes the case if anything about it changed. Version grows with the
+// case's own fields; touched says that something beside them has changed.
+func (f *caseTx) save(touched bool) error {
+	changed := !reflect.DeepEqual(&f.was, &f.c)
+	if !changed && !touched {
+		return nil
+	}
+	if changed {
+		f.c.Version++
+	}
+	if touched {
+		if err := f.followWork(); err != nil {
+			return err
+		}
+	}
+	if err := (aidLog{f}).followRegistration(); err != nil {
+		return err
+	}
+	if err := f.inheritIdentity(); err != nil {
+		return err
+	}
+	f.c.Revision++
+	f.c.Changed = f.now
+	if err := f.settleIfEnded(); err != nil {
+		return err
+	}
+	if err := f.vacate(); err != nil {
+		return err
+	}
+	if err := f.endStaysElsewhere(); err != nil {
+		return err
+	}
+	if err := f.numbers.CountStates(f.tx, f.was.State, f.c.State); err != nil {
+		return err
+	}
+	if f.was.State != 0 && f.was.State != f.c.State {
+		if err := access.IndexTeam(f.tx, f.c); err != nil {
+			return err
+		}
+	}
+	if err := f.numbers.Write(f.tx); err != nil {
+		return err
+	}
+	if f.cfg.NoCases {
+		return domain.Conflict.Because("this node only relays and votes (no-cases); cases are kept at a balai")
+	}
+	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
+		return err
+	}
+	was := f.was
+	f.was = f.c
+	all, err := f.episodes()
+	for _, e := range all { // the others gain or lose the claims of this one
+		f.indexAfterCommit(domain.EntryOf(e.Case, all.PersonOf(e.Case.ID)))
+	}
+	if err != nil {
+		return err
+	}
+	return f.raiseFacts(was)
+}
+
+// indexAfterCommit tells the index, once the transaction is durable.
+func (f *caseTx) indexAfterCommit(e domain.Entry) {
+	f.tx.After(func() {
+		f.indexer.Put(e)
+		f.waits.Changed(e.ID)
+	})
+}
+
+// step writes what became of the case.
+func (f *caseTx) step(s domain.Step) error {
+	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.eventTime(), f.by, f.cfg.Balai, f.c.Stage
+	if f.at.IsZero() {
+		s.Clock = f.clockIsWrong()
+	} else {
+		s.Written = f.now
+	}
+	if s.Dated() && !f.at.IsZero() {
+		rows, err := f.timeline().DatedSteps()
+		if err != nil {
+			return err
+		}
+		if err := f.timeline().GiveWay(rows, f.at, nil); err != nil {
+			return err
+		}
+	}
+	return put(f.tx, table.Steps, f.c.ID, s.ID, f.withChanges(s))
+}
+
+// write is Guard.WriteCase for a change of the case itself.
+func (cs *Cases) write(ctx context.Context, by domain.Actor, act domain.Action, what string, id domain.CaseID, f func(*caseTx) error) error {
+	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *domain.Reader, c domain.Case) error { return f(cs.caseIn(r, c, by.User)) })
+}
+
+// read returns what f makes of a case that by may read, once the line is durable.
+func read[T any](
+	ctx context.Context, cs *Cases, by domain.Actor, what string, id domain.CaseID, f func(*domain.Reader, domain.Case) (T, error),
+) (v T, err error) {
+	err = cs.cfg.ReadCase(ctx, by, domain.ReadCase, what, id, func(r *domain.Reader, c domain.Case) (err error) {
+		v, err = f(r, c)
+		return err
+	})
+	return stored.UnlessFailed(v, err)
+}
+
+// record writes a line about c beside that of the use case, which may be another room's.
+func (cs *Cases) record(tx domain.Tx, by domain.Actor, act domain.Action, what string, c domain.Case) error {
+	line := by.Did(act, what)
+	line.Case, line.Person = c.ID, c.Person
+	return cs.cfg.Record(tx, line)
+}

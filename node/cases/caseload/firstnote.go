@@ -1,0 +1,24 @@
+package caseload
+
+import (
+	"cmp"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+)
+
+// AddFirstNote files what was said before a case existed. Call it inside RegisterWith.
+func (cs *Cases) AddFirstNote(tx domain.Tx, c domain.Case, text string) error {
+	n := domain.Note{
+		ID:      domain.NoteID(cs.cfg.NewID()),
+		Case:    c.ID,
+		At:      c.Opened,
+		Written: cs.now(),
+		By:      c.By,
+		Balai:   cs.cfg.Balai,
+		Kind:    "progress",
+		Text:    text,
+		Version: 1,
+	}
+	return cmp.Or(domain.Faulty(n.Check()...), put(tx, table.Notes, c.ID, string(n.ID), n))
+}

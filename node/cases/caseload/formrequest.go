@@ -1,0 +1,365 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
+	"serasi/node/platform/access"
+)
+
+// ofSectionRequest is a word of the audit trail.
+const ofSectionRequest = "section request"
+
+// requestDays is how many working days a colleague has, unless the worker names a day.
+const requestDays = 3
+
+// A NewSectionRequest asks a colleague for a section.
+type NewSectionRequest struct {
+	Section  string        `json:"section" doc:"Its key"`
+	To       domain.UserID `json:"to" doc:"An account of a profession: psikolog, perawat, terapis, pengasuh, instruktur or pendamping"`
+	Question string        `json:"question,omitempty" doc:"What you want to know"`
+	Due      domain.Day    `json:"due,omitempty" doc:"Without it: in three working days"`
+}
+
+// An AskedSection is all that a colleague sees of a sheet.
+type AskedSection struct {
+	Request forms.Request     `json:"request"`
+	Asker   string            `json:"asker,omitempty" doc:"Name of the colleague who asks"`
+	Form    forms.Form        `json:"form" doc:"With that section only"`
+	Section forms.SectionView `json:"section"`
+	Known   forms.Values      `json:"-"` // see Summary.KnownAnswers
+}
+
+// AskForSection asks a colleague to fill in a section and to sign it. Until she has, she gets the narrow
+// view of her profession, as a member of the team does. Asking her again changes nothing. What is signed
+// stays as it is: she is then asked on the next sheet, which begins with its answers.
+//
+// The error is Invalid with the fields, also if she may not see the case or the section; else Conflict,
+// Frozen, NotFound or Forbidden.
+func (fs *Forms) AskForSection(
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, in NewSectionRequest,
+) (r forms.Request, err error) {
+	err = fs.cs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f *caseTx) error {
+		s, form, err := sheetOf(f.tx, id, sheet)
+		if err == nil && !s.Ended().IsZero() {
+			s, form, err = fs.continued(f, form)
+		}
+		if err := cmp.Or(err, fs.stillOpen(f.c, s)); err != nil {
+			return err
+		}
+		if r, err = f.newRequest(s, form, in); err != nil {
+			return err
+		}
+		all, err := requestsOf(f.tx, id)
+		if err != nil {
+			return err
+		}
+		if open, found := domain.First(all, func(o forms.Request) bool { return o.IsOpen() && o.Sheet == s.ID && o.Section == r.Section }); found {
+			if r = open; open.To != in.To {
+				return domain.Faulty(domain.Fault{Field: "section", Words: "was asked of another colleague; withdraw that first"})
+			}
+		}
+		if r.As, err = fs.letIn(f, by, s, form, r); err != nil {
+			return err
+		}
+		return f.putRequest(r)
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// continued returns the open sheet of a form, and begins one if there is none.
+func (fs *Forms) continued(f *caseTx, form forms.Classified) (forms.Sheet, forms.Classified, error) {
+	s, err := f.lastSheet(form.Code)
+	if err = cmp.Or(err, fs.cs.checkInCare(f.c)); err == nil && fs.stillOpen(f.c, s) != nil {
+		all, failed := fs.cs.libraryFor(f.tx, f.c)
+		if now, found := forms.Current(all, form.Code, f.now.In(f.cfg.Zone)); found {
+			form.Form = now
+		}
+		s, err = f.beginSheet(form.Form, s)
+		err = cmp.Or(failed, err)
+	}
+	if err != nil {
+		return s, form, err
+	}
+	return sheetOf(f.tx, f.c.ID, s.ID)
+}
+
+func (fs *Forms) stillOpen(c domain.Case, s forms.Sheet) error {
+	if !s.Ended().IsZero() {
+		return domain.Conflict.Because("this form is signed; begin a new one to write on")
+	}
+	return fs.writable(c, s)
+}
+
+func (f *caseTx) newRequest(s forms.Sheet, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
+	calendar, err := CalendarOf(f.tx)
+	if err != nil {
+		return forms.Request{}, err
+	}
+	section, found := form.Section(in.Section)
+	r := forms.Request{
+		ID: forms.RequestID(f.cfg.NewID()), Case: f.c.ID, Sheet: s.ID, Section: section.Key, Title: section.Title, To: in.To,
+		Question: strings.TrimSpace(in.Question), Due: cmp.Or(in.Due, calendar.After(f.day(f.now), requestDays)), By: f.by, At: f.now,
+	}
+	var faults domain.Checker
+	if !found {
+		faults.Addf("section", "is not a section of this form")
+	}
+	faults.Need("to", string(r.To), domain.MaxValue)
+	faults.Text("question", r.Question, domain.MaxText)
+	if faults.Day("due", r.Due); r.Due.Valid() && r.Due < f.day(f.now) {
+		faults.Addf("due", "lies in the past")
+	}
+	return r, domain.Faulty(faults...)
+}
+
+// letIn opens the case to the colleague of r, if both she and by may see its section.
+func (fs *Forms) letIn(f *caseTx, by domain.Actor, s forms.Sheet, form forms.Classified, r forms.Request) (domain.Role, error) {
+	section, _ := form.Section(r.Section)
+	answer, err1 := latestAnswer(f.tx, s, r.Section)
+	u, err2 := accountOf(f.tx, r.To)
+	grants, err3 := stored.Rows[access.Grant](f.tx, table.Grants, domain.NodeOwner)
+	_, _, refusal := fs.openSection(f.tx, by, f.c, form, section, answer)
+	if err := cmp.Or(err1, err2, err3, refusal); err != nil {
+		return "", err
+	}
+	as, err := access.JoinAsGuest(f.tx, f.c.ID, u, by.User, f.now)
+	if err != nil {
+		return "", err
+	}
+	her := domain.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
+	for _, g := range grants {
+		if g.User == u.ID && g.Holds(f.now) {
+			her.Grants = append(her.Grants, g.Group)
+		}
+	}
+	open, _ := form.Open(section, answer, fs.cs.sightOf(f.tx, her, f.c))
+	switch {
+	case f.gate.Check(f.tx, her, access.Assist, &f.c) != nil:
+		err = domain.Faulty(domain.Fault{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
+	case len(open.Fields) == 0:
+		err = domain.Faulty(domain.Fault{Field: "to",
+			Words: "may not see this section: it is confidential, or for those who work with health"})
+	}
+	return as, err
+}
+
+func latestAnswer(tx domain.Tx, s forms.Sheet, section string) (forms.Answer, error) {
+	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, s.Case)
+	return forms.Latest(all, s.ID)[section], err
+}
+
+// requestsOf returns the requests of a case, oldest first.
+func requestsOf(tx domain.Tx, id domain.CaseID) ([]forms.Request, error) {
+	all, err := stored.Rows[forms.Request](tx, table.SectionRequests, id)
+	slices.SortStableFunc(all, func(a, b forms.Request) int { return a.At.Compare(b.At) })
+	return all, err
+}
+
+func (f *caseTx) putRequest(r forms.Request) error {
+	return put(f.tx, table.SectionRequests, f.c.ID, string(r.ID), r)
+}
+
+// endRequests ends the open requests that are picked. A guest leaves the team with her last one.
+func (f *caseTx) endRequests(picked func(forms.Request) bool, outcome, why string) error {
+	all, err := requestsOf(f.tx, f.c.ID)
+	for i, r := range all {
+		if !r.IsOpen() || !picked(r) {
+			continue
+		}
+		all[i].Outcome, all[i].Why, all[i].Ended = outcome, why, f.now
+		if err := f.putRequest(all[i]); err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(all, func(o forms.Request) bool { return o.IsOpen() && o.To == r.To }) {
+			err = errors.Join(err, access.LeaveAsGuest(f.tx, f.c.ID, r.To, f.now))
+		}
+	}
+	return err
+}
+
+var errNoRequest = domain.NotFound.Because("nobody is asked for such a section any more")
+
+// WithdrawRequest asks the colleague no more; what she has saved stays. A second call changes nothing.
+// The error is NotFound or Forbidden.
+func (fs *Forms) WithdrawRequest(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) error {
+	return fs.cs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f *caseTx) error {
+		if found, err := f.tx.Get(table.SectionRequests, string(id), string(request), new(forms.Request)); !found {
+			return cmp.Or(err, errNoRequest)
+		}
+		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestWithdrawn, "")
+	})
+}
+
+// asked is an open request with what it is about.
+type asked struct {
+	forms.Request
+	sheet   forms.Sheet
+	form    forms.Classified
+	section forms.Section // without the questions that are closed to the colleague, as is answer
+	answer  forms.Answer
+}
+
+// askedOfHer returns a request that is open, and addressed to by.
+func (fs *Forms) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id forms.RequestID) (a asked, err error) {
+	found, err := tx.Get(table.SectionRequests, string(c.ID), string(id), &a.Request)
+	if !found || !a.IsOpen() || a.To != by.User {
+		return a, cmp.Or(err, errNoRequest)
+	}
+	if as, err := fs.cs.Assistance().gate().ProfessionIn(tx, by, c.ID); as != a.As {
+		return a, cmp.Or(err, errNoRequest)
+	}
+	if err := restorestate.NotUnchecked(tx, c.ID); err != nil {
+		return a, err
+	}
+	if a.sheet, a.form, err = sheetOf(tx, c.ID, a.Sheet); err != nil {
+		return a, err
+	}
+	a.section, _ = a.form.Section(a.Section)
+	p, failed := domain.PersonOf(tx, c)
+	a.answer, err = latestAnswer(tx, a.sheet, a.Section)
+	open, answer, refusal := fs.openSection(tx, by, c, a.form, a.section, a.answer)
+	a.section, a.answer = open.Asking(forms.TraitsOf(c, p, fs.cs.cfg.Now()), answer.Values), answer
+	return a, cmp.Or(failed, err, fs.stillOpen(c, a.sheet), refusal)
+}
+
+// AskedSection returns the section that by is asked for. The error is NotFound, Forbidden, Frozen or Conflict.
+func (fs *Forms) AskedSection(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) (v AskedSection, err error) {
+	err = fs.cs.cfg.ForReading().ReadCase(ctx, by, access.Assist, ofAnswers, id, func(tx *domain.Reader, c domain.Case) error {
+		a, err := fs.askedOfHer(tx, by, c, request)
+		if err != nil {
+			return err
+		}
+		asker, err := accountOf(tx, a.By)
+		v = AskedSection{Request: a.Request, Asker: asker.Name, Form: a.form.Form}
+		v.Section = sectionView(a.form, a.section, a.answer, fs.cs.sightOf(tx, by, c))
+		v.Form.Sections, v.Form.Scores = []forms.Section{a.form.Marked(a.section, a.answer)}, nil
+		if err == nil {
+			v.Known, err = knownToAsked(tx, c, a)
+		}
+		return err
+	})
+	return stored.UnlessFailed(v, err)
+}
+
+// SaveAsked is Save for the colleague who was asked.
+func (fs *Forms) SaveAsked(
+	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, version uint64, values forms.Values,
+) (answer forms.Answer, err error) {
+	err = fs.cs.write(ctx, by, access.Assist, ofAnswers, id, func(f *caseTx) error {
+		a, err := fs.askedOfHer(f.tx, by, f.c, request)
+		if err == nil {
+			answer, err = fs.answer(f, by, a.sheet, a.form, a.section, version, values)
+		}
+		return err
+	})
+	return stored.UnlessFailed(answer, err)
+}
+
+// SignAsked signs the section as by saw it at version, and ends the request. The error is Invalid with
+// what is missing, Conflict if a colleague has changed it since, and else as AskedSection.
+func (fs *Forms) SignAsked(
+	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, version uint64,
+) (g forms.Signature, err error) {
+	err = fs.cs.write(ctx, by, access.Assist, ofSignature, id, func(f *caseTx) error {
+		a, err := fs.askedOfHer(f.tx, by, f.c, request)
+		if err != nil {
+			return err
+		}
+		var faults domain.Checker
+		for _, field := range a.section.Missing(a.answer.Values) {
+			faults.Addf(field.Key, "is missing")
+		}
+		switch {
+		case len(faults) > 0:
+			return domain.Faulty(faults...)
+		case len(a.answer.Values) == 0:
+			return domain.Invalid.Because("answer at least one question before you sign")
+		case version != a.answer.Version:
+			return domain.Conflict.Because("someone else changed this meanwhile")
+		}
+		g = forms.SignatureOf(a.As)
+		g.By, g.Signer, g.Balai, g.At, g.Section, g.Version = by.User, by.Name, f.cfg.Balai, f.now, a.Section, version
+		if err := f.addSignature(&a.sheet, g); err != nil {
+			return err
+		}
+		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestSigned, "")
+	})
+	return stored.UnlessFailed(g, err)
+}
+
+// DeclineAsked gives a request back, with a reason for the worker. The errors are those of AskedSection, and Invalid.
+func (fs *Forms) DeclineAsked(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, why string) error {
+	var faults domain.Checker
+	why = strings.TrimSpace(why)
+	faults.Need("why", why, domain.MaxValue)
+	return fs.cs.write(ctx, by, access.Assist, ofSectionRequest, id, func(f *caseTx) error {
+		if _, err := fs.askedOfHer(f.tx, by, f.c, request); err != nil || len(faults) > 0 {
+			return cmp.Or(domain.Faulty(faults...), err)
+		}
+		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestDeclined, why)
+	})
+}
+
+// addSignature keeps the last place for the social worker: another balai takes no sheet with more.
+func (f *caseTx) addSignature(s *forms.Sheet, g forms.Signature) error {
+	if g.Profession != forms.SocialWorker && len(s.Signatures) >= domain.MaxCodes-1 {
+		return domain.Conflict.Because("this form has no room for another signature")
+	}
+	s.Signatures = append(s.Signatures, g)
+	if err := errors.Join(put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s), f.notePlanned(*s)); err != nil {
+		return err
+	}
+	return f.save(true)
+}
+
+// withSigners says of each signature whose it is, or who typed it, where an earlier release kept only the account.
+func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
+	s.Signatures = slices.Clone(s.Signatures)
+	for i, g := range s.Signatures {
+		if g.Signer != "" || g.TypedBy != "" || g.Name == string(archiveOrigin) {
+			continue
+		}
+		u, err := accountOf(tx, g.By)
+		if err != nil {
+			return s, err
+		}
+		if g.Name == "" {
+			s.Signatures[i].Signer = u.Name
+		} else {
+			s.Signatures[i].TypedBy = cmp.Or(u.Name, string(g.Balai))
+		}
+	}
+	return s, nil
+}
+
+// requestsOn returns the requests about those sections of a sheet that its reader may see.
+func requestsOn(tx domain.Tx, v forms.SheetView) ([]forms.Request, error) {
+	all, err := requestsOf(tx, v.Sheet.Case)
+	return slices.DeleteFunc(all, func(r forms.Request) bool {
+		return r.Sheet != v.Sheet.ID || slices.ContainsFunc(v.Sections, func(s forms.SectionView) bool { return s.Key == r.Section && s.Hidden })
+	}), err
+}
+
+// addRequests gives b the sections that its reader is asked for and can fill in now.
+func (fs *Forms) addRequests(tx domain.Tx, by domain.Actor, c domain.Case, b *Brief) error {
+	all, err := requestsOf(tx, c.ID)
+	for _, r := range all {
+		if r.IsOpen() && r.To == by.User && c.Died == "" {
+			if _, refused := fs.askedOfHer(tx, by, c, r.ID); refused == nil {
+				b.Requests = append(b.Requests, r)
+			} else if kind, _ := domain.Explain(refused); kind == domain.Internal {
+				return refused
+			}
+		}
+	}
+	return err
+}

@@ -1,0 +1,362 @@
+package caseload
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
+)
+
+// Sheet returns a form as it was filled in, with the sections that are asked of the case. A section
+// that is closed to by comes without its answers, and looks the same whatever they are.
+//
+// The error is NotFound or Forbidden.
+func (fs *Forms) Sheet(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
+	return read(ctx, fs.cs, by, ofAnswers, id, func(r *domain.Reader, c domain.Case) (forms.SheetView, error) {
+		return fs.view(r, by, c, sheet)
+	})
+}
+
+func (fs *Forms) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.SheetID) (forms.SheetView, error) {
+	s, form, err := sheetOf(tx, c.ID, sheet)
+	if err != nil {
+		return forms.SheetView{}, err
+	}
+	if s, err = withSigners(tx, s); err != nil {
+		return forms.SheetView{}, err
+	}
+	return fs.viewOf(tx, by, c, s, form)
+}
+
+func (fs *Forms) viewOf(
+	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified,
+) (forms.SheetView, error) {
+	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	if err != nil {
+		return forms.SheetView{}, err
+	}
+	return fs.viewWith(tx, by, c, s, form, all)
+}
+
+func (fs *Forms) viewWith(
+	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified, all []forms.Answer,
+) (forms.SheetView, error) {
+	var v forms.SheetView
+	p, err := domain.PersonOf(tx, c)
+	if err != nil {
+		return v, err
+	}
+	sees := fs.cs.sightOf(tx, by, c)
+	v = forms.SheetView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Ready: true}
+	for _, g := range s.Signatures {
+		if g.Profession != forms.SocialWorker {
+			v.Team++
+		}
+	}
+	v.Form.Sections = nil
+	open := map[string]forms.Answer{}
+	for _, section := range sectionsFor(form, c, p, fs.cs.cfg.Now(), forms.Latest(all, s.ID), sees) {
+		one := forms.SectionView{Key: section.Key, State: forms.Untouched, Hidden: true}
+		if !section.hidden {
+			one = sectionView(form, section.Section, section.answer, sees)
+		}
+		v.Ready = v.Ready && len(one.Missing) == 0 && !section.hidesRequired
+		v.Sections = append(v.Sections, one)
+		v.Form.Sections = append(v.Form.Sections, section.Section)
+		open[section.Key] = section.answer
+	}
+	v.Domains = v.Form.DomainsOf(open)
+	v.Requests, err = requestsOn(tx, v)
+	return v, err
+}
+
+// A shownSection is a section as one reader gets it.
+type shownSection struct {
+	forms.Section              // without its closed questions, unless all are closed
+	answer        forms.Answer // without the answers to them
+	hidden        bool         // all questions are closed
+	hidesAny      bool
+	hidesRequired bool
+}
+
+// sectionsFor removes the closed answers of a sheet before it chooses the sections and questions, because an answer keeps
+// its question on the sheet.
+func sectionsFor(
+	form forms.Classified, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.Answer, sees forms.Sight,
+) (list []shownSection) {
+	answers := map[string]forms.Answer{}
+	for _, section := range form.Sections {
+		if _, a := form.Open(section, latest[section.Key], sees); a.Version > 0 {
+			answers[section.Key] = a
+		}
+	}
+	for _, section := range askedOf(form.Form, c, p, at, answers) {
+		open, _ := form.Open(section, latest[section.Key], sees)
+		shown := shownSection{answer: answers[section.Key], hidden: len(open.Fields) == 0, hidesAny: len(open.Fields) < len(section.Fields)}
+		shown.hidesRequired = slices.ContainsFunc(section.Fields, func(question forms.Field) bool {
+			_, isOpen := open.Field(question.Key)
+			return question.Required && !isOpen
+		})
+		if shown.hidden {
+			open = section
+		}
+		shown.Section = form.Marked(open, shown.answer)
+		list = append(list, shown)
+	}
+	return list
+}
+
+// sectionView takes a section and an answer from which the closed questions were removed.
+func sectionView(form forms.Classified, section forms.Section, a forms.Answer, sees forms.Sight) forms.SectionView {
+	v := forms.SectionView{
+		Key:    section.Key,
+		State:  section.Completion(a.Values),
+		Scores: form.OpenScores(a, section.Key, sees),
+	}
+	if a.Version > 0 {
+		v.Answer = &a
+	}
+	for _, f := range section.Missing(a.Values) {
+		v.Missing = append(v.Missing, f.Key)
+	}
+	return v
+}
+
+// askedOf are the sections asked of a case, and those answered while the case had other
+// categories: what was written does not go away with a category.
+func askedOf(form forms.Form, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.Answer) (sections []forms.Section) {
+	traits := forms.TraitsOf(c, p, at)
+	asked := form.Asked(traits)
+	for _, s := range form.Sections {
+		answer, answered := latest[s.Key]
+		fits := slices.ContainsFunc(asked, func(a forms.Section) bool { return a.Key == s.Key })
+		if s = s.Asking(traits, answer.Values); len(s.Fields) > 0 && (fits || answered) {
+			sections = append(sections, s)
+		}
+	}
+	return sections
+}
+
+// sightOf says which answers by may see in a case that they may read. If that cannot be decided, they see none.
+func (cs *Cases) sightOf(tx domain.Tx, by domain.Actor, c domain.Case) forms.Sight {
+	return func(group domain.Secrecy) bool { return cs.maySeeGroup(tx, by, c, group) == nil }
+}
+
+func (cs *Cases) maySeeGroup(tx domain.Tx, by domain.Actor, c domain.Case, group domain.Secrecy) error {
+	if group == "" {
+		return cs.gate.MaySee(tx, by, c, domain.Specific, "")
+	}
+	return cs.gate.MaySee(tx, by, c, domain.Secret, group)
+}
+
+// openSection is Classified.Open for by. If all questions are closed, it returns the refusal of the access check.
+func (fs *Forms) openSection(
+	tx domain.Tx, by domain.Actor, c domain.Case, form forms.Classified, s forms.Section, a forms.Answer,
+) (forms.Section, forms.Answer, error) {
+	var refusal error
+	s, a = form.Open(s, a, func(group domain.Secrecy) bool {
+		err := fs.cs.maySeeGroup(tx, by, c, group)
+		if err != nil {
+			refusal = err
+		}
+		return err == nil
+	})
+	if len(s.Fields) == 0 {
+		return s, a, refusal
+	}
+	return s, a, nil
+}
+
+// writable returns nil if s may be written on: during a transfer only what was begun here since the offer.
+func (fs *Forms) writable(c domain.Case, s forms.Sheet) error {
+	if c.InCare() && c.Freezes(s.Balai, s.Handoff) {
+		return domain.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
+	}
+	return fs.cs.checkInCare(c)
+}
+
+func sheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Classified, error) {
+	s, err := stored.Need[forms.Sheet](tx, table.FormSheets, id, sheet, domain.NotFound.Because("there is no such form of this case"))
+	if err != nil {
+		return s, forms.Classified{}, err
+	}
+	form, err := forms.ClassifiedOfCase(tx, id, s.Form)
+	return s, form, err
+}
+
+// Save stores the answers to one section that the caller saw at version; 0 is a
+// section without answers. The same answers again change nothing. What must be
+// answered may be missing: that is asked when the sheet is signed.
+//
+// The error is Invalid with the fields at fault, Stale if a colleague was
+// quicker (see domain.BothVersions, two forms.Answer), Conflict if the
+// sheet is signed, Frozen, Forbidden or NotFound.
+func (fs *Forms) Save(
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
+) (forms.Answer, error) {
+	var a forms.Answer
+	err := fs.cs.write(ctx, by, domain.AddToCase, ofAnswers, id, func(f *caseTx) error {
+		s, form, err := sheetOf(f.tx, id, sheet)
+		if err == nil {
+			err = fs.writable(f.c, s)
+		}
+		if err != nil {
+			return err
+		}
+		if !s.Ended().IsZero() {
+			return domain.Conflict.Because("this form is signed; begin a new one to write on")
+		}
+		part, ok := form.Section(section)
+		if !ok {
+			return domain.NotFound.Because("there is no such section in this form")
+		}
+		a, err = fs.answer(f, by, s, form, part, version, values)
+		return err
+	})
+	return stored.UnlessFailed(a, err)
+}
+
+func (fs *Forms) answer(
+	f *caseTx, by domain.Actor, s forms.Sheet, form forms.Classified, part forms.Section, version uint64, values forms.Values,
+) (forms.Answer, error) {
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	if err != nil {
+		return forms.Answer{}, err
+	}
+	whole := forms.Latest(all, s.ID)[part.Key]
+	open, was, err := fs.openSection(f.tx, by, f.c, form, part, whole)
+	if err != nil {
+		return was, err
+	}
+	faults := form.CheckAnswer(open, values, was.Values, f.eventTime().In(f.cfg.Zone))
+	if err := domain.Faulty(faults...); err != nil {
+		return was, err
+	}
+	a := forms.Answer{
+		Sheet:   s.ID,
+		Case:    f.c.ID,
+		Section: part.Key,
+		Version: was.Version + 1,
+		Values:  open.Clean(values),
+		Secrecy: cmp.Or(part.Secrecy, was.Secrecy),
+		At:      f.eventTime(),
+		By:      f.by,
+		Balai:   f.cfg.Balai,
+	}
+	switch {
+	case was.Version > 0 && maps.EqualFunc(a.Values, was.Values, slices.Equal):
+		return was, nil
+	case version != was.Version:
+		return was, domain.Stale(was, a)
+	}
+	section, _ := form.Section(part.Key) // part has fewer questions if a colleague was asked
+	saved := a
+	saved.Values = section.Clean(withClosed(open, a.Values, whole.Values))
+	if err := putAnswer(f.tx, saved); err != nil {
+		return a, err
+	}
+	if err := f.recordAnswers(form, a); err != nil {
+		return a, err
+	}
+	if err := f.notePlanned(s); err != nil {
+		return a, err
+	}
+	if form.Code == forms.Assessment {
+		f.c = forms.WithAssessedSecrecy(f.c, was.Values, a.Values)
+	}
+	return a, f.save(true)
+}
+
+// withClosed adds to what somebody typed the stored answers to the questions that they were not shown.
+func withClosed(open forms.Section, typed, before forms.Values) forms.Values {
+	all := maps.Clone(typed)
+	for key, values := range before {
+		if _, shown := open.At(key); !shown {
+			all[key] = values
+		}
+	}
+	return all
+}
+
+// Sign puts a signature under a sheet. That of the social worker ends it, and
+// is refused while an answer is missing, or if a required question is closed to by. Members of the team may sign before
+// and after. The same profession by the same name signs once.
+//
+// The error is Invalid with the fields, Conflict with what is missing as
+// faults, Frozen, Forbidden or NotFound.
+func (fs *Forms) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature) (forms.Sheet, error) {
+	var s forms.Sheet
+	g.By, g.Balai, g.Name = by.User, fs.cs.cfg.Balai, strings.TrimSpace(g.Name)
+	act := domain.AddToCase
+	if g.Profession == forms.SocialWorker {
+		act, g.Name = domain.WriteCase, ""
+	}
+	if g.Signer, g.TypedBy = by.Name, ""; g.Name != "" {
+		g.Signer, g.TypedBy = "", by.Name
+	}
+	if err := domain.Faulty(g.Check()...); err != nil {
+		return s, err
+	}
+	err := fs.cs.write(ctx, by, act, ofSignature, id, func(f *caseTx) error {
+		var form forms.Classified
+		var err error
+		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {
+			err = fs.writable(f.c, s)
+		}
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(s.Signatures, func(have forms.Signature) bool {
+			return have.Profession == g.Profession && (g.Profession == forms.SocialWorker || have.By == g.By && have.Name == g.Name && have.Section == "")
+		}) {
+			return nil
+		}
+		if g.Profession == forms.SocialWorker {
+			if err := f.checkComplete(s, form, fs.cs.sightOf(f.tx, by, f.c)); err != nil {
+				return err
+			}
+			if err := f.endRequests(func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
+				return err
+			}
+			if err := f.step(domain.Step{What: domain.FormSigned, Words: form.Code}); err != nil {
+				return err
+			}
+		}
+		g.At = f.now
+		return f.addSignature(&s, g)
+	})
+	return stored.UnlessFailed(s, err)
+}
+
+// checkComplete returns what is missing before the social worker may sign. The field
+// of a fault is section.field, so that a page can lead there.
+func (f *caseTx) checkComplete(s forms.Sheet, form forms.Classified, sees forms.Sight) error {
+	p, err := domain.PersonOf(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	if err != nil {
+		return err
+	}
+	var faults []domain.Fault
+	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), forms.Latest(all, s.ID), sees) {
+		if section.hidesRequired {
+			return domain.Forbidden.Because("this form has required questions that you may not see; ask the lead of the case to sign it")
+		}
+		if section.hidden {
+			continue
+		}
+		for _, field := range section.Missing(section.answer.Values) {
+			faults = append(faults, domain.Fault{Field: section.Key + "." + field.Key, Words: "is missing"})
+		}
+	}
+	return domain.Faulty(faults...)
+}

@@ -1,0 +1,98 @@
+// Package casewrite gives one case inside one transaction to the packages that each own a subject of the case file.
+//
+// Package caseload opens the transaction, checks access and writes the audit line. These packages do none of that,
+// and store rows only through the Writer.
+package casewrite
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+)
+
+// A File is one case inside one transaction.
+type File struct {
+	Writer
+	Tx    domain.Tx
+	Case  *domain.Case  // as it shall be: the next Save stores a change
+	By    domain.UserID // empty: the node itself
+	Now   time.Time
+	Balai domain.BalaiCode
+	Zone  *time.Location
+	NewID func() string
+}
+
+// A Writer stores the rows of one case, with all that follows from a write.
+type Writer interface {
+	// Put stores a row under the case, and does not save the case.
+	Put(t table.Name, id string, row any) error
+	// Step adds a line to the history of the case.
+	Step(s domain.Step) error
+	// Save stores the case if it has changed. touched says that one of its rows has.
+	Save(touched bool) error
+
+	// NewTask returns a task that is not stored yet.
+	NewTask(task care.Task) care.Record[care.Task]
+	// PutTask stores a task, and does not save the case.
+	PutTask(task care.Record[care.Task]) error
+	// SaveTask stores a task, and saves the case.
+	SaveTask(task care.Record[care.Task]) error
+	// TasksChanged makes the task lists read a case again once the transaction is durable.
+	TasksChanged(id domain.CaseID)
+
+	// OutgoingTransfer is the transfer that takes along what is written now, or "".
+	OutgoingTransfer() domain.HandoffID
+	// Other returns another case in the same transaction, for work of the node. The error is NotFound if it was erased.
+	Other(id domain.CaseID) (File, error)
+}
+
+// A Loader returns a case for work of the node. The error is NotFound if it was erased.
+type Loader func(tx domain.Tx, id domain.CaseID) (File, error)
+
+// Day is the day of at at the balai.
+func (f File) Day(at time.Time) domain.Day { return domain.DayOf(at.In(f.Zone)) }
+
+// OnDay is a moment of day after last: noon, so that it is the same day at every balai.
+func (f File) OnDay(day domain.Day, last time.Time) time.Time {
+	if at := day.In(f.Zone).Add(12 * time.Hour); at.After(last) {
+		return at.UTC()
+	}
+	return last.Add(time.Nanosecond).UTC()
+}
+
+// Knows reports whether something of one case of a person may show in their case c.
+func (f File) Knows(c, other domain.Case) bool {
+	own, _ := c.OwnCases(f.Tx) // what cannot be read is not known
+	return other.Among(own)
+}
+
+// RowID is the same whenever c, as it stands, says the same words at the same time.
+func RowID(c domain.Case, at time.Time, words string) string {
+	id := sha256.Sum256(fmt.Append(nil, c.Handle, at.UnixNano(), words))
+	return fmt.Sprintf("%x", id[:16])
+}
+
+// Later returns the later of two times.
+func Later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}
+
+// Earlier returns the earlier of two times.
+func Earlier(a, b time.Time) time.Time {
+	if b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// IsResponsible reports whether this balai answers for a case that has not ended.
+func IsResponsible(c domain.Case) bool {
+	return c.State == domain.Open || c.State == domain.OnOffer
+}

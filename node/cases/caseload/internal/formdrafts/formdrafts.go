@@ -1,0 +1,213 @@
+// Package formdrafts keeps what a user has typed into a form and not saved yet.
+package formdrafts
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+)
+
+// A Draft is what somebody was typing into a form. It is one's own: nobody else
+// sees it, and it is no part of a case.
+type Draft struct {
+	Form   string              `json:"form"`
+	Case   domain.CaseID       `json:"case,omitempty"`
+	By     domain.UserID       `json:"by"`
+	At     time.Time           `json:"at"`
+	Fields map[string][]string `json:"fields,omitempty"`
+}
+
+// UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
+// Its fields are "who", "day" and "text". It is the only copy, so it never expires.
+const UnfiledVisit = "kunjungan/"
+
+// IsVisit reports whether d is an unfiled visit.
+func (d Draft) IsVisit() bool {
+	id, found := strings.CutPrefix(d.Form, UnfiledVisit)
+	return found && d.Case == "" && domain.IsID(id)
+}
+
+// Limits of drafts.
+const (
+	MaxSize   = 256 << 10 // bytes of one
+	maxDrafts = 200       // of one person
+)
+
+// draftAge is how long one is kept after the last keystroke.
+var draftAge = time.Duration(table.Drafts.Days()) * 24 * time.Hour
+
+var formName = regexp.MustCompile(`^[a-z0-9_./ -]{1,120}$`)
+
+// A Service has the use cases.
+type Service struct {
+	Guard domain.Guard
+	Now   func() time.Time
+
+	// InCases returns the owner and the id of each row that a user has under a case.
+	InCases func(ctx context.Context, of domain.UserID) ([][2]string, error)
+	// MarkDanger marks the person if a draft has a dangerous answer.
+	MarkDanger func(ctx context.Context, by domain.Actor, d Draft) error
+	// CheckNotErased returns NotFound for a case that was erased.
+	CheckNotErased func(tx domain.Tx, id domain.CaseID) error
+}
+
+// Save keeps what by is typing into a form, in place of what was kept before. A draft about a
+// case lies under the case, sealed with its key, and is erased with it; it is no part of the case
+// and never travels. Whoever may read the case or assist in it may begin one, and keeps access to it
+// after losing that right. The error is Invalid, or that of reading the case.
+func (s Service) Save(ctx context.Context, by domain.Actor, form string, id domain.CaseID, fields map[string][]string) error {
+	if by.User == "" {
+		return domain.Unknown.Because("sign in first")
+	}
+	if !formName.MatchString(form) {
+		return domain.Invalid.Because("this is no form that keeps drafts")
+	}
+	size := 0
+	for name, values := range fields {
+		size += len(name) + len(strings.Join(values, " "))
+	}
+	if size > MaxSize {
+		return domain.Invalid.Because("this is more than a draft keeps")
+	}
+	if _, err := s.Get(ctx, by, form, id); err != nil {
+		return err
+	}
+	mine, err := s.List(ctx, by)
+	if err != nil {
+		return err
+	}
+	d := Draft{Form: form, Case: id, By: by.User, At: s.Now(), Fields: fields}
+	if err := s.MarkDanger(ctx, by, d); err != nil { // first, so that no dangerous answer is ever stored without its mark
+		return err
+	}
+	return s.Guard.UpdateOwn(ctx, by, func(tx domain.Tx) error {
+		if id != "" {
+			if err := s.CheckNotErased(tx, id); err != nil { // a moment ago
+				return err
+			}
+		}
+		for _, old := range mine[min(len(mine), maxDrafts-1):] {
+			if old.IsVisit() && !d.IsVisit() {
+				continue
+			}
+			if err := tx.Delete(table.Drafts, string(old.Case), RowID(by.User, old.Form)); err != nil {
+				return err
+			}
+		}
+		return tx.Put(table.Drafts, string(id), RowID(by.User, form), d)
+	})
+}
+
+// Get returns what by was typing into a form; it is empty if nothing is kept. People keep drafts
+// about the cases they may read or assist in, and go on with what they began: it holds their own words only.
+func (s Service) Get(ctx context.Context, by domain.Actor, form string, id domain.CaseID) (Draft, error) {
+	d, begun, err := s.ownDraft(by, form, id)
+	switch {
+	case err == nil && !begun && id != "":
+		return Draft{}, s.Guard.Peek(ctx, by, domain.ReadCase, "case", func(r *domain.Reader) error {
+			_, err := r.Case(domain.ReadCase, id)
+			if errors.Is(err, domain.Forbidden) { // a nurse or a carer writes notes, incidents and sections without reading the case
+				_, err = r.Case(access.Assist, id)
+			}
+			return err
+		})
+	case err != nil || !d.IsVisit() && domain.Since(s.Now(), d.At) > draftAge:
+		return Draft{}, err
+	}
+	return d, nil
+}
+
+func (s Service) ownDraft(by domain.Actor, form string, id domain.CaseID) (d Draft, found bool, err error) {
+	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
+		found, err = tx.Get(table.Drafts, string(id), RowID(by.User, form), &d)
+		return err
+	})
+	return d, found, err
+}
+
+// Drop forgets what by was typing into a form; a missing draft is no error.
+func (s Service) Drop(ctx context.Context, by domain.Actor, form string, id domain.CaseID) error {
+	if _, there, err := s.ownDraft(by, form, id); err != nil || !there {
+		return err
+	}
+	return s.Guard.UpdateOwnInBatch(ctx, by, func(tx domain.Tx) error {
+		return tx.Delete(table.Drafts, string(id), RowID(by.User, form))
+	})
+}
+
+// List returns all drafts of by, newest first, without their content.
+func (s Service) List(ctx context.Context, by domain.Actor) (mine []Draft, err error) {
+	rows, err := s.InCases(ctx, by.User)
+	if err != nil {
+		return nil, err
+	}
+	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
+		mine, err = stored.WithPrefix[Draft](tx, table.Drafts, domain.NodeOwner, RowID(by.User, ""))
+		for _, r := range rows {
+			d, failed := stored.Row[Draft](tx, table.Drafts, r[0], r[1])
+			mine, err = append(mine, d), cmp.Or(err, failed)
+		}
+		return err
+	})
+	for i := range mine {
+		mine[i].Fields = nil
+	}
+	mine = slices.DeleteFunc(mine, func(d Draft) bool {
+		return d.By != by.User || !d.IsVisit() && domain.Since(s.Now(), d.At) > draftAge
+	})
+	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
+	return mine, err
+}
+
+// Sweep removes drafts that nobody touched for thirty days. For a draft saved while the
+// clock was ahead, the thirty days begin now.
+func (s Service) Sweep(ctx context.Context) (n int, err error) {
+	type row struct{ owner, id string }
+	var due []row
+	now := s.Now()
+	err = s.Guard.Store.View(func(tx domain.Tx) error {
+		return stored.All(tx, table.Drafts, func(owner, id string, d Draft) error {
+			if !d.IsVisit() && domain.Elapsed(now, d.At) > draftAge {
+				due = append(due, row{owner, id})
+			}
+			return nil
+		})
+	})
+	if err != nil || len(due) == 0 {
+		return 0, err
+	}
+	err = s.Guard.Store.Update(ctx, func(tx domain.Tx) error {
+		for _, r := range due {
+			var d Draft
+			found, err := tx.Get(table.Drafts, r.owner, r.id, &d)
+			switch {
+			case err != nil:
+				return err
+			case !found || domain.Elapsed(now, d.At) <= draftAge: // somebody was quicker
+			case d.At.After(now):
+				d.At = now
+				err = tx.Put(table.Drafts, r.owner, r.id, d)
+			default:
+				n++
+				err = tx.Delete(table.Drafts, r.owner, r.id)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return n, err
+}
+
+// RowID is the id of a draft in table.Drafts.
+func RowID(by domain.UserID, form string) string { return string(by) + " " + form }

@@ -1,0 +1,91 @@
+package caseload
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"serasi/node/cases/caseload/noteindex"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// formerNumberLead begins the line of an import's note that has the number in the old register. Releases
+// up to 0.5 stored the number only there.
+const formerNumberLead = "Nomor lama: "
+
+// TakeFormerNumbersFromNotes gives the cases that an earlier release imported their Case.FormerNumber. It reads
+// the cases once, at the first start after an upgrade, and leaves their revision: the file says nothing new.
+func TakeFormerNumbersFromNotes(ctx context.Context, cs *Cases) error {
+	wants := func(tx domain.Tx, c domain.Case) bool {
+		number, err := formerNumberInNote(tx, c)
+		return err == nil && number != "" // doctor tells of damage
+	}
+	return upgradeCasesOnce(ctx, cs.cfg.Store, "former numbers from notes", wants, func(tx domain.Tx, id domain.CaseID) error {
+		f, err := cs.loadCase(tx, id, "")
+		if errors.Is(err, domain.NotFound) { // erased meanwhile
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		number, err := formerNumberInNote(tx, f.c)
+		if err != nil || number == "" {
+			return err
+		}
+		f.c.FormerNumber = number
+		p, err := domain.PersonOf(tx, f.c)
+		if err != nil {
+			return err
+		}
+		f.indexAfterCommit(domain.EntryOf(f.c, p))
+		return put(tx, table.Cases, id, string(id), &f.c)
+	})
+}
+
+// formerNumberInNote returns "" if c has its number, or if the note of its import names none that all its readers may see.
+func formerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
+	if c.FormerNumber != "" || c.State == domain.HandedOver {
+		return "", nil
+	}
+	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	if err != nil {
+		return "", err
+	}
+	opening, wasImported := domain.First(steps, func(s domain.Step) bool {
+		return s.What == domain.WasOpened && s.Words == begunElsewhere
+	})
+	if !wasImported {
+		return "", nil
+	}
+	index, err := noteindex.Of(tx, c.ID)
+	if err != nil {
+		return "", err
+	}
+	importedAt, err := ImportedAt(tx, c, opening.Balai)
+	if err != nil {
+		return "", err
+	}
+	// The day of intake may have been corrected since, and a case from another balai lacks the time of its import.
+	first, found := domain.First(index.All, func(n *noteindex.Outline) bool {
+		return n.By == opening.By && !n.Confidential && (n.At.Equal(opening.At) || n.Written.Equal(importedAt))
+	})
+	if !found {
+		return "", nil
+	}
+	notes, err := index.Read(tx, first)
+	if err != nil {
+		return "", err
+	}
+	for line := range strings.Lines(notes[0].Text) {
+		if number, found := strings.CutPrefix(strings.TrimSpace(line), formerNumberLead); found {
+			var faults domain.Checker
+			faults.Text("number", number, domain.MaxValue)
+			if len(faults) == 0 {
+				return number, nil
+			}
+		}
+	}
+	return "", nil
+}

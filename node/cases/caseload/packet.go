@@ -1,0 +1,129 @@
+package caseload
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+	"serasi/node/domain/revocation"
+)
+
+// Export returns the file of the released case as it would travel now: everything but the contents
+// of the documents. The caller has asked the gate.
+func (cs *Cases) Export(tx domain.Tx, r disclosure.Release) (Bundle, error) {
+	b, err := cs.bundle(tx, r.Case().ID)
+	return b.withoutLostDocuments(), err
+}
+
+// MarkOf returns the mark that the file of a case has now.
+func (cs *Cases) MarkOf(tx domain.Tx, id domain.CaseID) (Mark, error) {
+	b, err := cs.bundle(tx, id)
+	return b.Mark(), err
+}
+
+// bundle has its rows in a fixed order, so the same case gives the same bundle.
+func (cs *Cases) bundle(tx domain.Tx, id domain.CaseID) (Bundle, error) {
+	b := Bundle{Format: BundleFormat, Balai: cs.cfg.Balai, KeepsAlert: true}
+	var err error
+	if b.Case, err = domain.CaseOf(tx, id); err != nil {
+		return b, err
+	}
+	b.Case.Arrived, b.Case.Lapsed, b.Case.Unsettled, b.Case.LostGroups = time.Time{}, "", "", 0 // they are true only here
+	if b.Person, err = domain.PersonOf(tx, b.Case); err != nil {
+		return b, err
+	}
+	if b.Steps, err = stored.Rows[domain.Step](tx, table.Steps, id); err != nil {
+		return b, err
+	}
+	if b.Notes, err = stored.Rows[domain.Note](tx, table.Notes, id); err != nil {
+		return b, err
+	}
+	if b.Documents, err = stored.Rows[domain.Document](tx, table.Documents, id); err != nil {
+		return b, err
+	}
+	if b.Consents, err = disclosure.ConsentsToSend(tx, b.Case); err != nil {
+		return b, err
+	}
+	if b.Filled, err = formsToSend(tx, id); err != nil {
+		return b, err
+	}
+	if b.Care, err = care.Read(tx, id, table.OfRecords()...); err != nil {
+		return b, err
+	}
+	if b.Retractions, err = stored.Rows[revocation.Retraction](tx, table.Retractions, id); err != nil {
+		return b, err
+	}
+	b.Letters, err = signedLetters(tx, id)
+	return b, err
+}
+
+// signedLetters are the letters of a case that somebody signed, here or at the balai it came from.
+// Drafts do not travel: nobody has approved them yet.
+func signedLetters(tx domain.Tx, id domain.CaseID) ([]letter.Letter, error) {
+	list, err := stored.Rows[letter.Letter](tx, table.Letters, id)
+	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() || isRetractedLetter(l) }), err
+}
+
+// Addenda is Bundle.Addenda for a node with an earlier release, which gets in words what it would drop.
+func (cs *Cases) Addenda(tx domain.Tx, r disclosure.Release, of Owed) (Addenda, error) {
+	b, err := cs.Export(tx, r)
+	if err != nil {
+		return Addenda{Handoff: of.Handoff}, err
+	}
+	a, err := b.Addenda(tx, of)
+	a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
+	return a, err
+}
+
+// Addenda returns what another balai may lack of the exported case: what was written while a
+// transfer of it was under way, here or elsewhere, and the documents that did not go
+// with the file. Some of it may be there already; Attach adds nothing twice.
+func (b Bundle) Addenda(tx domain.Tx, of Owed) (_ Addenda, err error) {
+	a := Addenda{Handoff: of.Handoff}
+	b.Notes, b.Consents, b.Documents = slices.Clone(b.Notes), slices.Clone(b.Consents), slices.Clone(b.Documents)
+	b = b.withoutEarlierVersions()
+	b.Notes, a.Retractions = correctionsInWords(b.Notes), b.Retractions
+	a.Notes, a.Consents, a.Filled, a.Care = b.Notes, b.Consents, b.Filled, b.Care
+	if of.Since.IsZero() {
+		a.Notes = slices.DeleteFunc(b.Notes, func(n domain.Note) bool { return n.Handoff == "" })
+		a.Consents = slices.DeleteFunc(b.Consents, func(c domain.Consent) bool { return c.Handoff == "" })
+		a.Filled, a.Care = b.Filled.Addenda(), b.Care.Addenda()
+	}
+	a.Documents = slices.DeleteFunc(b.Documents, func(d domain.Document) bool {
+		switch {
+		case d.Handoff == of.Handoff && d.Balai == b.Balai:
+			return false
+		case !of.Since.IsZero():
+			return d.At.Before(of.Since) && !d.Addendum
+		}
+		return of.Has == nil || slices.Contains(of.Has, d.ID)
+	})
+	if !of.Since.IsZero() {
+		a.Claims = slices.DeleteFunc(slices.Clone(b.Person.Claims), func(c domain.Claim) bool { return c.Balai != b.Balai })
+		changes, err := changeNotes(tx, b.Case, of.Handoff)
+		if err != nil {
+			return a, err
+		}
+		a.Notes = append(a.Notes, changes...)
+	}
+	a.Letters = b.Letters // all of them: that of an offer is signed when the packet is packed already
+	a.Succession, err = lateSuccession(tx, b.Case, of.Handoff)
+	return a, err
+}
+
+// Place returns the case here that has a handle, if it ever travelled. Whoever
+// receives a packet asks before writing its blobs, which belong to that case.
+func (cs *Cases) Place(tx domain.Tx, handle string) (domain.CaseID, bool, error) {
+	var id domain.CaseID
+	found, err := tx.Get(table.Handles, domain.NodeOwner, handle, &id)
+	if err != nil {
+		return "", false, fmt.Errorf("look for a case by its handle: %w", err)
+	}
+	return id, found, nil
+}

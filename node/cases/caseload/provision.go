@@ -1,0 +1,33 @@
+package caseload
+
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+)
+
+// SaveProvision writes a device or a training for a room that has asked the gate and writes
+// the audit line. A record without an ID is new. One of another balai stays as it is, and
+// a new record continues it. A closed case still takes the steps of what was begun: people
+// go home while their wheelchair is made.
+func (cs *Cases) SaveProvision(tx domain.Tx, by domain.UserID, r *care.Record[care.Provision]) error {
+	f, err := cs.loadCase(tx, r.Case, by)
+	if err != nil {
+		return err
+	}
+	if err := checkResponsible(f.c); err != nil {
+		return err
+	}
+	if err := cs.checkInCare(f.c); err != nil && r.ID == "" {
+		return err
+	}
+	if err := domain.Faulty(r.Data.Check()...); err != nil {
+		return err
+	}
+	if r.Balai == cs.cfg.Balai {
+		return overwriteRecord(f, table.Provisions, r, r.Version, r.Data)
+	}
+	r.Data.Continues = r.ID
+	*r = newRecord(f, r.Data)
+	return saveRecord(f, table.Provisions, *r)
+}

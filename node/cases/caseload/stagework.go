@@ -1,0 +1,37 @@
+package caseload
+
+import (
+	"time"
+
+	"serasi/node/cases/caseload/internal/stagework"
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+)
+
+func (f *caseTx) stageWork() stagework.Reader {
+	otherBasis := func() (time.Time, bool, error) {
+		decision, found, err := f.otherBasis()
+		return decision.At, found, err
+	}
+	return stagework.Reader{File: f.file(), NewConsent: f.newConsent, OtherBasis: otherBasis, FilledDomains: f.filledDomains}
+}
+
+func (f *caseTx) filledDomains(s forms.Sheet, latest map[string]forms.Answer) (int, error) {
+	form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
+	if err != nil {
+		return 0, err
+	}
+	p, err := domain.PersonOf(f.tx, f.c)
+	if err != nil {
+		return 0, err
+	}
+	domains := map[string]bool{}
+	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), latest, forms.WithoutGrants) {
+		// Readers without a grant see the milestone, so the signature stands in for confidential answers.
+		signedFor := section.hidesAny && !s.Ended().IsZero()
+		if section.Domain != "" && (signedFor || section.Completion(section.answer.Values) == forms.Filled) {
+			domains[section.Domain] = true
+		}
+	}
+	return len(domains), nil
+}

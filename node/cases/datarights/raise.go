@@ -1,0 +1,222 @@
+package datarights
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+)
+
+// Answers say what follows here from each fact.
+func (s *Service) Answers() feature.Answers {
+	return feature.Answers{
+		Wish:            feature.Follows(s.answerWish),
+		Retracted:       feature.Follows(s.answerRetracted),
+		Death:           feature.Follows(s.answerDeath),
+		ClosedCase:      feature.Follows(s.answerClosedCase),
+		Handover:        feature.Follows(s.answerHandover),
+		Joined:          feature.Nothing[feature.Joined]("each holder knows the person by the case that it was given"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a wish waits for roles"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("the law counts 3x24 hours on the wall clock"),
+	}
+}
+
+func (s *Service) answerWish(tx domain.Tx, w feature.Wish) (err error) {
+	if w.Kind == feature.CorrectionRequest {
+		return s.forwarder.update(tx, w.Cases[0])
+	}
+	cases, sheet := w.Cases, s.cfg.NewID()
+	if w.Kind == feature.Restriction || w.Kind == feature.Correction { // they are about the person
+		if cases, err = domain.CasesWithSecret(tx, w.Cases[0]); err != nil {
+			return err
+		}
+	}
+	for _, c := range cases {
+		r := s.newRow(w.Kind, c, sheet)
+		switch w.Kind {
+		case feature.Erasure:
+			err = errors.Join(err, s.beginErasure(tx, r, c, w.Local))
+		case feature.Correction:
+			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims, w.Before))
+		default:
+			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == domain.ForProcessing && !w.Consent.InError
+			if said := w.Consent.Withdrawn; said.Before(r.At) && said.Year() >= 2000 { // holders compare it with later consents
+				r.At = said.UTC()
+			}
+			err = errors.Join(err, s.begin(tx, r, occasion{c: c, consent: w.Consent}))
+		}
+	}
+	return err
+}
+
+func (s *Service) newRow(kind feature.WishKind, c domain.Case, sheet string) *row {
+	now, wire := s.now(), s.cfg.NewID()
+	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, Wish: Wish{
+		Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
+		At: now, Due: now.Add(access.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
+	}}
+}
+
+// begin stores nothing of a wish that concerns nobody else, as most do not.
+func (s *Service) begin(tx domain.Tx, r *row, o occasion) error {
+	s.originate(r, o.c)
+	if isNews(r.Kind) {
+		r.Owner = string(o.c.ID)
+	}
+	if err := s.spreadFromCase(tx, r, o); err != nil || len(r.Lines) == 0 {
+		return err
+	}
+	if r.Owner != "" {
+		if err := tx.Put(table.WishWords, r.Owner, r.ID, o.news); err != nil {
+			return err
+		}
+	}
+	return s.save(tx, r)
+}
+
+// beginErasure is the last moment at which the case can say who holds something. If another balai has
+// asked for this erasure, that wish goes on.
+func (s *Service) beginErasure(tx domain.Tx, fresh *row, c domain.Case, local bool) error {
+	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID })
+	asked := false
+	for _, r := range earlier {
+		if r.Secret, r.Hidden = c.NeedsGrant(), c.Hidden; r.Kind == feature.Erasure {
+			r.Unlisted = false
+			if asked = true; r.State != Agreed {
+				r.Outcome = Outcome{State: Agreed}
+			}
+			err = errors.Join(err, s.spreadFromCase(tx, &r, occasion{c: c, erasing: true}))
+		}
+		for i, l := range r.Lines {
+			if isNews(r.Kind) && (l.State == Sent || l.State == ToWrite) { // their words go with the case
+				r.Lines[i].State = Withheld
+			}
+		}
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	if err != nil {
+		return err
+	}
+	isOutdated, err := s.hasTravelledSince(tx, c, earlier)
+	isCovered := (asked || local) && !isOutdated
+	if err != nil || isCovered {
+		return err
+	}
+	fresh.Outcome = Outcome{State: Agreed}
+	return s.begin(tx, fresh, occasion{c: c, erasing: true})
+}
+
+// hasTravelledSince reports whether a balai that was told of an earlier erasure has had the file again since.
+// It may have erased only its old copy, so it needs a new request.
+func (s *Service) hasTravelledSince(tx domain.Tx, c domain.Case, earlier []row) (bool, error) {
+	requests := slices.DeleteFunc(slices.Clone(earlier), func(r row) bool { return r.Kind != feature.Erasure })
+	if len(requests) == 0 {
+		return false, nil
+	}
+	latest := slices.MaxFunc(requests, func(a, b row) int { return a.At.Compare(b.At) })
+	all, err := s.holders(tx, c, feature.Erasure)
+	hadItAgain := func(h feature.Holding) bool {
+		wasTold := isFile(h.Thing) && slices.Contains(latest.Told, h.Holder)
+		return wasTold && h.Until.After(latest.At)
+	}
+	return slices.ContainsFunc(all, hadItAgain), err
+}
+
+// staleAfterDays is the age from which a death is no news. A store of an earlier release raises all its deaths once.
+const staleAfterDays = 30
+
+func isOfLife(r row) bool { return r.Kind == feature.Died || r.Kind == feature.Alive }
+
+func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
+	c := d.Case
+	if !d.Noted.IsZero() && d.Noted.AddDate(0, 0, staleAfterDays).Before(s.now()) {
+		return nil
+	}
+	kind := feature.Died
+	if c.Died == "" {
+		kind = feature.Alive
+	}
+	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID && isOfLife(r) && r.State != Dropped })
+	if err != nil || kind == feature.Alive && len(earlier) == 0 { // nobody was told of the death
+		return err
+	}
+	o := occasion{c: c, news: News{Died: c.Died}}
+	for _, r := range earlier {
+		switch said, _, err := r.news(tx); {
+		case err != nil:
+			return err
+		case said.Died != c.Died:
+			o.before = append(o.before, r.Lines...)
+		case r.State == Done:
+			return nil
+		default: // another balai has told of it, and here it is true now
+			r.Outcome = Outcome{State: Agreed, By: r.By}
+			return s.save(tx, &r)
+		}
+	}
+	if err := s.dropAll(tx, earlier); err != nil {
+		return err
+	}
+	return s.begin(tx, s.newRow(kind, c, s.cfg.NewID()), o)
+}
+
+// dropAll ends wishes that a later one contradicts, so that nobody hears them again.
+func (s *Service) dropAll(tx domain.Tx, list []row) (err error) {
+	for _, r := range list {
+		r.Outcome, r.Unseen = Outcome{State: Dropped, Decided: s.now()}, false
+		for i, l := range r.Lines {
+			if l.IsOpen() {
+				r.Lines[i].State = Dropped
+			}
+		}
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	return err
+}
+
+// answerHandover lets correction requests and a restriction follow the person. One from afar stops no transfer, and no file carries it.
+// It also asks again about an erasure, because the person is no longer in care here.
+func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
+	if err := s.askAgainAfterCare(tx, h.Case.ID); err != nil {
+		return err
+	}
+	if err := s.forwarder.update(tx, h.Case); err != nil {
+		return err
+	}
+	if person, err := disclosure.Of(tx, h.Case.ID); err != nil || !person.Restricted {
+		return err
+	}
+	list, err := rowsWhere(tx, func(r row) bool {
+		return r.Case == h.Case.ID && (r.Kind == feature.Restriction || r.Kind == feature.Hide)
+	})
+	if err != nil {
+		return err
+	}
+	if len(list) == 0 { // it is in another case of the person, or came with the stop of an earlier release
+		return s.begin(tx, s.newRow(feature.Restriction, h.Case, s.cfg.NewID()), occasion{c: h.Case})
+	}
+	r := &list[len(list)-1]
+	return cmp.Or(s.spreadFromCase(tx, r, occasion{c: h.Case}), s.save(tx, r))
+}
+
+func (s *Service) answerClosedCase(tx domain.Tx, closed feature.ClosedCase) error {
+	if closed.Case.Epoch == 0 { // it never travelled
+		return nil
+	}
+	return s.askAgainAfterCare(tx, closed.Case.ID)
+}
+
+// askAgainAfterCare asks again about an erasure that was refused because the person was in care.
+func (s *Service) askAgainAfterCare(tx domain.Tx, id domain.CaseID) error {
+	list, err := rowsWhere(tx, func(r row) bool { return r.Case == id && r.Kind == feature.Erasure })
+	for _, r := range slices.DeleteFunc(list, func(r row) bool { return r.Ground != InCare }) {
+		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(access.SubjectTime)
+		err = errors.Join(err, s.save(tx, &r))
+	}
+	return err
+}

@@ -1,0 +1,31 @@
+package familytracing
+
+import (
+	"serasi/node/domain"
+	"serasi/node/platform/feature"
+)
+
+// Answers say what follows here from each fact. Secrecy and a restriction are no facts: Tidy follows those.
+func (s *Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death: feature.Follows(s.afterDeath),
+		Handover: feature.Follows(func(tx domain.Tx, h feature.Handover) error {
+			return s.endOfCase(tx, h.Case.ID, func(Matter) bool { return true })
+		}),
+		ClosedCase: feature.Follows(func(tx domain.Tx, c feature.ClosedCase) error { // a reunion is often written down after it
+			return s.endOfCase(tx, c.Case.ID, func(m Matter) bool { return !m.IsContact() })
+		}),
+		Joined:          feature.Nothing[feature.Joined]("each case keeps its own, and Tidy asks how the joined person stands"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a matter to the chiefs when its lead has left"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("its terms count all days"),
+		Retracted:       feature.Nothing[feature.Retracted]("what it offers for matching is read again when a claim goes"),
+	}
+}
+
+// afterDeath ends the search for the living. Colleagues who are in contact can still tell the family, and a new
+// question or notice may look for the next of kin.
+func (s *Service) afterDeath(tx domain.Tx, d feature.Death) error {
+	return s.endOfCase(tx, d.Case.ID, func(m Matter) bool {
+		return d.Case.Died != "" && !m.IsContact() && !m.Since.After(d.Noted)
+	})
+}

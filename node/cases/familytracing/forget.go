@@ -1,0 +1,61 @@
+package familytracing
+
+import (
+	"context"
+	"errors"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// Keepers look after what lies beside the cases.
+func (s *Service) Keepers() []feature.Keeper {
+	return []feature.Keeper{{
+		Table: table.TracingMatters,
+		Search: feature.Each(table.TracingMatters, func(_ domain.Tx, m Matter, r *feature.Row) error {
+			r.Cases = []domain.CaseID{m.Case}
+			return nil
+		}),
+		Erase: s.erase,
+		Sweep: s.sweepMatters,
+	}, {
+		Table: table.TracingHeard,
+		Sweep: s.sweepHeard,
+	}}
+}
+
+// erase takes back what other balai have, and keeps only the ids by which that is said again.
+func (s *Service) erase(ctx context.Context, erased feature.Who, rows []feature.Row) error {
+	s.list.drop(erased.Cases...)
+	s.list.touchAll()
+	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, r feature.Row) error {
+		m, err := matterOf(tx, r.ID)
+		if err != nil || m.ID == "" {
+			return err
+		}
+		m.Case = ""
+		return s.end(tx, m, true)
+	})
+}
+
+func (s *Service) sweepMatters(ctx context.Context) error {
+	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		old, err := matters(tx, func(m Matter) bool { return m.Ended && m.Until.Plus(table.TracingMatters.Days()) < s.cfg.Today() })
+		for _, m := range old {
+			err = errors.Join(err, tx.Delete(table.TracingMatters, domain.NodeOwner, m.ID))
+		}
+		return err
+	})
+}
+
+func (s *Service) sweepHeard(ctx context.Context) error {
+	s.list.touchAll()
+	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		old, err := eachHeard(tx, func(h heardRow) bool { return h.Day.Plus(table.TracingHeard.Days()) < s.cfg.Today() })
+		for id := range old {
+			err = errors.Join(err, tx.Delete(table.TracingHeard, domain.NodeOwner, id))
+		}
+		return err
+	})
+}

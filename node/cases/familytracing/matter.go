@@ -1,0 +1,163 @@
+package familytracing
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/cluster/peerqueue"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+)
+
+// The kinds of matter. They are stored.
+const (
+	aQuestion = "question"
+	aNotice   = "notice"
+	aContact  = "contact"
+)
+
+// What a matter can want of the lead of its case. They are the kinds of its errands: never rename one.
+const (
+	WantsAnswer   = "tracing asked"    // another balai asks for somebody who is known here
+	WantsDecision = "tracing offered"  // a colleague there thinks that they know the person
+	WantsCall     = "tracing joined"   // both have agreed
+	WantsReading  = "tracing pairs"    // notices of other balai fit ours
+	WantsRenewal  = "tracing restored" // a notice is from before a restore
+)
+
+// A Matter is what the node keeps of a question, a notice or a contact outside its case: enough to say who
+// is waited for, and to take it back at other balai when the case is gone.
+type Matter struct {
+	ID    string        `json:"id"`
+	Kind  string        `json:"kind"`
+	Case  domain.CaseID `json:"case,omitempty"` // empty after an erasure
+	Since time.Time     `json:"since"`
+	Until domain.Day    `json:"until"` // its last day
+	Life  time.Time     `json:"life,omitzero"`
+	Ended bool          `json:"ended,omitempty"`
+
+	Told     []domain.BalaiCode `json:"told,omitempty"`     // they were sent something of the person
+	Recalled bool               `json:"recalled,omitempty"` // and must forget it; nothing more leaves
+
+	Wants       string    `json:"wants,omitempty"`
+	WantedSince time.Time `json:"wantedSince,omitzero"`
+
+	Slip *Slip `json:"slip,omitempty"` // of a notice, while it is up
+
+	// Of a contact: the other balai, and the question, notice or match at each end.
+	Balai    domain.BalaiCode `json:"balai,omitempty"`
+	OurEnd   string           `json:"ourEnd,omitempty"`
+	TheirEnd string           `json:"theirEnd,omitempty"`
+	Joined   bool             `json:"joined,omitempty"`
+	Reunited bool             `json:"reunited,omitempty"`
+}
+
+// IsContact reports whether m has a page of its own under its case.
+func (m Matter) IsContact() bool { return m.Kind == aContact }
+
+func (m Matter) put(tx domain.Tx) error {
+	return tx.Put(table.TracingMatters, domain.NodeOwner, m.ID, m)
+}
+
+func (s *Service) want(m *Matter, what string) {
+	if m.Wants != what {
+		m.Wants, m.WantedSince = what, s.cfg.Clock().UTC()
+	}
+}
+
+func (s *Service) newMatter(tx domain.Tx, kind, id string, of domain.CaseID, days int) (Matter, error) {
+	life, err := s.post.Restored(tx)
+	return Matter{ID: id, Kind: kind, Case: of, Since: s.cfg.Clock().UTC(), Until: s.cfg.Today().Plus(days), Life: life}, err
+}
+
+// matterOf is the zero Matter if there is none.
+func matterOf(tx domain.Tx, id string) (Matter, error) {
+	return stored.Row[Matter](tx, table.TracingMatters, domain.NodeOwner, id)
+}
+
+func matters(tx domain.Tx, pick func(Matter) bool) ([]Matter, error) {
+	all, err := stored.Rows[Matter](tx, table.TracingMatters, domain.NodeOwner)
+	return slices.DeleteFunc(all, func(m Matter) bool { return !pick(m) }), err
+}
+
+func (s *Service) endAll(tx domain.Tx, pick func(Matter) bool) error {
+	list, err := matters(tx, func(m Matter) bool { return !m.Ended && pick(m) })
+	for _, m := range list {
+		err = errors.Join(err, s.end(tx, m, true))
+	}
+	return err
+}
+
+func (s *Service) endOfCase(tx domain.Tx, id domain.CaseID, pick func(Matter) bool) error {
+	return s.endAll(tx, func(m Matter) bool { return m.Case == id && pick(m) })
+}
+
+// end ends one matter here, and with recall at the balai that know of it. They never hear why.
+func (s *Service) end(tx domain.Tx, m Matter, recall bool) (err error) {
+	if recall {
+		err = s.recall(tx, &m)
+	}
+	m.Ended, m.Wants, m.Slip = true, "", nil
+	switch id := string(m.Case); m.Kind {
+	case aQuestion:
+		err = errors.Join(err, change(tx, table.TracingQuestions, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }))
+	case aNotice:
+		err = errors.Join(err, change(tx, table.TracingNotices, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }))
+	default:
+		err = errors.Join(err, s.endContact(tx, m))
+	}
+	return errors.Join(err, m.put(tx))
+}
+
+// change writes a row of a case again, unless it is gone.
+func change[T any](tx domain.Tx, t table.Name, owner, id string, f func(*T)) error {
+	var row T
+	if found, err := tx.Get(t, owner, id, &row); err != nil || !found {
+		return err
+	}
+	f(&row)
+	return tx.Put(t, owner, id, row)
+}
+
+func (s *Service) recall(tx domain.Tx, m *Matter) (err error) {
+	if m.Recalled {
+		return nil
+	}
+	m.Recalled = true
+	for _, to := range m.Told {
+		err = errors.Join(err, s.sayOver(tx, *m, to))
+	}
+	return err
+}
+
+// sayOver also takes the place of what still waits for the line.
+func (s *Service) sayOver(tx domain.Tx, m Matter, to domain.BalaiCode) error {
+	message := peerqueue.Message{To: to, Kind: questionKind, About: m.ID, Ref: m.ID + " " + stepOver, Replaces: true, Vital: true}
+	if message.Body = (questionStep{ID: m.ID, Over: true}); m.IsContact() {
+		message.Kind, message.Body = wordKind, word{To: m.TheirEnd, From: m.OurEnd, Over: true, Reunited: m.Reunited}
+	}
+	if err := s.post.Send(tx, disclosure.NothingOfAPerson(), message); !errors.Is(err, domain.Invalid) { // else it is no member any more
+		return err
+	}
+	return nil
+}
+
+var errNoMatter = domain.NotFound.Because("this case has no such question, notice or contact")
+
+// End takes back a question, takes down a notice, or ends a contact. For a contact in which this balai has not
+// agreed that is "nothing to say", and nothing is sent. The error is NotFound.
+func (s *Service) End(ctx context.Context, by domain.Actor, id domain.CaseID, matter string) error {
+	by.TakesBack = true
+	return s.cfg.WriteCase(ctx, by, Right, "end tracing", id, func(r *domain.Reader, _ domain.Case) error {
+		if m, err := matterOf(r, matter); err != nil {
+			return err
+		} else if m.Case != id {
+			return errNoMatter
+		}
+		return s.endOfCase(r, id, func(m Matter) bool { return m.ID == matter || m.OurEnd == matter && !m.Joined })
+	})
+}

@@ -1,0 +1,62 @@
+package letter
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+)
+
+// oldWords are the fields into which earlier releases copied from a letter.
+type oldWords struct {
+	To        string `json:"to"`
+	Cancelled string `json:"cancelled"`
+}
+
+// DropOldWords writes those cards and rows of the register again that still have a copy of an
+// addressee or of a reason. It keeps no mark of being done, so it also finds what a restore or a
+// day under an earlier release has brought back.
+func (svc *Service) DropOldWords(ctx context.Context) error {
+	return errors.Join(
+		rewriteOld(ctx, svc.cfg.Store, table.LetterCards, func(*CardRow, oldWords) {}),
+		rewriteOld(ctx, svc.cfg.Store, table.LetterNumbers, func(row *issueRow, old oldWords) {
+			if row.Letter == "" { // the node's own words, which no letter holds
+				row.Skipped = old.Cancelled
+			}
+		}),
+	)
+}
+
+func rewriteOld[Row any](ctx context.Context, store domain.Store, t table.Name, keep func(*Row, oldWords)) error {
+	var ids []string
+	err := store.View(func(tx domain.Tx) error {
+		return tx.Each(t, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+			var old oldWords
+			if decode(&old) == nil && old != (oldWords{}) { // doctor tells of damage
+				ids = append(ids, id)
+			}
+			return true, ctx.Err()
+		})
+	})
+	for some := range slices.Chunk(ids, 500) {
+		err = errors.Join(err, store.Update(ctx, func(tx domain.Tx) error {
+			for _, id := range some {
+				var row Row
+				var old oldWords
+				found, err := tx.Get(t, domain.NodeOwner, id, &row)
+				if err == nil && found {
+					_, err = tx.Get(t, domain.NodeOwner, id, &old)
+					keep(&row, old)
+					err = errors.Join(err, tx.Put(t, domain.NodeOwner, id, row))
+				}
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		}))
+	}
+	return err
+}

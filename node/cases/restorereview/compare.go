@@ -1,0 +1,180 @@
+package restorereview
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+)
+
+// Found is what a former data folder has, and the restored node lacks.
+type Found struct {
+	Work      []restorestate.SetAsideWork
+	Unchecked []restorestate.Unchecked // cases that are better protected there
+}
+
+type comparison struct {
+	Found
+	former, restored domain.Tx
+
+	since  time.Time // the two parted then, so an older row that differs was changed on the restored side
+	writes map[domain.CaseID][]domain.Line
+
+	arrivals map[domain.CaseID]referral.Stored // of the former folder
+}
+
+// Compare finds the work of a former folder. With an error, it returns what it could read.
+func Compare(former, restored domain.Tx) (Found, error) {
+	shared, lines, err := access.Trail{}.WritesBeyond(former, restored)
+	if err != nil {
+		return Found{}, err
+	}
+	c := &comparison{former: former, restored: restored, since: shared.Add(1), writes: map[domain.CaseID][]domain.Line{}}
+	for _, line := range lines {
+		c.writes[line.Case] = append(c.writes[line.Case], line)
+		if at := line.At.Add(-time.Second); at.Before(c.since) { // a reverted machine may have had a wrong clock
+			c.since = at
+		}
+	}
+	erased, err := erasedCases(restored)
+	if err != nil {
+		return Found{}, err
+	}
+	c.addActsOutsideCases()
+	var unreadArrivals error
+	c.arrivals, unreadArrivals = arrivalsOf(former)
+	unread := c.addErasures()
+	err = stored.All(former, table.Cases, func(_, _ string, was domain.Case) error {
+		id, failed := c.restoredID(was.ID)
+		unread = cmp.Or(unread, failed) // one damaged case must not hide the others
+		if _, isErased := erased[id]; !isErased {
+			failed = c.addCase(was, id)
+			unread = cmp.Or(unread, failed)
+		}
+		return nil
+	})
+	return c.Found, cmp.Or(err, unreadArrivals, unread)
+}
+
+func erasedCases(tx domain.Tx) (map[domain.CaseID]time.Time, error) {
+	erased := map[domain.CaseID]time.Time{}
+	err := stored.All(tx, table.Erasures, func(_, _ string, e access.Erasure) error {
+		for _, id := range e.Cases {
+			if !e.Confirmed.IsZero() {
+				erased[id] = e.Confirmed
+			}
+		}
+		return nil
+	})
+	return erased, err
+}
+
+// addErasures closes each case that was erased only in the former folder, and lists the erasure.
+func (c *comparison) addErasures() error {
+	erased, err := erasedCases(c.former)
+	for formerID, at := range erased {
+		id, unread := c.restoredID(formerID)
+		err = cmp.Or(err, unread)
+		if _, err := domain.CaseOf(c.restored, id); err != nil {
+			continue
+		}
+		entry := restorestate.SetAsideEntry{Kind: string(table.Erasures), At: at}
+		c.Work = append(c.Work, restorestate.SetAsideWork{Case: id, Entries: []restorestate.SetAsideEntry{entry}})
+		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: id})
+	}
+	return err
+}
+
+// addActsOutsideCases lists the last time at which each user did each kind of act.
+func (c *comparison) addActsOutsideCases() {
+	var entries []restorestate.SetAsideEntry
+	for _, line := range slices.Backward(c.writes[""]) {
+		isSame := func(e restorestate.SetAsideEntry) bool { return e.Kind == line.Act && e.By == line.User }
+		if line.Act != string(domain.ManageNode) && !slices.ContainsFunc(entries, isSame) {
+			entries = append(entries, restorestate.SetAsideEntry{Kind: line.Act, At: line.At, By: line.User})
+		}
+	}
+	if len(entries) > 0 {
+		c.Work = append(c.Work, restorestate.SetAsideWork{Entries: entries})
+	}
+}
+
+func (c *comparison) addCase(was domain.Case, id domain.CaseID) error {
+	now, err := stored.Row[domain.Case](c.restored, table.Cases, id, id)
+	isUntouched := now.ID != "" && now.Revision == was.Revision && len(c.writes[was.ID]) == 0
+	if err != nil || isUntouched {
+		return err
+	}
+	entries, unread := c.entriesOf(was, now)
+	if now.ID != "" && now.ID != was.ID {
+		entries = withoutArrival(entries)
+	}
+	if len(entries) == 0 {
+		return unread
+	}
+	work := restorestate.SetAsideWork{Case: id, Entries: entries, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
+	if now.ID == "" {
+		person, err := stored.Row[domain.Person](c.former, table.Persons, was.ID, was.Person)
+		work.Handoff = c.arrivals[was.ID].ID
+		work.Claims, unread = person.Claims, cmp.Or(unread, err)
+	} else if !was.OpensTo(now.Groups()) || slices.ContainsFunc(entries, isRestriction) {
+		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: id, Source: c.since})
+	}
+	c.Work = append(c.Work, work)
+	return unread
+}
+
+func isRestriction(e restorestate.SetAsideEntry) bool {
+	return e.Kind == string(table.Limits) || e.Code == codeWithdrawn
+}
+
+// byProducts are the tables whose rows only follow from other saves, or from reading.
+var byProducts = []table.Name{
+	table.Cases, table.Steps, table.AuditByCase, table.DoseDigests, table.Portraits, table.Changes, table.RetractedRows,
+	table.FormsThere, table.DangerReadings, table.Reviews,
+}
+
+func (c *comparison) entriesOf(was, now domain.Case) (entries []restorestate.SetAsideEntry, unread error) {
+	for _, t := range table.All() {
+		if t.Holds != table.TheCase || slices.Contains(byProducts, t.Name) {
+			continue
+		}
+		err := stored.Each(c.former, t.Name, was.ID, "", func(id string, text json.RawMessage) error {
+			other, err := stored.Row[json.RawMessage](c.restored, t.Name, cmp.Or(now.ID, was.ID), id)
+			if err != nil || c.isInBoth(was.ID, now.ID, text, other) {
+				return err
+			}
+			some, err := c.describe(t.Name, text)
+			entries = append(entries, some...)
+			return err
+		})
+		unread = cmp.Or(unread, err)
+	}
+	entries = append(entries, c.changesOfCase(was, now, len(entries) > 0)...)
+	slices.SortStableFunc(entries, func(a, b restorestate.SetAsideEntry) int { return a.At.Compare(b.At) })
+	return entries, unread
+}
+
+// changesOfCase asks the audit trail, because the row of the case does not say which side has changed it, and a
+// deleted row says nothing.
+func (c *comparison) changesOfCase(was, now domain.Case, hasRows bool) []restorestate.SetAsideEntry {
+	for _, line := range slices.Backward(c.writes[was.ID]) {
+		mayBeRead := line.Act == string(access.Assist)
+		if mayBeRead || hasRows && line.Act == string(domain.AddToCase) {
+			continue
+		}
+		entry := restorestate.SetAsideEntry{Kind: string(table.Cases), At: line.At, By: line.User}
+		if was.Alert != now.Alert {
+			entry.Text, entry.Care = was.Alert, true
+		}
+		return []restorestate.SetAsideEntry{entry}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+// Package restorereview lists what a restore or a repair leaves for staff: work that only a former data folder has,
+// repaired cases that wait for a check, and the times whose work is missing.
+package restorereview
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+)
+
+// ofRestore names these use cases in the audit trail.
+const ofRestore = "restore"
+
+// A Service has the use cases.
+type Service struct {
+	base feature.Base
+	gate access.Gate
+}
+
+// New returns the service of a node.
+func New(base feature.Base) *Service { return &Service{base, access.Gate{Clock: base.Clock}} }
+
+var errNoItem = domain.NotFound.Because("there is no such record")
+
+// Finish takes an item off the list, once its work is entered again. The error is NotFound or Forbidden.
+func (s *Service) Finish(ctx context.Context, by domain.Actor, id string) error {
+	act := s.decidingAct(by)
+	return s.base.WriteVia(ctx, by, act, ofRestore, func(r *domain.Reader) error {
+		if err := r.May(act, &domain.Case{Lead: by.User}); err != nil {
+			return err
+		}
+		work, err := stored.Need[restorestate.SetAsideWork](r, table.SetAside, domain.NodeOwner, id, errNoItem)
+		if err != nil {
+			return err
+		}
+		c, err := openForDecision(r, act, work)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(work.Entries, func(e entry) bool { return !s.seesInFile(r, by, c, e) }) {
+			return domain.Forbidden.Because("this part of the case needs a grant that you do not have")
+		}
+		return r.Delete(table.SetAside, domain.NodeOwner, id)
+	})
+}
+
+func openForDecision(r *domain.Reader, act domain.Action, work restorestate.SetAsideWork) (domain.Case, error) {
+	if !lacksCase(r, work) {
+		return r.CaseBehind(act, work.Case, errNoItem)
+	}
+	c := work.StandIn()
+	_, err := r.Open(act, c.Unopened(), errNoItem)
+	return c, err
+}
+
+func lacksCase(tx domain.Tx, work restorestate.SetAsideWork) bool {
+	if work.Case == "" {
+		return true
+	}
+	_, err := domain.UnopenedCase(tx, work.Case)
+	return errors.Is(err, domain.NotFound)
+}
+
+// ConfirmCheck opens a repaired case again. The access check lets only its lead and holders of all grants do that.
+func (s *Service) ConfirmCheck(ctx context.Context, by domain.Actor, id domain.CaseID) error {
+	return s.base.WriteCase(ctx, by, s.decidingAct(by), ofRestore, id, func(r *domain.Reader, _ domain.Case) error {
+		return restorestate.ClearUnchecked(r, id)
+	})
+}
+
+// decidingAct is the right by which a user answers for a case: as head or supervisor, or else as its lead.
+func (s *Service) decidingAct(by domain.Actor) domain.Action {
+	if s.gate.Ever(by, domain.Assign) {
+		return domain.Assign
+	}
+	return domain.WriteCase
+}
+
+// Keepers returns the hook for erasure.
+func (*Service) Keepers() []feature.Keeper {
+	about := func(_ domain.Tx, work restorestate.SetAsideWork, row *feature.Row) error {
+		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed)
+		if work.Case != "" {
+			row.Cases = []domain.CaseID{work.Case}
+		}
+		return nil
+	}
+	label := domain.Label{ID: "Yang tertinggal di server lama", EN: "Work left on the old server"}
+	return []feature.Keeper{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about)}}
+}
+
+// Answers returns the handlers of domain events.
+func (*Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("the file must be complete after a death too"),
+		Handover:        feature.Nothing[feature.Handover]("the former lead keeps the task, and tells the other balai"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("the file of a closed case must be complete too"),
+		Joined:          feature.Nothing[feature.Joined]("an item is about one case"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("the task passes to the supervisor or the head"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("an item is due on any day"),
+		Retracted:       feature.Nothing[feature.Retracted]("an item quotes only entries that the file lacks"),
+	}
+}

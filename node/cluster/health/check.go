@@ -1,0 +1,306 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+)
+
+// check looks for one kind of fault. Programs depend on the codes: never rename or remove one.
+type check struct {
+	code     string
+	severity Severity
+	after    time.Duration // how long a fault lasts before it is reported; brief faults raise no alarm
+	causes   []string      // codes of faults that explain this one and are reported in its place
+	impact   string        // what caseworkers notice
+	step     string        // what to do first
+	command  string        // the same as a command line, without folder
+	page     string        // the page with the button for that step
+	call     bool          // people should telephone the balai concerned, or else the voters that are silent
+	known    func(Facts) bool
+	find     func(Facts, *History) []finding
+}
+
+// finding is a fault that was found.
+type finding struct {
+	about    domain.BalaiCode // the balai concerned, if not this node
+	title    string
+	evidence string
+	severity Severity // instead of the check's
+	step     string   // instead of the check's
+	repeats  subject  // the finding of another node that this one passes on
+}
+
+// findingIf returns one finding if bad is true, and none otherwise.
+func findingIf(bad bool, title, evidence string) []finding {
+	if !bad {
+		return nil
+	}
+	return []finding{{title: title, evidence: evidence}}
+}
+
+// graveIf raises the finding, if there is one, to Grave.
+func graveIf(grave bool, found []finding) []finding {
+	if grave && found != nil {
+		found[0].severity = Grave
+	}
+	return found
+}
+
+// History is the state between two examinations: when each fault began, and how figures
+// changed. One goroutine uses it at a time; its zero value remembers nothing.
+type History struct {
+	// Patience is the longest that a fault may stay unreported; 0: as each check
+	// says. Rehearsals have less.
+	Patience time.Duration
+
+	// Evidence is the part that the node stores, and gives back after a restart.
+	Evidence Evidence
+
+	since map[key]time.Time
+	terms []sample // one a term, of the last hour
+	free  []sample // of the disk, one in ten minutes, of a week
+
+	trips   map[domain.BalaiCode][]float64
+	tripsAt time.Time
+}
+
+// subject is a check and the balai that its finding is about.
+type subject struct {
+	code  string
+	about domain.BalaiCode
+}
+
+// key names a fault across examinations.
+type key struct{ own, repeats subject }
+
+type sample struct {
+	at time.Time
+	n  uint64
+}
+
+// fault is a finding that lasts.
+type fault struct {
+	finding
+	check *check
+	since time.Time
+	told  bool
+	roots []*fault
+}
+
+// Examine judges the facts of one moment.
+func (h *History) Examine(f Facts) Checkup {
+	h.sampleTrends(f)
+	h.Evidence.sampleSpace(f)
+	c := Checkup{
+		Balai:    f.Balai,
+		Version:  f.Version,
+		At:       f.Now,
+		Ailments: []Ailment{},
+		Balais:   contacts(f),
+		Alone:    alone(f, h),
+
+		NoMajority: f.noMajority(),
+
+		AwaitsBackupPeers: hasKeeping(f) && f.Backup.Keeping.Unasked,
+	}
+	if f.Backup != nil && f.Backup.Copy != nil {
+		c.SecondCopy = f.Backup.Copy.State()
+	}
+	if !f.Replaced {
+		c.Readiness = h.Evidence.readiness(f)
+	}
+	if a := f.Address; a != nil {
+		c.WayIn, c.Carried = a.wayIn(h.Evidence.Reached.proves(a)), a.Carried
+	}
+	if f.Work != nil {
+		c.Alerts = f.Work.Alerts
+	}
+	if g := f.Group; g != nil {
+		c.Group = &Following{
+			Leader:    g.Leader,
+			Term:      g.Term,
+			Voters:    g.Voters,
+			Reachable: g.Reachable,
+			StaleKey:  g.Keyless,
+			Votes:     g.Votes,
+			Event:     g.Event,
+			Newest:    max(g.Event, g.Newest),
+			Elections: h.Elections(),
+		}
+	}
+	var all []*fault
+	for i := range checks {
+		k := &checks[i]
+		if !k.known(f) || f.Replaced && k.code != codeReplaced { // nobody should repair a machine that was replaced
+			continue
+		}
+		c.Checked = append(c.Checked, k.code)
+		for _, found := range k.find(f, h) {
+			all = append(all, &fault{finding: found, check: k})
+		}
+	}
+	all = withoutEchoes(withoutPlanned(f, all))
+	h.recordOnset(all, f.Now)
+	for _, x := range all {
+		x.told = domain.Elapsed(f.Now, x.since) >= h.patience(x.check)
+	}
+	explains := map[*fault][]string{}
+	for _, x := range all {
+		if !x.told {
+			continue
+		}
+		x.roots = rootsOf(x.check.causes, x.about, all)
+		for _, r := range x.roots {
+			if x.worst() == Grave {
+				r.severity = Grave
+			}
+			explains[r] = append(explains[r], x.check.code)
+		}
+	}
+	for _, x := range all {
+		if len(explains[x]) > 0 || x.told && len(x.roots) == 0 { // a cause appears as soon as one of its effects is due
+			c.Ailments = append(c.Ailments, x.ailment(f, explains[x]))
+		}
+	}
+	slices.SortStableFunc(c.Ailments, func(a, b Ailment) int {
+		return cmp.Compare(a.Severity, b.Severity) // "critical" sorts before "warning"
+	})
+	c.Lamp, c.Title = verdict(c)
+	c.RoundTrips = h.sampleTrips(c)
+	c.Reminders = h.remind(f)
+	return c
+}
+
+// recordOnset records when each fault began, and forgets those that are
+// gone.
+func (h *History) recordOnset(all []*fault, now time.Time) {
+	next, durable := map[key]time.Time{}, map[string]time.Time{}
+	for _, x := range all {
+		k := key{subject{x.check.code, x.about}, x.repeats}
+		x.since = now
+		if t, ok := h.since[k]; ok && t.Before(now) {
+			x.since = t
+		}
+		if x.durable() {
+			x.since = earliest(h.Evidence.Onsets[x.onsetName()], x.since)
+			durable[x.onsetName()] = x.since
+		}
+		next[k] = x.since
+	}
+	h.since, h.Evidence.Onsets = next, durable
+}
+
+// Faults names what the last examination found, also what is not reported yet.
+func (h *History) Faults() (names []string) {
+	for k := range h.since {
+		names = append(names, k.own.code+" "+string(k.own.about))
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (h *History) patience(k *check) time.Duration {
+	if h.Patience > 0 {
+		return min(h.Patience, k.after)
+	}
+	return k.after
+}
+
+// rootsOf returns the deepest faults that explain one about a balai with these
+// causes. If a cause is absent, it searches the causes of that cause.
+func rootsOf(causes []string, about domain.BalaiCode, all []*fault) (roots []*fault) {
+	add := func(more []*fault) {
+		for _, r := range more {
+			if !slices.Contains(roots, r) {
+				roots = append(roots, r)
+			}
+		}
+	}
+	for _, code := range causes {
+		there := false
+		for _, x := range all {
+			if x.check.code != code || about != "" && x.about != "" && x.about != about {
+				continue
+			}
+			there = true
+			if deeper := rootsOf(x.check.causes, x.about, all); len(deeper) > 0 {
+				add(deeper)
+			} else {
+				add([]*fault{x})
+			}
+		}
+		if i := slices.IndexFunc(checks, func(k check) bool { return k.code == code }); !there && i >= 0 {
+			add(rootsOf(checks[i].causes, about, all))
+		}
+	}
+	return roots
+}
+
+func (x *fault) worst() Severity { return cmp.Or(x.severity, x.check.severity) }
+
+func (x *fault) ailment(f Facts, explains []string) Ailment {
+	k := x.check
+	slices.Sort(explains)
+	a := Ailment{
+		Code:     k.code,
+		Severity: x.worst(),
+		Balai:    x.about,
+		Title:    x.title,
+		Impact:   k.impact,
+		Evidence: x.evidence,
+		By:       f.Balai,
+		At:       f.Now,
+		Since:    x.since,
+		Step:     cmp.Or(x.step, k.step),
+		Page:     k.page,
+		Explains: slices.Compact(explains),
+	}
+	if slices.Contains(needMajority, k.code) {
+		a.Step = cmp.Or(f.noMajority(), a.Step)
+	}
+	a.addDials(f, x.about)
+	if k.call {
+		a.Silent = silentOnes(f, x.about)
+	}
+	if k.command != "" {
+		a.Command = "serasi " + k.command
+	}
+	return a
+}
+
+// isolatingFaults are the faults with which a node is cut off, however well it is.
+var isolatingFaults = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
+
+func verdict(c Checkup) (Lamp, string) {
+	if open := len(c.Unready()); open > 0 && len(c.Ailments) == 0 {
+		return Healthy, fmt.Sprintf("The node runs, but the balai is not ready: %d of %d items open.", open, len(c.Readiness))
+	}
+	if len(c.Ailments) == 0 {
+		return Healthy, "Everything works."
+	}
+	title := c.Ailments[0].Title
+	if more := len(c.Ailments) - 1; more > 0 {
+		title = fmt.Sprintf("%s; and %d more", title, more)
+	}
+	switch {
+	case slices.ContainsFunc(isolatingFaults, c.Has):
+		return CutOff, title
+	case c.Worst() == Grave:
+		return Unsure, title
+	}
+	return Healthy, title
+}
+
+// Codes are the codes of all checks, in the order in which causes are looked
+// for: disk, clock, process, network, peers, quorum, backlog.
+func Codes() []string {
+	out := make([]string, len(checks))
+	for i, k := range checks {
+		out[i] = k.code
+	}
+	return out
+}

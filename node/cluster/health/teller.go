@@ -1,0 +1,91 @@
+package health
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+)
+
+const (
+	// statedEvery is how often a node repeats itself. Each statement goes to every member, so this decides the cost.
+	statedEvery = 6 * time.Hour
+	// StatementHolds is how old a statement may be, by the clock of its node, and still speak for it.
+	StatementHolds = 2*statedEvery + time.Hour
+	// A node may state so many changes in a row. After that it earns one for each restPerPeer and member: one an hour among 41.
+	changesInARow = 12
+	restPerPeer   = 90 * time.Second
+)
+
+// A Teller decides when a node states how it is: at once if something is newly wrong, soon if anything else has changed
+// that somebody would act on, and four times a day in any case. A fault that comes and goes is stated as lasting.
+// The zero value has stated nothing.
+type Teller struct {
+	last Statement
+	owed time.Duration // rest that the statements up to the last have cost
+}
+
+// Due reports whether s should be stated now.
+func (t *Teller) Due(f Facts, s Statement) bool {
+	rested := domain.Elapsed(s.At, t.last.At)
+	switch {
+	case t.last.At.IsZero() || rested >= statedEvery || s.worse(t.last):
+		return true
+	case !s.Watches.equal(t.last.Watches), s.FixedAddress != t.last.FixedAddress: // another balai's readiness rests on it
+		return true
+	case !reflect.DeepEqual(s.Plan, t.last.Plan), !slices.Equal(s.Admins, t.last.Admins):
+		return true
+	case len(s.Events) > 0 && !slices.Contains(t.last.Events, s.Events[0]) && (f.Local || t.owed-rested < changesInARow*rest(f)):
+		return true
+	case isTrue(t.last.Ready) && !isTrue(s.Ready):
+		return true
+	case !t.last.worse(s) && s.Vitals.like(t.last.Vitals) && isTrue(s.Ready) == isTrue(t.last.Ready):
+		return false
+	}
+	return f.Local || t.owed-rested < changesInARow*rest(f)
+}
+
+// Told notes that s was stated.
+func (t *Teller) Told(f Facts, s Statement) {
+	t.owed = min(max(0, t.owed-domain.Elapsed(s.At, t.last.At)), changesInARow*rest(f)) + rest(f)
+	t.last = s
+}
+
+func isTrue(b *bool) bool { return b != nil && *b }
+
+func rest(f Facts) time.Duration { return time.Duration(max(1, len(f.Peers))) * restPerPeer }
+
+// worse reports whether s tells of a fault that was not in last.
+func (s Statement) worse(last Statement) bool {
+	added := func(now, before []StatedFinding) bool {
+		return slices.ContainsFunc(now, func(x StatedFinding) bool { return !slices.ContainsFunc(before, x.same) })
+	}
+	// Who is astray is about others, which must not stay so for this node's sake.
+	sameMissed := maps.EqualFunc(s.Missed, last.Missed, func(time.Time, time.Time) bool { return true })
+	sameOthers := s.Term == last.Term && slices.Equal(s.Astray, last.Astray) && sameMissed
+	return added(s.Grave, last.Grave) || added(s.Mild, slices.Concat(last.Mild, last.Grave)) || !sameOthers
+}
+
+// like reports whether v differs so little from the figures w before it that it can wait for the next statement.
+func (v *Vitals) like(w *Vitals) bool {
+	if v == nil || w == nil {
+		return v == w
+	}
+	near := func(a, b time.Time) bool { return domain.Left(a, b).Abs() < 24*time.Hour }
+	sameRelease := v.Release == w.Release || v.Release != nil && w.Release != nil && *v.Release == *w.Release
+	return v.Version == w.Version && sameRelease && v.Closed == w.Closed && slices.Equal(v.Carriers, w.Carriers) && v.Backup.like(w.Backup) &&
+		max(v.Disk-w.Disk, w.Disk-v.Disk) < 5 && (v.Clock == nil || w.Clock != nil) && (v.ahead()-w.ahead()).Abs() < 30*time.Second &&
+		near(v.Certificate, w.Certificate) && near(v.PublicCertificate, w.PublicCertificate) && near(v.Authority, w.Authority)
+}
+
+func (b *StatedBackup) like(c *StatedBackup) bool {
+	if b == nil || c == nil {
+		return b == c
+	}
+	near := func(a, b time.Time) bool { return domain.Left(a, b).Abs() < time.Hour }
+	return near(b.Made, c.Made) && near(b.Proven, c.Proven) && slices.EqualFunc(b.Keepers, c.Keepers, func(k, l StatedKeeper) bool {
+		return k.Balai == l.Balai && k.Whole == l.Whole && k.Lacks.IsZero() == l.Lacks.IsZero()
+	})
+}

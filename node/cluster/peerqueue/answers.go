@@ -1,0 +1,16 @@
+package peerqueue
+
+import "serasi/node/platform/feature"
+
+// Answers say what follows here from each fact.
+func (*Courier) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("it asks standing before each try"),
+		Handover:        feature.Nothing[feature.Handover]("the sender of a message decides whether it still goes"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("the sender of a message decides whether it still goes"),
+		Joined:          feature.Nothing[feature.Joined]("it asks standing before each try, which reads joined records"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("messages are the balai's"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("it sends on any day"),
+		Retracted:       feature.Nothing[feature.Retracted]("it cannot read a message; package wishes tells the receiver"),
+	}
+}

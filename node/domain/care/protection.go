@@ -1,0 +1,58 @@
+package care
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+)
+
+// A ProtectionEntry is about a warning or a ban on contact from another case of the person. Entries are only added.
+type ProtectionEntry struct {
+	Warning string `json:"warning,omitempty"` // it came with a handoff, and did not fit into Case.Alert
+
+	Ends []string `json:"ends,omitempty"` // the keys of warnings or bans that hold no longer
+	Why  string   `json:"why,omitempty"`
+}
+
+// Check returns what is wrong with e.
+func (e ProtectionEntry) Check() []domain.Fault {
+	var f domain.Checker
+	f.Text("warning", e.Warning, domain.MaxValue)
+	f.Text("why", e.Why, domain.MaxValue)
+	for _, key := range e.Ends {
+		f.NeedID("ends", key)
+	}
+	return f
+}
+
+// InWords says e in Indonesian.
+func (e ProtectionEntry) InWords() string {
+	if e.Warning != "" {
+		return "Harus segera diketahui: " + e.Warning
+	}
+	return joined("Peringatan atau larangan kontak dari kasus lain diakhiri", e.Why)
+}
+
+// AllergyItems splits a list of allergies at commas and semicolons.
+func AllergyItems(list string) (items []string) {
+	for item := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' || r == ';' }) {
+		if trimmed := strings.TrimSpace(item); trimmed != "" {
+			items = append(items, trimmed)
+		}
+	}
+	return items
+}
+
+// MergeAllergies adds to a list the items of another that it lacks.
+func MergeAllergies(list, other string) string {
+	if list == "" {
+		return other
+	}
+	for _, item := range AllergyItems(other) {
+		if !slices.ContainsFunc(AllergyItems(list), func(have string) bool { return strings.EqualFold(have, item) }) {
+			list += ", " + item
+		}
+	}
+	return list
+}

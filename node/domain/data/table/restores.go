@@ -1,0 +1,12 @@
+package table
+
+// SetAside has the work of a former data folder, until staff have entered it again. The id is random.
+var SetAside = ofSomebody("set aside", "restorestate.SetAsideWork", Node, forGood, revokesNothing)
+
+var _ = settings(
+	Setting{ID: "not kept: behind", Row: "restorestate.Behind"},
+	Setting{ID: "gaps in work", Row: "[]restorestate.Gap"},
+	Setting{ID: "suspension of case ", Prefix: true, Row: "restorestate.Unchecked"},
+	Setting{ID: "former folders", Row: "[]restorereview.FormerFolder"},
+	Setting{ID: "batch hashes", Row: "peerbackup.batchHashes"},
+)

@@ -1,0 +1,92 @@
+package disclosure_test
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// ownAnswers are the ways in which rooms once decided for themselves how a person stands, each with
+// the files that may still do it.
+var ownAnswers = []struct {
+	pattern  *regexp.Regexp
+	example  string
+	instead  string
+	exempted []string
+}{
+	{
+		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Secrecy|Cleared|Assessed)\b`),
+		"len(c.Secrecy) > 0", "standing.Secret, or NeedsGrant and OpensTo of the case",
+		[]string{
+			"domain/intake.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ", "cases/caseload/following.go", // they edit the groups
+			"cases/caseload/sharedpersons.go", // a migration
+			"cases/caseload/dropped.go",       // it lists the fields that an older release drops
+			// Forms, and what partners and visitors say before there is a case.
+			"domain/forms/form.go", "office/frontdesk/arrive.go", "referrals/partnerintake/desk.go", "referrals/partnerintake/register.go", "office/tasklist/ofdistrict.go",
+			"referrals/partnerintake/retention.go", "api/fhir/secrecy.go", "office/inbox/sources.go", "web/referrals/partnerui/inbound.go", "web/referrals/partnerui/inbound.templ",
+		},
+	},
+	{
+		regexp.MustCompile(`\.Undecided\(\)|SecrecyOf\(|AssessedGroups\(`),
+		"len(c.Undecided()) > 0", "standing.Secret or standing.Of",
+		[]string{
+			// The head's decision about the groups: its errand, its form and its check.
+			"domain/doubts.go", "domain/intake.go", "domain/forms/secrecy.go", "cases/caseload/edit.go", "cases/caseload/read.go",
+			"office/tasklist/ofcase.go", "office/tasklist/read.go", "office/tasklist/shown.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ",
+			"domain/episodes.go", "cases/caseload/sharedpersons.go", // whose claims a case shows
+			"domain/referral/handoff.go", // the offer of an older release names no groups
+		},
+	},
+	{
+		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
+		"tx.Get(table.Limits, id, id, &r)", "standing.Of or standing.MayLeave",
+		// They set, lift, repeat and move restrictions.
+		[]string{"platform/access/privacy.go", "platform/access/revocations.go", "cases/caseload/succession.go", "referrals/handoff/internal/packet/changes/restriction.go"},
+	},
+}
+
+// isOffTopic spares the patterns most lines.
+func isOffTopic(line []byte) bool {
+	words := []string{"Secrecy", "Cleared", "Assessed", "Undecided", "Limits"}
+	return !slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) })
+}
+
+func TestThereIsOneDefinitionOfSecret(t *testing.T) {
+	source, notOwn := regexp.MustCompile(`\.(go|templ)$`), regexp.MustCompile(`_(test|templ|gen)\.go$`)
+	used := map[string]bool{}
+	err := filepath.WalkDir("../..", func(path string, _ fs.DirEntry, err error) error {
+		name := strings.TrimPrefix(filepath.ToSlash(path), "../../")
+		isSource := source.MatchString(name) && !notOwn.MatchString(name)
+		if err != nil || !isSource || strings.HasPrefix(name, "domain/disclosure/") || name == "domain/secrecy.go" {
+			return err
+		}
+		src, err := os.ReadFile(path)
+		src = bytes.Join(slices.DeleteFunc(bytes.SplitAfter(src, []byte("\n")), isOffTopic), nil)
+		for _, own := range ownAnswers {
+			if found := own.pattern.Find(src); found != nil && !slices.Contains(own.exempted, name) {
+				t.Errorf("%s decides by itself how a person stands (%s): use %s", name, found, own.instead)
+			} else if found != nil {
+				used[own.example+name] = true
+			}
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, own := range ownAnswers {
+		if !own.pattern.MatchString(own.example) {
+			t.Errorf("%s is not noticed", own.example)
+		}
+		for _, name := range own.exempted {
+			if !used[own.example+name] {
+				t.Errorf("%s needs its exemption from %q no more", name, own.example)
+			}
+		}
+	}
+}

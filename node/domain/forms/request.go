@@ -1,0 +1,44 @@
+package forms
+
+import (
+	"time"
+
+	"serasi/node/domain"
+)
+
+// RequestID names a Request.
+type RequestID string
+
+// How a Request has ended. The words are stored.
+const (
+	RequestSigned    = "signed"
+	RequestDeclined  = "declined"
+	RequestWithdrawn = "withdrawn" // by the worker, or because the sheet was signed without it
+)
+
+// A Request asks a colleague of another profession to fill in one section of a sheet and to sign it.
+type Request struct {
+	ID       RequestID     `json:"id"`
+	Case     domain.CaseID `json:"case"`
+	Sheet    SheetID       `json:"sheet"`
+	Section  string        `json:"section"`
+	Title    domain.Label  `json:"title" doc:"Of the section"`
+	To       domain.UserID `json:"to"`
+	As       domain.Role   `json:"as"`
+	Question string        `json:"question,omitempty"`
+	Due      domain.Day    `json:"due"`
+	By       domain.UserID `json:"by"`
+	At       time.Time     `json:"at"`
+	Outcome  string        `json:"outcome,omitempty" doc:"signed, declined or withdrawn; absent while it is open"`
+	Why      string        `json:"why,omitempty" doc:"It was declined"`
+	Ended    time.Time     `json:"ended,omitzero"`
+}
+
+// IsOpen reports whether the colleague is still asked.
+func (r Request) IsOpen() bool { return r.Outcome == "" }
+
+// TakesRequests reports whether the state of a case lets a colleague be waited for on s: not for the dead,
+// and during a transfer only on what was begun here since the offer.
+func (s Sheet) TakesRequests(c domain.Case) bool {
+	return s.Ended().IsZero() && c.Died == "" && c.InCare() && !c.Freezes(s.Balai, s.Handoff)
+}

@@ -1,0 +1,64 @@
+package domain_test
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"testing"
+
+	"serasi/node/domain"
+	"serasi/node/domain/domaintest"
+)
+
+// heads lets heads do anything, and others nothing.
+type heads struct{}
+
+func (heads) Check(_ domain.Tx, by domain.Actor, _ domain.Action, _ *domain.Case) error {
+	if !slices.Contains(by.Roles, domain.Head) {
+		return domain.Forbidden.Because("only the head")
+	}
+	return nil
+}
+
+// pages is a trail that can be out of paper.
+type pages struct {
+	lines []domain.Line
+	err   error
+}
+
+func (p *pages) Record(_ domain.Tx, l domain.Line) error {
+	p.lines = append(p.lines, l)
+	return p.err
+}
+
+func TestWhatIsDoneOrRefusedIsInTheTrail(t *testing.T) {
+	trail := &pages{}
+	g := domain.Guard{Store: &domaintest.Store{}, Gate: heads{}, Trail: trail}
+	head := domain.Actor{User: "h", Name: "Kepala", Roles: []domain.Role{domain.Head}, Via: "api", Token: "t1"}
+	worker := domain.Actor{User: "w", Roles: []domain.Role{domain.Worker}}
+	ran := 0
+	for name, run := range map[string]func(context.Context, domain.Actor, domain.Action, string, func(*domain.Reader) error) error{"write": g.Write, "read": g.Read} {
+		trail.lines, trail.err, ran = nil, nil, 0
+		f := func(*domain.Reader) error { ran++; return nil }
+		if err := run(t.Context(), head, domain.SetUp, "profile", f); err != nil || ran != 1 {
+			t.Errorf("%s: %v, ran %d times", name, err, ran)
+		}
+		if err := run(t.Context(), worker, domain.SetUp, "profile", f); !errors.Is(err, domain.Forbidden) || ran != 1 {
+			t.Errorf("%s by whom may not: %v, ran %d times", name, err, ran)
+		}
+		want := []domain.Line{
+			{User: "h", Name: "Kepala", Role: domain.Head, Via: "api", Token: "t1", Act: string(domain.SetUp), What: "profile", Outcome: domain.Done},
+			{User: "w", Role: domain.Worker, Act: string(domain.SetUp), What: "profile", Outcome: domain.Denied, Why: "only the head"},
+		}
+		if !slices.Equal(trail.lines, want) {
+			t.Errorf("%s: the trail says %+v", name, trail.lines)
+		}
+		trail.err = errors.New("out of paper")
+		if err := run(t.Context(), head, domain.SetUp, "profile", f); !errors.Is(err, trail.err) {
+			t.Errorf("%s without a line: %v", name, err)
+		}
+		if err := run(t.Context(), worker, domain.SetUp, "profile", f); errors.Is(err, domain.Forbidden) || !errors.Is(err, trail.err) {
+			t.Errorf("%s refused without a line: %v", name, err)
+		}
+	}
+}

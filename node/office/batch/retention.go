@@ -1,0 +1,77 @@
+package batch
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// Answers returns the handlers of domain events.
+func (*Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("the use case checks each person when their turn comes"),
+		Handover:        feature.Nothing[feature.Handover]("the use case checks each case when its turn comes"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("the use case checks each case when its turn comes"),
+		Joined:          feature.Nothing[feature.Joined]("an item is about one case"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("the account is checked again while a batch runs"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a batch runs on any day"),
+		Retracted:       feature.Nothing[feature.Retracted]("an item keeps its outcome, and quotes no entry"),
+	}
+}
+
+// Keepers returns the hooks for erasure and retention.
+func (s *Service) Keepers() []feature.Keeper {
+	return []feature.Keeper{
+		{Table: table.Batches, Search: feature.Each(table.Batches, casesOfInput), Erase: s.eraseInput, Sweep: s.sweep},
+		feature.PointingTo(table.BatchItems, func(it item) []domain.CaseID { return []domain.CaseID{it.Case} }),
+	}
+}
+
+// casesOfInput says whom the typed text of an unfinished batch may be about.
+func casesOfInput(tx domain.Tx, h header, row *feature.Row) error {
+	if h.Input == nil {
+		return nil
+	}
+	items, err := h.items(tx)
+	for _, it := range items {
+		row.Cases = append(row.Cases, it.Case)
+	}
+	return err
+}
+
+func (s *Service) eraseInput(ctx context.Context, _ feature.Who, rows []feature.Row) error {
+	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
+		h, err := stored.Row[header](tx, table.Batches, row.Owner, row.ID)
+		switch h.State {
+		case Previewed:
+			return h.delete(tx)
+		case Running:
+			return h.endRun(tx, Finished)
+		default:
+			return err
+		}
+	})
+}
+
+func (s *Service) isExpired(h header) bool {
+	life := time.Duration(table.Batches.Days()) * 24 * time.Hour
+	if h.State == Previewed {
+		life = previewLife
+	}
+	return !h.State.Busy() && domain.Elapsed(s.cfg.Clock(), h.Created) > life
+}
+
+func (s *Service) sweep(ctx context.Context) error {
+	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		expired, err := stored.Where(tx, table.Batches, s.isExpired)
+		for _, h := range expired {
+			err = cmp.Or(err, h.delete(tx))
+		}
+		return err
+	})
+}

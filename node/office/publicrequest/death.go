@@ -1,0 +1,34 @@
+package publicrequest
+
+import (
+	"errors"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// answerDeath calls off the appointments about a case, so that no code sends for the dead. Their requests
+// and codes stay: the family may still write.
+func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
+	if d.Case.Died == "" {
+		return nil
+	}
+	var booked []ID
+	err := tx.Each(table.Appointments, domain.NodeOwner, string(s.cfg.Today()), func(_ string, decode func(any) error) (bool, error) {
+		var ids []ID
+		err := decode(&ids)
+		booked = append(booked, ids...)
+		return true, err
+	})
+	for _, id := range booked {
+		switch r, failed := load(tx, id); {
+		case errors.Is(failed, errNoRequest):
+		case failed != nil:
+			err = errors.Join(err, failed)
+		case r.Case == d.Case.ID:
+			err = errors.Join(err, r.callOff(), s.sendRecall(r, r.TakenFrom, false), r.save())
+		}
+	}
+	return err
+}

@@ -1,0 +1,16 @@
+package report
+
+import "serasi/node/platform/feature"
+
+// Answers say what follows here from each fact.
+func (*Service) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("a month is counted again when a case changes"),
+		Handover:        feature.Nothing[feature.Handover]("a month is counted again when a case changes"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("a month is counted again when a case changes"),
+		Joined:          feature.Nothing[feature.Joined]("a month is counted again when a decision changes"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a signed report keeps its signer"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("deadlines are counted from the stored calendar"),
+		Retracted:       feature.Nothing[feature.Retracted]("a month is counted again when a row goes; a signed one is corrected"),
+	}
+}

@@ -1,0 +1,183 @@
+package report_test
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/office/report"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/partner"
+)
+
+func (w *world) signAsCounted(month report.Month) report.Report {
+	w.Helper()
+	r, err := w.desk.Sign(w.Context(), head, month, w.get(month).Hash)
+	w.must(err)
+	return r
+}
+
+func (w *world) wantAsBefore(before ...report.Report) {
+	w.Helper()
+	for _, was := range before {
+		is := w.get(was.Month)
+		for _, f := range is.Figures {
+			if old := was.Figure(f.Code); f.Value != old.Value {
+				w.Errorf("%s of %s was %v, and is %v", f.Code, was.Month, old.Value, f.Value)
+			}
+		}
+		if len(is.Corrections) > 0 || !reflect.DeepEqual(is.Breakdowns, was.Breakdowns) {
+			w.Errorf("%s has the corrections %v and the tables %v", was.Month, is.Corrections, is.Breakdowns)
+		}
+	}
+}
+
+func TestALaterChangeOfARegisterLeavesEarlierMonths(t *testing.T) {
+	w := newWorld(t)
+	w.serve(w.open("P", "1960", domain.Intake{}))
+	house, err := w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	w.must(err)
+	nurse, err := w.desk.AddStaff(t.Context(), head, report.NewStaff{Name: "Rina Rekaan", Profession: "perawat"})
+	w.must(err)
+	w.at("2026-03-01 00:10")
+	before := []report.Report{w.signAsCounted("2026-01"), w.get("2026-02")}
+
+	house.Beds[0].Closed = true
+	_, err = w.cases.Care().PutHouse(t.Context(), head, house.Version, house)
+	w.must(err)
+	_, err = w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Mawar", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	w.must(err)
+	nurse.Certificates = []report.Certificate{{Kind: "profesi", Name: "Ners"}}
+	_, err = w.desk.ChangeStaff(t.Context(), head, nurse.ID, nurse.Version, nurse.NewStaff)
+	w.must(err)
+	w.put(func(tx domain.Tx) error {
+		_, err := partner.Enter(tx, partner.Partner{Details: partner.Details{Name: "LKS Baru", Kind: "lks", Grade: "A"}}, w.now)
+		return err
+	})
+	w.wantAsBefore(before...)
+	for code, want := range map[string]float64{"beds": 3, "partners": 1, "accredited": 1, "staff.certified": 1} {
+		w.figure("2026-03", code, want)
+	}
+
+	w.put(func(tx domain.Tx) error { // as 0.7 added a house
+		return tx.Put(table.Houses, domain.NodeOwner, "lama", care.House{ID: "lama", Beds: []care.Bed{{ID: "1"}}})
+	})
+	w.wantAsBefore(before[0])
+}
+
+// aidedUntilFebruary is somebody who got Rp650,000 in January, and left in February.
+func (w *world) aidedUntilFebruary() domain.Case {
+	w.at("2026-01-15 09:00")
+	c := w.serve(w.open("P", "1960", domain.Intake{PPKS: []string{"08"}}))
+	aid := care.Service{Day: "2026-01-15", Component: "K1", Activity: "bantuan", Base: "residensial", Item: "kasur", Value: 650_000}
+	_, err := w.cases.Care().Services.Add(w.Context(), worker, c.ID, aid)
+	w.must(err)
+	w.at("2026-02-10 09:00")
+	o, err := w.cases.Get(w.Context(), worker, c.ID)
+	w.must(err)
+	return w.close(o.Case, "meninggalkan balai tanpa izin")
+}
+
+func (w *world) wantNoTraceOf(c domain.Case) {
+	w.Helper()
+	for _, t := range []table.Name{table.Reports, table.ReportRevisions, table.ErasedCounts, table.CountedAsErased} {
+		w.must(w.db.View(func(tx domain.Tx) error {
+			return stored.All(tx, t, func(_, id string, row any) error {
+				if text := fmt.Sprint(id, row); strings.Contains(text, string(c.ID)) || strings.Contains(text, string(c.Person)) {
+					w.Errorf("%s still points to the erased person", t)
+				}
+				return nil
+			})
+		}))
+	}
+}
+
+func TestAnErasureLeavesTheFiguresAndNoTrace(t *testing.T) {
+	w := newWorld(t)
+	w.serve(w.open("L", "1990", domain.Intake{}))
+	people := []domain.Case{w.aidedUntilFebruary(), w.aidedUntilFebruary(), w.aidedUntilFebruary()}
+	w.at("2026-03-05 09:00")
+	before := []report.Report{w.signAsCounted("2026-01"), w.get("2026-02"), w.get("2026-Q1"), w.get("2026")}
+	for i, c := range people {
+		for range 2 { // as after a crash
+			_, err := feature.KeepersOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
+			w.must(err)
+			w.wantAsBefore(before...)
+		}
+		w.must(w.db.Shred(t.Context(), string(c.ID)))
+		if i == 1 {
+			w.signAsCounted("2026-02")
+		}
+		w.wantAsBefore(before...)
+		w.wantNoTraceOf(c)
+	}
+	w.figure("2026", "aid.rupiah", 3*650_000)
+	behind, err := w.desk.Behind(t.Context(), head, "2026", "aid.people", "")
+	w.must(err)
+	changes, err := w.desk.Changes(t.Context(), head, "2026-01", "")
+	w.must(err)
+	if got := fmt.Sprint(behind.Hidden, changes.Total, w.get("2026-01").Hash == before[0].Hash); got != "3 0 true" {
+		t.Errorf("hidden people, changed cases, the same hash: %s", got)
+	}
+}
+
+func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
+	w := newWorld(t)
+	c := w.aidedUntilFebruary()
+	w.at("2026-03-05 09:00")
+	w.serve(w.open("L", "1990", domain.Intake{}))
+	january := w.get("2026-01")
+	_, err := feature.KeepersOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
+	w.must(err)
+	w.must(w.db.Shred(t.Context(), string(c.ID)))
+	w.wantAsBefore(january)
+	if got := w.get("2026-01"); got.Before || got.Began != "2026-01-15" {
+		t.Errorf("the balai began on %q", got.Began)
+	}
+}
+
+func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
+	w := newWorld(t)
+	c := w.aidedUntilFebruary()
+	january := w.signAsCounted("2026-01")
+	w.must(w.db.Shred(t.Context(), string(c.ID)))
+	w.put(func(tx domain.Tx) error {
+		return tx.Put(table.Erasures, domain.NodeOwner, "1", access.Erasure{Cases: []domain.CaseID{c.ID}, Done: w.now})
+	})
+	w.must(feature.KeepersOf(w.desk).Mend(t.Context()))
+	w.wantAsBefore(january)
+	w.wantNoTraceOf(c)
+}
+
+func TestTheListHasOneStayForJoinedDuplicates(t *testing.T) {
+	w := newWorld(t)
+	first := w.serve(w.open("P", "1960", domain.Intake{}))
+	w.at("2026-02-03 09:00")
+	second := w.serve(w.open("P", "1960", domain.Intake{}))
+	_, err := w.cases.Judge(t.Context(), worker, second.ID, first.ID, domain.Judgement{Verdict: domain.SameOne, Why: "Orang yang sama."})
+	w.must(err)
+	w.at("2026-02-04 09:00")
+	first = w.close(first, "lainnya")
+	w.figure("2026-02", "in", 0)
+	w.figure("2026-02", "out", 0)
+	var stays []string
+	for _, c := range []domain.Case{first, second} {
+		w.must(w.db.View(func(tx domain.Tx) error {
+			facts, err := report.FactsOf(tx, c, "SRK", w.zone)
+			w.must(err)
+			for _, s := range facts.Stays {
+				stays = append(stays, fmt.Sprint(domain.DayOf(s.In), " ", s.Out.IsZero()))
+			}
+			return nil
+		}))
+	}
+	if fmt.Sprint(stays) != "[2026-01-15 true]" {
+		t.Errorf("the list has the stays %v", stays)
+	}
+}

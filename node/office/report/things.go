@@ -1,0 +1,70 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	"serasi/node/care/outreach"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+)
+
+// withNames returns things with what they are called now: a list that was signed
+// keeps no name, and people and houses change theirs.
+func withNames(tx domain.Tx, things []Thing) ([]Thing, error) {
+	out := make([]Thing, len(things))
+	for i, one := range things {
+		name, err := nameOf(tx, one)
+		if err != nil {
+			return nil, fmt.Errorf("read what a figure counts: %w", err)
+		}
+		one.Name = name
+		out[i] = one
+	}
+	return out, nil
+}
+
+// nameOf is "" for what is no longer there.
+func nameOf(tx domain.Tx, one Thing) (name string, err error) {
+	id, part, _ := strings.Cut(one.ID, "/")
+	get := func(t table.Name, into any) (err error) {
+		_, err = tx.Get(t, domain.NodeOwner, id, into)
+		return err
+	}
+	switch one.Kind {
+	case "bed":
+		var h care.House
+		err = get(table.Houses, &h)
+		b, _ := h.Bed(care.ID(part))
+		name = strings.Join(strings.Fields(h.Name+" "+b.Room+" "+b.Name), " ")
+	case "partner", "agreement":
+		var p partner.Partner
+		err = get(table.Partners, &p)
+		name = strings.TrimSpace(p.Name + " " + part)
+	case "staff":
+		var s Staff
+		err = get(table.Staff, &s)
+		name = s.Name
+	case "complaint":
+		var c Complaint
+		err = get(table.Complaints, &c)
+		name = strings.TrimSpace(c.ID + " " + c.Topic)
+	case "trip":
+		var trip outreach.Trip
+		err = get(table.Trips, &trip)
+		name = trip.Place
+	case "breach":
+		var b access.Breach
+		err = get(table.Incidents, &b)
+		name = strings.Join(b.Kinds, ", ")
+	case "handoff":
+		var h referral.Handoff
+		err = get(table.Handoffs, &h)
+		name = string(h.From + " → " + h.To)
+	}
+	return name, err
+}

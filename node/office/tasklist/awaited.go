@@ -1,0 +1,52 @@
+package tasklist
+
+import (
+	"context"
+	"slices"
+
+	"serasi/node/domain"
+)
+
+// Awaited returns the names of those who have a thing on their page of the day because of their role,
+// for a page that shows the thing and wants to say who is waited for. waiting is false if no errand of
+// this kind leads to that page; without names it waits, and nobody is there to do it.
+func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string, waiting bool, err error) {
+	if err := x.Refresh(ctx); err != nil {
+		return nil, false, err
+	}
+	t, w, staff := x.waitAt(kind, page)
+	if t == nil {
+		return nil, false, nil
+	}
+	for id, a := range staff {
+		by := domain.Actor{User: id, Roles: a.Roles, Unit: a.Unit}
+		if !a.Disabled && a.SignsIn && id != w.For.Not && t.addresses(w.For, addresseesOf(by)) {
+			names = append(names, a.Name)
+		}
+	}
+	slices.Sort(names)
+	return names, true, nil
+}
+
+func (x *Index) waitAt(kind, page string) (*kept, Wait, Staff) {
+	now := x.cfg.Clock()
+	leadsThere := func(w Wait) bool {
+		return w.waitsAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, a := range x.whom.byAll {
+		if !slices.ContainsFunc(a.whom, func(one addressee) bool { return one.role != "" }) {
+			continue
+		}
+		for _, k := range a.entries {
+			if !k.hasWait(kind) {
+				continue
+			}
+			if w, found := domain.First(k.allWaits(), leadsThere); found {
+				return k, w, x.staff
+			}
+		}
+	}
+	return nil, Wait{}, nil
+}

@@ -1,0 +1,144 @@
+package tasklist
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+)
+
+// inboxRight returns the right that opens the door by which an errand came in, or "" if it began here.
+func inboxRight(kind string) domain.Action {
+	switch kind {
+	case RequestWaits, RequestWithdrawn, RequestPassed, RequestCancelled:
+		return access.AnswerRequests
+	case RequestComplains:
+		return domain.WriteReport
+	case ToHear:
+		return domain.ReadReport
+	case ToAnswer, ToAgreeToCancel, Travels, ToHandOver, Serves, ToAnswerAround:
+		return domain.PrepareAnswer
+	case InboundToReview:
+		return ""
+	}
+	if owed, found := strings.CutPrefix(kind, OwedToPartner); found && owed != "" {
+		return access.AnswerRequests
+	}
+	return ""
+}
+
+func (w *Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
+
+// OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
+// the turn of the other balai, the errand has only a deadline and an urgency.
+func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
+	j := journey.Of(h)
+	if journey.HasEnded(h) {
+		return e, false
+	}
+	kind := ordinaryKind(h, j)
+	for _, w := range ofHandoff(h, nil, nil) {
+		if w.Kind == kind {
+			return w.Errand, w.cameIn()
+		}
+	}
+	if j.Turn() == journey.Ours {
+		e.Kind = kindsOfOtherSteps[j.Next().State]
+	}
+	if e.Due = h.Deadline; h.Summary != nil {
+		e.Urgency = urgent(h.Summary.Urgency)
+	}
+	return e, false
+}
+
+// kindsOfOtherSteps name the steps of an open handoff that are not on the ordinary way, for the lists of the inbox.
+var kindsOfOtherSteps = map[journey.State]string{
+	journey.Locate: ToLocate, journey.ConfirmReturn: ToConfirmReturn, journey.AskStillHere: NoDeparture,
+	journey.Died: ToTellOfDeath, journey.Stopped: ToStop, journey.Trouble: Troubled, journey.Reconcile: ToReconcile,
+}
+
+// Now is the moment from which deadlines count, in the zone of the balai.
+func (x *Index) Now() time.Time { return x.cfg.Clock().In(x.cfg.Zone) }
+
+// arrivals returns what came in and waits now, for whomever. Every page asks, so what is about no case
+// and no secret is only counted: the gate says the same of all that have one right.
+func (x *Index) arrivals() (list []candidate, open map[domain.Action]int) {
+	now, open := x.cfg.Clock(), map[domain.Action]int{}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for k := range x.cameIn {
+		i := slices.IndexFunc(k.waits, func(w keptWait) bool { return w.like.cameIn() })
+		like := k.waits[i].like
+		if like.From.After(now) && !strings.HasPrefix(like.Kind, OwedToPartner) { // a question to a partner does not stop the clock
+			continue
+		}
+		if k.id == "" && k.shared.Value().secrecy == "" && !like.Secret {
+			open[inboxRight(like.Kind)]++
+			continue
+		}
+		w := k.allWaits()[i]
+		if w.For = (For{May: inboxRight(w.Kind)}); k.id != "" {
+			w.For.May = domain.ReadCase
+		}
+		list = append(list, candidate{Wait: w, on: k.on()})
+	}
+	return list, open
+}
+
+// inbox returns how much came in and waits, as far as by may know of it, and those of them that by
+// knows only as secret. Unlike the page of the day it does not ask whose turn it is among the staff.
+func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []Errand, err error) {
+	if err := x.Refresh(ctx); err != nil {
+		return 0, nil, err
+	}
+	list, open := x.arrivals()
+	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Gate{}.Ever(by, inboxRight(f.Kind)) })
+	maps.DeleteFunc(open, func(right domain.Action, _ int) bool { return !access.Gate{}.Ever(by, right) })
+	if len(list)+len(open) == 0 {
+		return 0, nil, nil
+	}
+	err = x.cfg.Plain(func(tx domain.Tx) error {
+		for right, count := range open {
+			one, err := x.shown(tx, by, []candidate{{Wait: Wait{For: For{May: right}}}})
+			if err != nil {
+				return err
+			}
+			n += len(one) * count
+		}
+		for _, f := range list {
+			one, err := x.shown(tx, by, []candidate{f})
+			if err != nil {
+				return err
+			}
+			if len(one) == 0 || one[0].Secret && f.on.id != "" { // what has a case has a worker with the grant
+				continue
+			}
+			if one[0].Kind == InboundEmergency { // the inbox has no line for it
+				continue
+			}
+			if n++; one[0].Secret {
+				secret = append(secret, one[0].Errand)
+			}
+		}
+		return nil
+	})
+	return n, secret, err
+}
+
+// Inbox returns how many things that came in wait for an answer, as far as by may know of them.
+func (x *Index) Inbox(ctx context.Context, by domain.Actor) (int, error) {
+	n, _, err := x.inbox(ctx, by)
+	return n, err
+}
+
+// AwaitingGrant returns those of them that are secret, and that by cannot read but may give the grant for.
+func (x *Index) AwaitingGrant(ctx context.Context, by domain.Actor) (secret []Errand, err error) {
+	_, secret, err = x.inbox(ctx, by)
+	return secret, err
+}

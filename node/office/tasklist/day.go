@@ -1,0 +1,220 @@
+package tasklist
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+)
+
+// The sections of a Day. What is urgent comes first for everybody. Supervisors and the head
+// get the rest by the kind of decision, everybody else by deadline.
+const (
+	SectionEmergency = "emergency"
+	SectionRisk      = "risk" // the ordinary tasks of people at risk
+	SectionUrgent    = "urgent"
+	SectionPriority  = "priority" // safety and legal duties, whatever their deadline
+	SectionLate      = "late"
+	SectionToday     = "today"
+	SectionSoon      = "soon"
+	SectionUndated   = "undated"
+
+	SectionUnassigned = "unassigned"
+	SectionDeclined   = "declined"
+	SectionSign       = "sign"
+	SectionHandoffs   = "handoffs"
+	SectionOther      = "other"
+
+	SectionResting     = "resting"
+	SectionInformation = "information"
+)
+
+var sectionOrder = []string{
+	SectionDanger, SectionEmergency, SectionRisk, SectionUrgent, SectionPriority,
+	SectionLate, SectionToday, SectionSoon, SectionUndated,
+	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting, SectionInformation,
+}
+
+const (
+	// dayLines is how many errands a Day holds. Each section gets at least sectionLines of
+	// them, so that forty late tasks do not hide what is due today.
+	dayLines     = 25
+	sectionLines = 3
+	newsLines    = 5
+)
+
+// A Day is the first page of somebody.
+type Day struct {
+	Sections []DaySection `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
+	Schedule []Errand     `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
+	News     []Errand     `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
+	Workers  []Carer      `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
+	Beds     BedCount     `json:"beds,omitzero" doc:"For supervisors and the head"`
+	Partial  bool         `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+
+	Rows      []DayRow `json:"rows,omitempty" doc:"All tasks of the sections as the page shows them: one row for a person or a kind"`
+	NewsTotal int      `json:"newsTotal,omitempty" doc:"How much news there is; the errands of the group news are all of it"`
+	CaseTasks int      `json:"caseTasks,omitempty" doc:"How many tasks you have in cases, also on later days: see listTasks"`
+}
+
+// A DaySection is a group of errands on the page of the day.
+type DaySection struct {
+	Name  string   `json:"name"`
+	Count int      `json:"count" doc:"How many errands it has in all"`
+	Items []Errand `json:"items" doc:"The first of them"`
+	Next  string   `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
+}
+
+// Day returns what waits for by, what happens today and what is new. It shows of a case what
+// Errands shows, and records the read once.
+func (x *Index) Day(ctx context.Context, by domain.Actor) (day Day, err error) {
+	if err := x.Refresh(ctx); err != nil {
+		return day, err
+	}
+	err = x.lookAtPeople(ctx, by, func(tx *domain.Reader) (_ bool, err error) {
+		var errands []candidate
+		if errands, day.Partial, err = x.selected(tx, by, ErrandQuery{}); err != nil {
+			return false, err
+		}
+		if err := x.fillDay(tx, by, errands, &day); err != nil {
+			return false, err
+		}
+		if isChief(by) && tx.May(domain.Find, nil) == nil {
+			if day.Workers, err = x.backlogs(tx, by); err != nil {
+				return false, err
+			}
+			day.Beds, err = x.countBeds(tx)
+		}
+		return len(day.News) > 0 || slices.ContainsFunc(errands, candidate.isPrivate), err
+	})
+	if err != nil {
+		return Day{}, fmt.Errorf("read the day: %w", err)
+	}
+	day.Partial = day.Partial || x.lostRows()
+	return day, nil
+}
+
+// fillDay adds what every role gets.
+func (x *Index) fillDay(tx *domain.Reader, by domain.Actor, errands []candidate, day *Day) (err error) {
+	if day.Sections, err = x.sections(tx, by, errands); err != nil {
+		return err
+	}
+	if day.Rows, err = x.rows(tx, by, errands); err != nil {
+		return err
+	}
+	if day.Schedule, err = x.withPersons(tx, by, x.scheduled(errands)); err != nil {
+		return err
+	}
+	if day.CaseTasks, err = x.countDues(tx, by, by.User, anyDue); err != nil {
+		return err
+	}
+	news, err := x.shownNews(tx, by)
+	if err != nil {
+		return err
+	}
+	day.NewsTotal = len(news)
+	day.News, err = x.withPersons(tx, by, news[:min(len(news), newsLines)])
+	return err
+}
+
+// sections divides a sorted list.
+func (x *Index) sections(tx *domain.Reader, by domain.Actor, list []candidate) ([]DaySection, error) {
+	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
+	counts := map[string]int{}
+	for i := range list {
+		name := sectionOf(list[i].Errand, by, now)
+		if counts[name]++; counts[name] <= dayLines { // no more can be shown
+			groups[name] = append(groups[name], list[i])
+		}
+	}
+	names := slices.DeleteFunc(slices.Clone(sectionOrder), func(name string) bool { return groups[name] == nil })
+	spare := dayLines
+	for _, group := range groups {
+		spare -= min(len(group), sectionLines)
+	}
+	out := make([]DaySection, 0, len(names))
+	for _, name := range names {
+		group := groups[name]
+		n := min(len(group), sectionLines+max(spare, 0))
+		spare -= max(n-sectionLines, 0)
+		items, err := x.withPersons(tx, by, group[:n])
+		if err != nil {
+			return nil, err
+		}
+		s := DaySection{Name: name, Count: counts[name], Items: items}
+		if n < s.Count {
+			s.Next = group[n-1].sortKey().Cursor()
+		}
+		out = append(out, s)
+	}
+	return out, nil
+}
+
+// sectionOf needs now in the zone of the balai.
+func sectionOf(e Errand, by domain.Actor, now time.Time) string {
+	harm := e.harm()
+	switch {
+	case e.isAlarm(), e.Missed:
+		return SectionDanger
+	case e.Urgency == domain.Within24h:
+		return SectionEmergency
+	case e.AtRisk:
+		return SectionRisk
+	case e.Kind == Resting:
+		return SectionResting
+	case e.Urgency == domain.Within3d, e.Doubt:
+		return SectionUrgent
+	case harm < HarmCare:
+		return SectionPriority
+	case harm == HarmNone:
+		return SectionInformation
+	case harm == HarmRoutine && e.Due.After(now.AddDate(0, 0, monthDueDays)):
+		return SectionSoon
+	case isChief(by):
+		return sectionOfKind(e.Kind)
+	case e.Due.IsZero():
+		return SectionUndated
+	case e.Due.Before(now):
+		return SectionLate
+	case !e.Due.After(now.Add(within)): // a bed that is due tomorrow morning is needed tonight
+		return SectionToday
+	}
+	return SectionSoon
+}
+
+func sectionOfKind(kind string) string {
+	switch kind {
+	case NoWorker, WorkerLeft:
+		return SectionUnassigned
+	case ToSign, ToApprove, MonthToSign, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
+		LetterWaits + string(letter.Signing), MergerToApprove:
+		return SectionSign
+	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone,
+		ToArrange, BedAhead, ToAgreeToCancel:
+		return SectionHandoffs
+	}
+	if strings.HasPrefix(kind, Ended) {
+		return SectionDeclined
+	}
+	return SectionOther
+}
+
+func isChief(by domain.Actor) bool {
+	return slices.ContainsFunc(by.Roles, func(r domain.Role) bool { return slices.Contains(chiefs, r) })
+}
+
+// scheduled picks the errands that have a time today.
+func (x *Index) scheduled(list []candidate) (out []candidate) {
+	today := domain.DayOf(x.cfg.Clock().In(x.cfg.Zone))
+	for _, f := range list {
+		if !f.At.IsZero() && domain.DayOf(f.At) == today {
+			out = append(out, f)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b candidate) int { return a.At.Compare(b.At) })
+	return out
+}

@@ -1,0 +1,249 @@
+package tasklist
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+)
+
+// The kinds of errands about danger.
+const (
+	ToProtect     = "safety"         // somebody is in danger, and has no safety plan
+	InDanger      = "danger"         // the reader has not said that they know of it
+	DangerComes   = "danger comes"   // somebody in danger is expected from another balai, and their file is not here yet
+	DangerUnheard = "danger unheard" // the balai to which somebody is offered has not heard of their mark
+	ToReassess    = "danger review"  // a mark has stood for a week since its safety plan
+	IncidentOpen  = "incident"       // nobody has seen to an incident
+)
+
+// SectionDanger comes before all other sections of a Day.
+const SectionDanger = "danger"
+
+// anySupervisor stands among the roles of a watch for the supervisors of all units.
+const anySupervisor domain.Role = "any supervisor"
+
+// planWithin is how long somebody in danger may wait for a safety plan.
+const planWithin = 4 * time.Hour
+
+// isAlarm reports whether e stands above everything else.
+func (e Errand) isAlarm() bool {
+	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, e.Kind)
+}
+
+// doubting makes e a task for the day on which words came that may tell of a danger.
+func (e Errand) doubting(came time.Time, zone *time.Location) Errand {
+	e.Doubt = true
+	if due := domain.DayOf(came.In(zone)).Plus(1).In(zone).Add(-time.Minute); e.Due.IsZero() || due.Before(e.Due) {
+		e.Due = due
+	}
+	return e
+}
+
+func isDoubt(d care.Due) bool { return d.What == danger.ToCheck }
+
+// A watch is what a marked case asks, and of whom. Each reader sees other signs, so what waits for
+// them is decided when they ask.
+type watch struct {
+	file caseload.DangerFile
+	who  For
+}
+
+// readDanger adds the mark and the incidents of an open case to its entry.
+func (r *reader) readDanger(t *entry, c domain.Case) error {
+	file, err := caseload.DangersOf(r.tx, c, r.cfg.Balai)
+	if err != nil {
+		return err
+	}
+	for _, e := range file.WaitingIncidents() {
+		t.waits = append(t.waits, ofIncident(c, e.Data.Reported, r.staff[e.By].Name, e.Written, r.staff))
+	}
+	if !file.HasSigns() {
+		return nil
+	}
+	team, err := access.TeamOf(r.tx, c.ID)
+	t.watch = &watch{file: file.Lean(), who: For{Users: []domain.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
+	if c.Unit == "" {
+		t.watch.who.Roles = append(t.watch.who.Roles, anySupervisor)
+	}
+	for _, m := range team {
+		t.watch.who.Users = append(t.watch.who.Users, m.User)
+	}
+	t.watch.who.Users = slices.DeleteFunc(t.watch.who.Users, func(u domain.UserID) bool { return u == "" })
+	return err
+}
+
+// ofIncident has an incident wait for the worker and the supervisor. The head hears of it if the case has no worker.
+func ofIncident(c domain.Case, id, reporter string, since time.Time, staff Staff) Wait {
+	e := Errand{
+		Kind: IncidentOpen, Words: reporter, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/kejadian/" + id,
+		Since: since, Due: since.Add(atOnce), Urgency: domain.Within24h,
+	}
+	if !staff.Works(c.Lead) {
+		return Wait{Errand: e, For: For{Roles: chiefs, May: domain.ReadCase}}
+	}
+	return Wait{Errand: e, For: For{Users: []domain.UserID{c.Lead}, Roles: []domain.Role{domain.Supervisor}, May: domain.ReadCase}}
+}
+
+// ofHandoffDanger returns what a mark asks in a handoff: a call to a balai that has not heard of it, and
+// attention for somebody who is expected and has no case here to carry the mark. Nobody tells the node
+// that either is done, so each waits for a day.
+func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]Wait, error) {
+	var rec referral.Stored
+	var told referral.Told
+	if _, err := r.tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec); err != nil {
+		return nil, err
+	}
+	_, err := r.tx.Get(table.Correspondence, rec.Held, string(id), &told)
+	s := told.Current()
+	if err != nil || s == nil || len(s.Dangers) == 0 {
+		return nil, err
+	}
+	e := Errand{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h, Since: rec.Ticks.Answered}
+	if told.Danger != nil && told.Danger.At.After(e.Since) {
+		e.Since = told.Danger.At
+	}
+	switch {
+	case told.DangerUnheard:
+		e.Kind, e.Balai, e.Since = DangerUnheard, rec.To, told.Danger.At
+		who := For{Users: r.staff.active(t.on.lead), Roles: chiefs, May: domain.ReadCase}
+		return []Wait{{Errand: e, For: who, From: e.Since.Add(telephoneAfter), Until: e.Since.Add(within)}}, nil
+	case t.on.id == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
+		e.Kind = DangerComes
+		who := For{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: domain.PrepareAnswer}
+		return []Wait{{Errand: e, For: who, Until: e.Since.Add(within)}}, nil
+	}
+	return nil, nil
+}
+
+// gate is the gate that also judges the parts of a case.
+func (x *Index) gate() caseload.Gate {
+	if gate, ok := x.cfg.Gate.(caseload.Gate); ok {
+		return gate
+	}
+	return access.Gate{Clock: x.cfg.Clock}
+}
+
+// ofMark returns what a mark asks of by, if anything. inCase asks what it waits for, whoever can do it.
+func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate, waits bool) {
+	file, c := f.watch.file, f.watch.file.Case
+	m := file.For(tx, x.gate(), by)
+	if !m.Stands() {
+		return f, false
+	}
+	newest, at := m.Signs[0], "/kasus/"+string(c.ID)
+	reach := caseload.Reach(tx, x.cfg.Gate, by, c)
+	f.Errand = Errand{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
+	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
+	answers := f.inCase || by.User == c.Lead || reach == domain.ReadCase && slices.Contains(by.Roles, domain.Supervisor)
+	switch review := m.Planned.Add(week); {
+	case c.State == domain.Closed:
+		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
+	case answers && m.Planned.IsZero() && c.InCare():
+		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
+		if newest.Form == caseload.ImportedRegister { // the balai knew of it before, and many come at once
+			f.Due = newest.Since.Add(within)
+		}
+	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():
+		if f.Kind = InDanger; reach != domain.ReadCase {
+			f.Path = "/bahaya/" + string(c.ID)
+		}
+	case (f.inCase || reach == domain.ReadCase && isChief(by)) && !m.Planned.IsZero() && !review.After(x.cfg.Clock()):
+		f.Kind, f.Path, f.Urgency, f.Since, f.Due = ToReassess, at+"/bahaya", "", review, review.Add(within)
+	default:
+		return f, false
+	}
+	if f.inCase && (f.Kind == ToReassess || f.Kind == ClosedAtRisk) {
+		f.Roles = chiefs
+	} else if f.inCase {
+		f.Users, f.Roles = slices.DeleteFunc([]domain.UserID{c.Lead}, func(u domain.UserID) bool { return u == "" }), []domain.Role{domain.Supervisor}
+	}
+	return f, true
+}
+
+// withMarks puts in place of each marked case what it asks of by. Those who may not know of a danger
+// do not even hear that something waits.
+func (x *Index) withMarks(tx domain.Tx, by domain.Actor, list []candidate) []candidate {
+	out := make([]candidate, 0, len(list))
+	marks := sync.OnceValue(func() map[domain.CaseID][]danger.Kind { return x.markedFor(tx, by) })
+	for _, f := range list {
+		waits := f.Kind != MissedContact || marks()[f.on.id] != nil
+		if f.watch != nil {
+			f, waits = x.ofMark(tx, by, f)
+		}
+		if waits && (f.watch == nil && !f.isAlarm() || x.may(tx, by, f) == nil) {
+			out = append(out, f)
+		}
+	}
+	return foldAlarms(out)
+}
+
+// foldAlarms makes one row of a serious incident and the mark that it alone has raised.
+func foldAlarms(list []candidate) []candidate {
+	folded := map[domain.CaseID]bool{}
+	for i := range list {
+		mark := &list[i]
+		waits := func(s danger.Sign) int {
+			return slices.IndexFunc(list, func(f candidate) bool {
+				return f.Kind == IncidentOpen && f.Path == "/kasus/"+string(mark.Case)+"/kejadian/"+s.Incident
+			})
+		}
+		if mark.watch == nil || slices.ContainsFunc(mark.signs, func(s danger.Sign) bool { return waits(s) < 0 }) {
+			continue
+		}
+		folded[mark.Case] = true
+		for _, s := range mark.signs {
+			list[waits(s)].Dangers = mark.Dangers
+		}
+	}
+	return slices.DeleteFunc(list, func(f candidate) bool { return f.watch != nil && folded[f.Case] })
+}
+
+// kinOf returns the rows of the other cases of a person, which show the signs of this one.
+func (r *reader) kinOf(id domain.CaseID) (rows []row, err error) {
+	var c domain.Case
+	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
+		for k := range r.marked { // an erased case no longer says whose it was
+			rows = append(rows, rowOf(k.id))
+		}
+		return rows, err
+	}
+	all, err := domain.CasesWithSecret(r.tx, c)
+	for _, other := range all {
+		rows = append(rows, rowOf(other.ID))
+	}
+	return rows, err
+}
+
+// markedFor returns the marks that by sees in the cases that they read.
+func (x *Index) markedFor(tx domain.Tx, by domain.Actor) map[domain.CaseID][]danger.Kind {
+	marks := map[domain.CaseID][]danger.Kind{}
+	for _, file := range x.markedFiles() {
+		if caseload.Reach(tx, x.cfg.Gate, by, file.Case) != domain.ReadCase || !x.tokenAllows(tx, by, domain.ReadCase, file.Case) {
+			continue
+		}
+		if m := file.For(tx, x.gate(), by); m.Stands() {
+			marks[file.Case.ID] = m.Kinds()
+		}
+	}
+	return marks
+}
+
+// markedOrder lists the open cases among marks.
+func (x *Index) markedOrder(marks map[domain.CaseID][]danger.Kind) caseOrder {
+	order := caseOrder{byDeadline: true, atRisk: true}
+	for k := range x.marked {
+		if marks[k.id] != nil && k.isOpenCase() {
+			order.insert(k)
+		}
+	}
+	return order
+}

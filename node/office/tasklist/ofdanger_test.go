@@ -1,0 +1,67 @@
+package tasklist_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+)
+
+// toldOfDanger gives the handoff h1 news of a mark.
+func (b *balai) toldOfDanger(unheard bool, groups ...domain.Secrecy) {
+	groups = append([]domain.Secrecy{}, groups...)
+	b.put(table.Correspondence, "h1", "h1", referral.Told{
+		Summary:       &referral.Summary{Initials: "S. A.", Secrecy: &groups},
+		Danger:        &referral.DangerNews{Signs: []danger.Sign{{Kind: danger.SuicidePlan}}, At: now},
+		DangerUnheard: unheard,
+	})
+	b.Stale()
+}
+
+func TestAMarkThatHasNotArrivedAsksForACall(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	b.handoff(referral.Out, referral.Transfer, "accepted", true)
+	calls := func() bool { return slices.Contains(b.told()[domain.Worker], tasklist.DangerUnheard) }
+	if b.toldOfDanger(true); calls() {
+		t.Error("the message had no time to arrive")
+	}
+	if b.now = now.Add(16 * time.Minute); !calls() || b.asks(domain.Worker)[0].Kind != tasklist.DangerUnheard {
+		t.Errorf("the worker is asked for %v", b.told()[domain.Worker])
+	}
+	if b.toldOfDanger(false); calls() {
+		t.Error("the other balai has heard")
+	}
+}
+
+func TestSomebodyInDangerIsExpectedBeforeTheirFile(t *testing.T) {
+	b := newBalai(t)
+	b.handoff(referral.In, referral.Transfer, "accepted", true)
+	if b.toldOfDanger(false); b.asks(domain.Supervisor)[0].Kind != tasklist.DangerComes {
+		t.Errorf("told: %v", b.told())
+	}
+	b.toldOfDanger(false, domain.SecretHIV)
+	for _, e := range b.asks(domain.Head) {
+		if e.Kind == tasklist.DangerComes || e.Dangers != nil {
+			t.Errorf("a head without the grant learns %+v", e)
+		}
+	}
+}
+
+func TestARecordThatAnOlderNodeDropsAsksForACall(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	b.put(table.Handoffs, "", "h1", struct {
+		referral.Handoff
+		Withheld time.Time `json:"withheld"`
+	}{referral.Handoff{ID: "h1", Box: referral.Out, Kind: referral.Transfer, Stage: "accepted", Case: "c1"}, now})
+	b.Stale()
+	if told := b.told(); !slices.Contains(told[domain.Worker], tasklist.RecordUnheard) || slices.Contains(told[domain.Head], tasklist.RecordUnheard) {
+		t.Errorf("told: %v", told)
+	}
+}

@@ -1,0 +1,155 @@
+package tasklist
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/care/medicines"
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/care/medchart"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+)
+
+// rounds are the medicines of a case. Their doses come back each day without a row being written, so
+// they are worked out when somebody asks. Only those who give them hear of them: to other readers
+// of the case an errand would tell of a medicine that they may not see.
+type rounds struct {
+	chart           *medchart.Chart
+	forCarers       *medchart.Chart // without the medicines that need a grant
+	unlistedAllergy bool
+	hasLeft         bool // for another balai, which checks the medicines now
+
+	about  Errand
+	lead   domain.UserID
+	groups []domain.Secrecy // of the case; a nurse may lack the grant
+	house  access.Workplace // if it has staff
+	home   access.Workplace // if it has none
+	team   []access.TeamMember
+	nurses []domain.UserID
+	carers []domain.UserID // who give doses
+	grants []access.Grant  // of both, if the case or a medicine needs one
+
+	confidential []confidentialLine
+	expectsGiver bool // see Staff.expectsGiver
+}
+
+// readRounds returns nil if the person is not in the care of this balai.
+func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
+	if c.Died != "" || !c.InCare() {
+		return nil, nil
+	}
+	file, err := medicines.Loader{Tx: r.tx, Here: r.cfg.Balai, Now: r.cfg.Clock().In(r.cfg.Zone)}.Load(c)
+	if err != nil {
+		return nil, err
+	}
+	out := &rounds{chart: file.Chart, about: Errand{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
+	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool { return m.Secrecy == "" })
+	transfer, err := journey.TransferOf(r.tx, c)
+	if err != nil {
+		return nil, err
+	}
+	out.hasLeft = transfer.Box == referral.Out && journey.PlaceOf(transfer).IsAwayFromSender()
+	if err := r.addGivers(out, c); err != nil {
+		return nil, err
+	}
+	if len(out.carers) > 0 {
+		out.forCarers = file.Without(func(g domain.Secrecy) bool { return !slices.Contains(out.groups, g) })
+	}
+	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
+	if stay, isHoused := care.CurrentStay(stays, r.cfg.Balai); isHoused && err == nil && out.house.ID == "" {
+		var house care.House
+		house, err = stored.Row[care.House](r.tx, table.Houses, domain.NodeOwner, stay.Data.House)
+		out.home = access.Workplace{ID: house.ID, Name: house.Name}
+	}
+	out.expectsGiver = r.staff.expectsGiver(out)
+	return out, err
+}
+
+// keepers returns all who may be waited for.
+func (r *rounds) keepers() (all []domain.UserID) {
+	if r == nil {
+		return nil
+	}
+	all = slices.Concat(r.nurses, r.carers)
+	if r.lead != "" {
+		all = append(all, r.lead)
+	}
+	return all
+}
+
+// waitsFor returns what waits for a user at now.
+func (r *rounds) waitsFor(user domain.UserID, now time.Time) []Wait {
+	if r == nil {
+		return nil
+	}
+	w := Wait{Errand: r.about, For: For{Users: []domain.UserID{user}, May: access.Assist}}
+	page := "/dampingan/" + string(w.Case)
+	switch {
+	case user == r.lead:
+		return r.waitsForLead(w, now)
+	case r.isNurse(user, now):
+		return append(r.ofHolds(w, page, now), ofDoses(w, page, r.chart.Reminder(now))...)
+	case r.isGivingCarer(user, now):
+		return ofDoses(w, page, r.forCarers.Reminder(now))
+	}
+	return nil
+}
+
+// waitsForLead leaves the medicines to the nurses, unless a rare dose or one of a confidential case is late.
+func (r *rounds) waitsForLead(w Wait, now time.Time) (list []Wait) {
+	page, open := "/kasus/"+string(w.Case), r.chart.Reminder(now)
+	if !r.hasNurse(now) {
+		list = r.ofUnseen(now)
+	}
+	gives, isConfidential := !r.hasNurse(now) || r.isNurse(r.lead, now), len(r.groups) > 0
+	if gives || isConfidential {
+		list = append(list, r.ofHolds(w, page, now)...)
+	}
+	if gives || open.RareIsLate || isConfidential && now.After(open.Deadline) {
+		list = append(list, ofDoses(w, page+"/layanan", open)...)
+	}
+	return list
+}
+
+// ofDoses is one task for all open doses of a person.
+func ofDoses(w Wait, page string, open medchart.Reminder) []Wait {
+	if open.Newest.IsZero() {
+		return nil
+	}
+	w.Kind, w.Path, w.At, w.Since, w.Due = ToGiveDose, page+"#obat", open.Newest, open.Oldest, open.Deadline
+	return []Wait{w}
+}
+
+func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
+	lines := r.chart.Lines()
+	w.Path = page + "/obat"
+	switch {
+	case r.hasLeft:
+		return nil
+	case slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) }):
+		w.Kind, w.Due = ToCheckMedicines, w.Since.Add(within)
+		if r.chart.SheetState(now) == medchart.SheetAwaited {
+			w.Form = w.Path + "/kembali"
+		}
+	case r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 }):
+		w.Kind, w.Since = MedicinesHeld, r.lastChange()
+	default:
+		return nil
+	}
+	return []Wait{w}
+}
+
+func (r *rounds) lastChange() (last time.Time) {
+	for _, line := range r.chart.Lines() {
+		if at := line.Head().Written; at.After(last) {
+			last = at
+		}
+	}
+	return last
+}

@@ -1,0 +1,95 @@
+package tasklist
+
+import (
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+)
+
+// The kinds of an Errand after a restore.
+const (
+	ToReadmit = "restore"   // access is suspended, and waits for two people
+	Suspended = "suspended" // the same for all others, who have to know why they see less
+
+	ToCheckGap    = "restore gap"    // the work of some time may be lost, and no list says which
+	SetAsideCare  = "set aside care" // a dose, an allergy or a danger is only in a former data folder
+	ToEnterAgain  = "set aside"      // any work that is only there
+	ToCheckRepair = "repair check"   // a case has rows from an older copy
+)
+
+var suspensionRow = row{table.Settings, domain.NodeOwner, access.SuspensionRow}
+
+// ofSuspension tells everybody, because what waits in secret cases is hidden meanwhile.
+func ofSuspension(s access.Suspension) []Wait {
+	others := slices.DeleteFunc(slices.Clone(access.Roles), func(r domain.Role) bool { return slices.Contains(seconds, r) })
+	return []Wait{
+		{Errand: Errand{Kind: ToReadmit, Path: "/pemulihan", Since: s.Since, Urgency: domain.Within24h}, For: For{Roles: seconds}},
+		{Errand: Errand{Kind: Suspended, Path: "/pemulihan", Since: s.Since}, For: For{Roles: others}},
+	}
+}
+
+const restoredWorkPage = "/server-lama"
+
+var gapsRow = row{table.Settings, domain.NodeOwner, restorestate.GapsRow}
+
+// ofGaps warns all who give or record care, because the node cannot know whose doses, bans or deaths it has lost.
+// It lasts a week, so that each shift reads it.
+func ofGaps(gaps []restorestate.Gap) []Wait {
+	if len(gaps) == 0 {
+		return nil
+	}
+	latest := slices.MaxFunc(gaps, func(a, b restorestate.Gap) int { return a.To.Compare(b.To) })
+	e := Errand{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: domain.Within24h}
+	who := For{Roles: slices.Concat(workers, []domain.Role{access.Nurse, access.Carer})}
+	return []Wait{{Errand: e, For: who, Until: latest.To.Add(week)}}
+}
+
+// ofSetAside asks the lead to enter the work again, and warns lead and nurses at once if care may depend on it.
+func (r *reader) ofSetAside(t *entry, work restorestate.SetAsideWork) ([]Wait, error) {
+	c, err := r.about(t, work.Case)
+	if err != nil {
+		return nil, err
+	}
+	lead := For{Roles: []domain.Role{domain.Head}}
+	if c != nil {
+		lead = r.staff.firstActiveOrChiefs(domain.FollowUp, c.Lead)
+	} else {
+		c = new(work.StandIn())
+		if r.staff.Works(c.Lead) {
+			lead = For{Users: []domain.UserID{c.Lead}}
+		} else if c.NeedsGrant() {
+			c.Number = ""
+		}
+	}
+	e := Errand{Kind: ToEnterAgain, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + work.ID, Since: work.Listed}
+	e.Due = work.Listed.Add(within)
+	list := []Wait{{Errand: e, For: lead}}
+	if !work.ConcernsCare() {
+		return list, nil
+	}
+	e.Kind, e.Due = SetAsideCare, work.Listed.Add(atOnce)
+	list = append(list, Wait{Errand: e, For: lead})
+	if c.ID == "" {
+		return list, nil
+	}
+	nurses, err := r.nursesOf(c.ID)
+	if nurses = r.staff.active(nurses...); len(nurses) > 0 {
+		list = append(list, Wait{Errand: e, For: For{Users: nurses, May: access.Assist, Not: c.Lead}})
+	}
+	return list, err
+}
+
+// ofUnchecked also tells the head, who can give somebody the grants if the lead is away.
+func (r *reader) ofUnchecked(t *entry, u restorestate.Unchecked) ([]Wait, error) {
+	c, err := r.about(t, u.Case)
+	if err != nil || c == nil {
+		return nil, err
+	}
+	t.on.secrecy, t.on.died = domain.Secrecies, false // the check is needed after a death too
+	e := Errand{Kind: ToCheckRepair, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + string(c.ID), Since: u.Since}
+	e.Due = u.Since.Add(atOnce)
+	return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: []domain.Role{domain.Head}, May: domain.FollowUp}}}, nil
+}

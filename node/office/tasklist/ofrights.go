@@ -1,0 +1,96 @@
+package tasklist
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+)
+
+// The kinds of task that a person's rights over their data give to those who work on the case.
+const (
+	ToDecideBasis     = "basis"         // the consent to be served was withdrawn
+	ToCloseForErasure = "erasure close" // the person asks to be erased, which needs a closed case
+	ToCorrect         = "correct"       // the person asks for a correction
+)
+
+// ofRequest returns who answers a data subject request, and who must work on the case first.
+func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
+	if !q.Done.IsZero() {
+		return nil, nil
+	}
+	e := Errand{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + t.at.owner + "/" + q.ID, Due: q.Due, Since: q.At}
+	list := r.staff.privacyWaits(e)
+	if q.Kind != access.AskErase && q.Kind != access.AskMend {
+		return list, nil
+	}
+	c, err := domain.CaseOf(r.tx, q.Case)
+	if errors.Is(err, domain.NotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	step, c, err := access.NextStep(r.tx, c, q)
+	t.on = subjectOf(c)
+	work := Errand{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
+	switch {
+	case step == access.StepConfirm: // the erasure has its own task
+		return overdue(e), err
+	case step == access.StepClose && c.Lapsed != "" && c.Died == "": // there is a task to refer again, or to bring the person back
+		return list, err
+	case step == access.StepClose && c.State == domain.Open:
+		work.Kind, work.Path = ToCloseForErasure, "/kasus/"+string(c.ID)+"/terminasi"
+	case step == access.StepCorrect && (c.State == domain.Open || c.State == domain.Closed):
+		work.Kind, work.Path, work.Words = ToCorrect, "/kasus/"+string(c.ID)+"/klaim", q.Words
+	default:
+		return list, err
+	}
+	return append(list, Wait{Errand: work, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)}), err
+}
+
+// addWithdrawal asks the lead and the data protection officer about a withdrawn consent to be served.
+// On the last day it also asks the supervisor and the head.
+func (r *reader) addWithdrawal(t *entry, c domain.Case) error {
+	w, err := caseload.UndecidedWithdrawal(r.tx, c)
+	if w == nil {
+		return err
+	}
+	e := Errand{Kind: ToDecideBasis, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/dasar", Due: w.Due, Since: w.At}
+	if !c.NeedsGrant() { // the two may lack the grant
+		t.waits = append(t.waits, Wait{Errand: e, For: For{Roles: []domain.Role{domain.DPO}, May: domain.KeepPrivacy}})
+		t.waits = append(t.waits, overdue(e)...)
+	}
+	e.Case = c.ID
+	lastDay := w.Due.Add(-within)
+	t.waits = append(t.waits,
+		Wait{Errand: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead), Until: lastDay},
+		Wait{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}, From: lastDay},
+	)
+	return nil
+}
+
+// AwaitingBasis returns the cases in which a withdrawn consent waits for a decision. The caller checks access to each.
+func (x *Index) AwaitingBasis(ctx context.Context) (ids []domain.CaseID, err error) {
+	if err := x.Refresh(ctx); err != nil {
+		return nil, err
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for k := range x.whom.of(addressee{role: domain.Head}) { // each comes to the head on its last day
+		if slices.ContainsFunc(k.allWaits(), func(w Wait) bool { return w.Kind == ToDecideBasis }) {
+			ids = append(ids, k.id)
+		}
+	}
+	slices.Sort(ids)
+	return ids, nil
+}
+
+// isOversight reports whether w is the overseers' side of a task that a case lists already, or that is not its business.
+func (w Wait) isOversight() bool {
+	kind := strings.TrimPrefix(w.Kind, Overdue)
+	return kind == ToAnswerAsked || kind == SentAfterWithdrawal || kind == ToDecideBasis && w.For.May != domain.ReadCase
+}

@@ -1,0 +1,24 @@
+package tasklist
+
+import (
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/disclosure"
+)
+
+// ofPaper returns the head's errand if the person has said "stop", or has died, while a partner has a
+// letter about them. No node can fetch paper back.
+func (r *reader) ofPaper(e Errand, to disclosure.Recipient) ([]Wait, error) {
+	_, err := disclosure.MayLeave(r.tx, e.Case, to, r.cfg.Clock())
+	switch obstacle := disclosure.ObstacleIn(err); {
+	case obstacle.IsStop():
+		if e.Kind, e.Due = ToStop, e.Since; obstacle == disclosure.Died {
+			e.Kind, e.Due = ToTellOfDeath, time.Time{}
+		}
+		return []Wait{{Errand: e, For: For{Roles: []domain.Role{domain.Head}, May: domain.ReadCase}}}, nil
+	case obstacle != 0:
+		return nil, nil
+	}
+	return nil, err
+}

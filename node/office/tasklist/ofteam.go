@@ -1,0 +1,100 @@
+package tasklist
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
+	"serasi/node/platform/access"
+)
+
+// The kinds of errand of colleagues who do their own part. None names a medicine or a section, either of
+// which can give a secret away.
+const (
+	ToFillSection    = "section asked"    // a colleague is asked for a section; Words is who asks
+	SectionSigned    = "section signed"   // she has signed it; Words is her name
+	SectionGivenBack = "section declined" // or given it back
+	SectionStuck     = "section stuck"    // or is late, or cannot open the case any more
+	ToGiveDose       = "dose"             // At is the newest open dose, and Since the oldest
+	ToCheckMedicines = "medicines"        // the person came with medicines: go on with them, or stop them
+	MedicinesHeld    = "medicines held"   // a medicine waits for a confirmation, or an allergy is not on the list
+)
+
+// A caseTeam is who helps with a case.
+type caseTeam struct {
+	c       domain.Case
+	members []access.TeamMember
+	staff   Staff
+}
+
+// helping returns the members of a profession whose accounts are in use.
+func (t caseTeam) helping(as domain.Role) []access.TeamMember {
+	return slices.DeleteFunc(slices.Clone(t.members), func(m access.TeamMember) bool {
+		a := t.staff[m.User]
+		return m.As != string(as) || a.Disabled || !slices.Contains(a.Roles, as)
+	})
+}
+
+// ofSectionRequest returns what waits because of the newest request for a section of a sheet that can be written on.
+func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []Wait {
+	about := Errand{Case: t.c.ID, Number: t.c.Number, Since: r.At}
+	back := Wait{Errand: about, For: t.staff.firstActiveOrChiefs(domain.WriteCase, t.c.Lead)}
+	back.Path, back.Words = "/kasus/"+string(t.c.ID)+"/formulir/"+string(r.Sheet), t.staff[r.To].Name
+	switch r.Outcome {
+	case forms.RequestWithdrawn:
+		return nil
+	case forms.RequestSigned, forms.RequestDeclined:
+		back.Kind, back.Since, back.Until = "section "+r.Outcome, r.Ended, r.Ended.Add(week)
+		return []Wait{back}
+	}
+	back.Kind = SectionStuck
+	her, helps := domain.First(t.helping(r.As), func(m access.TeamMember) bool { return m.User == r.To })
+	if !helps {
+		return []Wait{back}
+	}
+	ask := Wait{Errand: about, For: For{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
+	ask.Kind, ask.Words, ask.Path = ToFillSection, t.staff[r.By].Name, "/dampingan/"+string(t.c.ID)+"/bagian/"+string(r.ID)
+	ask.Due = r.Due.Plus(1).In(zone).Add(-time.Minute)
+	if back.From = ask.Due; !her.Until.IsZero() && her.Until.Before(back.From) {
+		back.From = her.Until
+	}
+	return []Wait{ask, back}
+}
+
+// addTeamWork adds what waits for the colleagues of an open case. since is when it came to this balai.
+func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
+	lastStep, err := r.tx.Last(table.Medicines, string(c.ID))
+	if err != nil {
+		return err
+	}
+	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
+	if err != nil || len(requests) == 0 && lastStep == "" {
+		return err
+	}
+	team := caseTeam{c: c, staff: r.staff}
+	if team.members, err = stored.Rows[access.TeamMember](r.tx, table.Teams, c.ID); err != nil {
+		return err
+	}
+	t.followsStaff = true
+	if lastStep != "" {
+		if t.rounds, err = r.readRounds(c, since); err != nil {
+			return err
+		}
+	}
+	for _, q := range requests {
+		newer := func(o forms.Request) bool {
+			return o.Sheet == q.Sheet && o.Section == q.Section && !q.IsOpen() && (o.IsOpen() || o.At.After(q.At))
+		}
+		var sheet forms.Sheet
+		if _, err := r.tx.Get(table.FormSheets, string(c.ID), string(q.Sheet), &sheet); err != nil {
+			return err
+		}
+		if sheet.TakesRequests(c) && !slices.ContainsFunc(requests, newer) {
+			t.waits = append(t.waits, ofSectionRequest(q, team, r.cfg.Zone)...)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,21 @@
+package tasklist
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+)
+
+// VisitUnfiled is a visit from a telephone that its holder has put into no case for a week.
+const VisitUnfiled = "visit unfiled"
+
+// ofUnfiledVisit climbs to the head: the holder may be ill, or may have left.
+func (r *reader) ofUnfiledVisit(d caseload.Draft) []Wait {
+	if !d.IsVisit() {
+		return nil
+	}
+	return []Wait{{
+		Errand: Errand{Kind: VisitUnfiled, Words: r.staff[d.By].Name, Path: "/lapangan", Since: d.At},
+		For:    For{Roles: []domain.Role{domain.Head}},
+		From:   d.At.AddDate(0, 0, caseload.UnfiledDays),
+	}}
+}

@@ -1,0 +1,64 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// Colleagues returns the accounts in use, by name: whom to ask, and whom to
+// choose for a case. Everybody who works here may know.
+func (a *Accounts) Colleagues(_ context.Context, by domain.Actor) (list []domain.Colleague, err error) {
+	err = a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
+		kept, err := a.colleagues.Select(tx, table.Users, colleagueOf, func(c *domain.Colleague) bool { return c != nil })
+		slices.SortFunc(kept, func(x, y *domain.Colleague) int {
+			return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID))
+		})
+		list = slices.Grow(list, len(kept))
+		for _, c := range kept {
+			one := *c
+			one.Roles = slices.Clone(c.Roles)
+			list = append(list, one)
+		}
+		return err
+	})
+	return list, err
+}
+
+// colleagueOf is nil for an account that is closed.
+func colleagueOf(row account) *domain.Colleague {
+	if row.Disabled {
+		return nil
+	}
+	return &domain.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit}
+}
+
+// Self returns the account of by.
+func (a *Accounts) Self(_ context.Context, by domain.Actor) (u domain.User, err error) {
+	if by.User == "" {
+		return u, domain.Unknown.Because("sign in first")
+	}
+	row, err := a.account(by.User)
+	return row.User, err
+}
+
+// A StaffMember is an account as the node's own work needs it.
+type StaffMember struct {
+	domain.User
+	SignsIn bool      // has a password
+	Left    time.Time // when it was closed or got other roles
+}
+
+// StaffOf reads all accounts.
+func StaffOf(tx domain.Tx) (staff []StaffMember, err error) {
+	all, err := stored.Rows[account](tx, table.Users, domain.NodeOwner)
+	for _, a := range all {
+		staff = append(staff, StaffMember{a.User, a.Password != "", a.Left})
+	}
+	return staff, err
+}

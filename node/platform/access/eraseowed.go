@@ -1,0 +1,114 @@
+package access
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// erasureWaitsAtMost bounds how long a server that is off delays an erasure that the person has asked for.
+// An erasure for retention has no deadline, and waits until nothing is owed.
+const erasureWaitsAtMost = 30 * 24 * time.Hour
+
+// OwedData says that an erasure cannot be confirmed yet, because it would destroy what another balai still needs.
+type OwedData struct {
+	To    []domain.BalaiCode `json:"to,omitempty" doc:"Absent if a case is confidential"`
+	Until time.Time          `json:"until,omitzero" doc:"From then on it can be confirmed all the same. Absent: only once all has arrived"`
+}
+
+// findings are what the features know of the cases of an erasure.
+type findings struct {
+	traces       []feature.Trace
+	creditors    []domain.BalaiCode
+	confidential bool
+}
+
+// inspect searches for traces only if asked to, because that reads too much for a write transaction.
+func (p *Privacy) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
+	tx = domain.AsNode(tx)
+	for _, id := range e.Cases {
+		c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
+		if err != nil {
+			return f, err
+		}
+		if c.ID == "" {
+			continue
+		}
+		more, err := p.cfg.Keepers().OwedTo(tx, c)
+		if err != nil {
+			return f, err
+		}
+		f.creditors = append(f.creditors, more...)
+		f.confidential = f.confidential || c.NeedsGrant()
+	}
+	slices.Sort(f.creditors)
+	f.creditors = slices.Compact(f.creditors)
+	if withTraces {
+		f.traces, err = p.cfg.Keepers().Traces(tx, e.Cases, e.Spared)
+	}
+	return f, err
+}
+
+// owed names no balai of a confidential case: its reader may lack the grant.
+func (f findings) owed(e Erasure) *OwedData {
+	if len(f.creditors) == 0 {
+		return nil
+	}
+	owed := &OwedData{Until: e.waitsUntil()}
+	if !f.confidential {
+		owed.To = f.creditors
+	}
+	return owed
+}
+
+func (f findings) creditorCodes() string {
+	var codes []string
+	for _, code := range f.creditors {
+		codes = append(codes, string(code))
+	}
+	return strings.Join(codes, ", ")
+}
+
+func (f findings) refusal() error {
+	return domain.Conflict.Because(
+		"%s has not yet received everything of this case; ask that balai to keep its server on, and erase when all has arrived",
+		f.creditorCodes())
+}
+
+// waitsUntil is zero if the wait has no end.
+func (e Erasure) waitsUntil() time.Time {
+	if e.Reason == ErasedAfterTerm {
+		return time.Time{}
+	}
+	return e.Asked.Add(erasureWaitsAtMost)
+}
+
+// refuseEarlyAsking lets an erasure be asked for while something is owed only if that starts a wait with an end.
+func (p *Privacy) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
+	if !e.waitsUntil().IsZero() {
+		return nil
+	}
+	found, err := p.inspect(tx, e, false)
+	if err != nil || len(found.creditors) == 0 {
+		return err
+	}
+	return found.refusal()
+}
+
+// settleDebts refuses a confirmation while something is owed. Once the wait is over, it tells the two who erase
+// which balai they must phone.
+func (p *Privacy) settleDebts(tx domain.Tx, e Erasure) error {
+	found, err := p.inspect(tx, e, false)
+	if err != nil || len(found.creditors) == 0 {
+		return err
+	}
+	if until := e.waitsUntil(); until.IsZero() || e.Confirmed.Before(until) {
+		return found.refusal()
+	}
+	return p.Tell(tx, Notice{Kind: NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}, e.AskedBy, e.Second)
+}

@@ -1,0 +1,278 @@
+package access
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// NoteIncident writes down that data may have got out. The clock of 3x24 hours runs
+// from when the balai came to know. The error is Invalid with the faulty fields,
+// or Forbidden.
+func (p *Privacy) NoteIncident(ctx context.Context, by domain.Actor, in NewBreach) (Breach, error) {
+	now := p.clock().UTC()
+	in.Digest = strings.ToLower(in.Digest)
+	if err := domain.Faulty(in.Check(now)...); err != nil {
+		return Breach{}, err
+	}
+	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
+	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
+	err := p.guard.Peek(ctx, by, domain.KeepPrivacy, "incident", func(r *domain.Reader) error { // no writer waits for the search
+		if err := r.May(domain.KeepPrivacy, nil); err != nil {
+			return err
+		}
+		copies, err := copiesOf(r, in.Digest)
+		if err == nil && in.Digest != "" && len(copies) == 0 {
+			return domain.Faulty(domain.Fault{Field: "digest", Words: "is of no document here"})
+		}
+		return err
+	})
+	if err != nil {
+		return Breach{}, err
+	}
+	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.Reader) error {
+		if err := putIncident(tx, i); err != nil {
+			return err
+		}
+		to, err := activeAccounts(tx, account.answersForPrivacy)
+		if err != nil {
+			return err
+		}
+		return p.Tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
+	})
+	return stored.UnlessFailed(i, err)
+}
+
+func putIncident(tx domain.Tx, i Breach) error {
+	return putRow(tx, table.Incidents, i.ID, i)
+}
+
+func getIncident(tx domain.Tx, id string) (i Breach, err error) {
+	return stored.Need[Breach](tx, table.Incidents, domain.NodeOwner, id, domain.NotFound.Because("there is no such incident"))
+}
+
+// ChangeIncident says how far an incident is. A stale edit is a Conflict with
+// both versions; the other errors are Invalid, NotFound and Forbidden.
+func (p *Privacy) ChangeIncident(
+	ctx context.Context, by domain.Actor, id string, version uint64, in BreachPatch,
+) (out Breach, err error) {
+	now := p.clock().UTC()
+	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.Reader) error {
+		was, err := getIncident(tx, id)
+		if err != nil {
+			return err
+		}
+		out = patched(was, in, now)
+		if was.Version != version {
+			return domain.Stale(was, out)
+		}
+		if err := domain.Faulty(patchFaults(out, now)...); err != nil {
+			return err
+		}
+		return putIncident(tx, out)
+	})
+	return stored.UnlessFailed(out, err)
+}
+
+func patched(i Breach, in BreachPatch, now time.Time) Breach {
+	if in.Measures != nil {
+		i.Measures = *in.Measures
+	}
+	if in.ToldAgency != nil {
+		i.ToldAgency = in.ToldAgency.UTC()
+	}
+	if in.ToldPeople != nil {
+		i.ToldPeople = in.ToldPeople.UTC()
+	}
+	if in.Closed != nil {
+		i.Closed = time.Time{}
+		if *in.Closed {
+			i.Closed = now
+		}
+	}
+	i.Version++
+	return i
+}
+
+func patchFaults(i Breach, now time.Time) []domain.Fault {
+	faults := i.Check(now)
+	for field, at := range map[string]time.Time{"toldAgency": i.ToldAgency, "toldPeople": i.ToldPeople} {
+		if at.After(now) {
+			faults = append(faults, domain.Fault{Field: field, Words: "lies in the future"})
+		}
+	}
+	if !i.Closed.IsZero() && !i.Told() {
+		faults = append(faults, domain.Fault{Field: "closed", Words: "only when the agency and the people were told"})
+	}
+	return faults
+}
+
+// Incidents returns all incidents, newest first. It needs the right to oversee the balai.
+func (p *Privacy) Incidents(ctx context.Context, by domain.Actor) (list []Breach, err error) {
+	err = p.guard.Read(ctx, by, domain.Oversee, "incidents", func(tx *domain.Reader) error {
+		list, err = stored.Rows[Breach](tx, table.Incidents, domain.NodeOwner)
+		return err
+	})
+	slices.Reverse(list)
+	return stored.UnlessFailed(list, err)
+}
+
+// Affected returns an incident and the cases it may concern: those that the
+// trail says were read or changed in its time, by its account and token if it
+// names them. The newest comes first.
+func (p *Privacy) Affected(ctx context.Context, by domain.Actor, id string) (i Breach, list []Affected, err error) {
+	const what = "people affected"
+	s := incidentSearch{found: map[domain.CaseID]*Affected{}}
+	err = p.guard.Peek(ctx, by, domain.KeepPrivacy, what, func(r *domain.Reader) (err error) {
+		if err := r.May(domain.KeepPrivacy, nil); err != nil {
+			return err
+		}
+		if s.i, err = getIncident(r, id); err == nil {
+			s.copies, err = copiesOf(r, s.i.Digest)
+		}
+		return err
+	})
+	if err != nil {
+		return i, nil, err
+	}
+	if err := s.walk(p.store, p.trail); err != nil {
+		return i, nil, fmt.Errorf("look for the people affected: %w", err)
+	}
+	err = p.guard.Read(ctx, by, domain.KeepPrivacy, what, func(r *domain.Reader) error {
+		for _, a := range s.found {
+			if err := a.describe(r); err != nil {
+				return err
+			}
+			list = append(list, *a)
+		}
+		return nil
+	})
+	if err != nil {
+		return i, nil, err
+	}
+	slices.SortFunc(list, func(x, y Affected) int { return y.Last.Compare(x.Last) })
+	return s.i, list, nil
+}
+
+// describe fills in what the reader may know of the case of a.
+func (a *Affected) describe(r *domain.Reader) error {
+	c, ok, err := r.Listed(domain.KeepPrivacy, a.Case)
+	if !ok {
+		return err
+	}
+	all, err := domain.EpisodesWithSecret(r, c)
+	if err != nil {
+		return err
+	}
+	who := all.PersonOf(c.ID)
+	a.Number, a.Unit, a.Lead = c.Number, c.Unit, c.Lead
+	if a.Name = who.Initials(); r.May(domain.ReadCase, &c) == nil {
+		a.Name = who.Name()
+	}
+	return nil
+}
+
+// copiesOf returns the documents with one content, by the case they lie in: a
+// letter about several people lies in the case of each.
+func copiesOf(tx domain.Tx, digest string) (map[domain.CaseID][]domain.DocumentID, error) {
+	if digest == "" {
+		return nil, nil
+	}
+	copies := map[domain.CaseID][]domain.DocumentID{}
+	err := stored.All(domain.AsNode(tx), table.Documents, func(_, _ string, d domain.Document) error {
+		if strings.HasPrefix(d.Digest, digest) {
+			copies[d.Case] = append(copies[d.Case], d.ID)
+		}
+		return nil
+	})
+	return copies, err
+}
+
+// incidentSearch looks through the trail for what an incident may concern.
+type incidentSearch struct {
+	i      Breach
+	copies map[domain.CaseID][]domain.DocumentID // of its document, if it names one
+	found  map[domain.CaseID]*Affected
+}
+
+// walk goes down the trail in views of bounded length until it is older than
+// the incident.
+func (s incidentSearch) walk(store domain.Store, t Trail) error {
+	next, begun := uint64(0), false
+	for !begun || next > 0 {
+		err := store.View(func(tx domain.Tx) error {
+			if !begun {
+				count, _, err := t.Head(tx)
+				if err != nil {
+					return err
+				}
+				next, begun = count, true
+			}
+			for range verifyStep {
+				if next == 0 {
+					return nil
+				}
+				var row storedLine
+				if _, err := tx.Get(table.Audit, domain.NodeOwner, lineID(next), &row); err != nil {
+					return err
+				}
+				if next--; row.At.Before(s.i.From) {
+					next = 0
+				}
+				s.takeAll(row.line())
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeAll also takes the cases that a line covers. A list gives out no document.
+func (s incidentSearch) takeAll(line domain.Line) {
+	s.take(line)
+	for _, id := range line.Covered() {
+		s.take(domain.Line{At: line.At, User: line.User, Token: line.Token, Case: id, Outcome: line.Outcome})
+	}
+}
+
+func (s incidentSearch) take(line domain.Line) {
+	i := s.i
+	if line.Case == "" || line.Outcome != domain.Done || line.At.Before(i.From) || line.At.After(i.To) ||
+		i.Digest != "" && !s.opened(line) ||
+		i.User != "" && line.User != i.User || i.Token != "" && line.Token != i.Token || i.Case != "" && line.Case != i.Case {
+		return
+	}
+	a := s.found[line.Case]
+	if a == nil {
+		a = &Affected{Case: line.Case, First: line.At, Last: line.At}
+		s.found[line.Case] = a
+	}
+	a.Times++
+	if line.At.Before(a.First) {
+		a.First = line.At
+	}
+	if line.At.After(a.Last) {
+		a.Last = line.At
+	}
+}
+
+// opened reports whether a line may have given out the document of the incident: it opened it, or
+// the case was copied whole. A line that names no document counts, because it may have been this
+// one.
+func (s incidentSearch) opened(line domain.Line) bool {
+	copies, has := s.copies[line.Case]
+	return has && (slices.Contains(copies, line.Document) ||
+		line.Document == "" && (line.Act == string(domain.Export) || line.What == contentOpened))
+}
+
+// contentOpened is what the trail calls the content of a document.
+const contentOpened = "document content"

@@ -1,0 +1,215 @@
+package access
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
+	"serasi/node/domain/data/table"
+)
+
+// A Filter picks lines of the trail. Its zero value picks all.
+type Filter struct {
+	Case domain.CaseID
+	User domain.UserID
+	From time.Time // the first moment; zero: from the beginning
+	To   time.Time // the moment after the last; zero: until now
+
+	by *domain.Actor // only lines that this actor may see; nil for all; set by Narrow
+}
+
+// Bounds of one page of the trail.
+const (
+	maxLines   = 100  // lines a page
+	maxLooked  = 5000 // lines looked at for a page, so that a rare match does not hold a view open
+	defaultAsk = 25
+)
+
+// Narrow returns f cut down to what by may see of the trail: everything, or the
+// lines about the cases by stands near enough to, and always what one did
+// oneself. The error is Forbidden, or Unknown if nobody is asking.
+func (g Gate) Narrow(tx domain.Tx, by domain.Actor, f Filter) (Filter, error) {
+	if err := checkScope(tx, by, domain.ReadAudit); err != nil {
+		return f, err
+	}
+	whole := g.Rule(by, domain.ReadAudit, NoRelation)
+	if whole == nil && ignoresSecrecy(by, domain.ReadAudit) {
+		return f, nil
+	}
+	if whole != nil && g.Rule(by, domain.ReadAudit, Assigned) != nil {
+		return f, whole
+	}
+	f.by = &by
+	return f, nil
+}
+
+// List returns lines that match f, newest first, at most limit (25 if zero, 100
+// at most), and the cursor of the next page, "" if this was the last. A page may
+// hold fewer lines than limit, even none, and still have a next one. The error
+// is Invalid if the cursor was not made here.
+//
+// List asks no permission: see ListFor.
+func (t Trail) List(store domain.Store, f Filter, cursor string, limit int) (lines []domain.Line, next string, err error) {
+	if limit <= 0 {
+		limit = defaultAsk
+	}
+	r := trailPage{f: f, limit: min(limit, maxLines), seen: map[domain.CaseID]bool{}}
+	before, err := paging.NumberIn(cursor, 1<<63)
+	if err != nil {
+		return nil, "", err
+	}
+	err = store.View(func(tx domain.Tx) error {
+		if f.Case != "" {
+			return r.ofCase(tx, before)
+		}
+		count, _, err := t.Head(tx)
+		if err != nil {
+			return err
+		}
+		return r.down(tx, min(before-1, count))
+	})
+	if err != nil {
+		return nil, "", fmt.Errorf("list the audit trail: %w", err)
+	}
+	return r.lines, r.next, nil
+}
+
+// ListFor is List of the lines that by may see, after the line about this look is durable.
+func (t Trail) ListFor(
+	ctx context.Context, store domain.Store, by domain.Actor, f Filter, cursor string, limit int,
+) (page domain.Page[domain.Line], err error) {
+	guard := domain.Guard{Store: store, Trail: t, Gate: rule(func(tx domain.Tx, by domain.Actor) (err error) {
+		f, err = Gate{}.Narrow(tx, by, f)
+		return err
+	})}
+	err = guard.WriteVia(ctx, by, domain.ReadAudit, "", func(r *domain.Reader) error {
+		r.Line.Case = f.Case
+		return r.May(domain.ReadAudit, nil)
+	})
+	if err == nil {
+		page.Items, page.Next, err = t.List(store, f, cursor, limit)
+	}
+	return page, err
+}
+
+// CaseTrail is a Trail with its store at hand, for those who show who looked at
+// a case.
+type CaseTrail struct {
+	Trail
+	Store domain.Store
+}
+
+// OfCase returns a page of the lines about one case, as List does. It asks no
+// permission: check domain.ReadAudit for the case first.
+func (t CaseTrail) OfCase(id domain.CaseID, cursor string, limit int) (lines []domain.Line, next string, err error) {
+	if id == "" {
+		return nil, "", domain.NotFound.Because("there is no such case")
+	}
+	return t.List(t.Store, Filter{Case: id}, cursor, limit)
+}
+
+// trailPage collects one page.
+type trailPage struct {
+	f      Filter
+	limit  int
+	lines  []domain.Line
+	looked int
+	next   string
+	seen   map[domain.CaseID]bool // whether f.by may see the lines of a case, asked once a page
+}
+
+// down reads the trail from line seq down to the first.
+func (r *trailPage) down(tx domain.Tx, seq uint64) error {
+	for ; seq > 0; seq-- {
+		if more, err := r.take(tx, seq); err != nil || !more {
+			return err
+		}
+	}
+	return nil
+}
+
+// ofCase reads the lines filed under a case, and no others.
+func (r *trailPage) ofCase(tx domain.Tx, before uint64) error {
+	numbers, err := LinesOfCase(tx, r.f.Case)
+	if err != nil {
+		return err
+	}
+	older, _ := slices.BinarySearch(numbers, before)
+	for _, seq := range slices.Backward(numbers[:older]) {
+		if more, err := r.take(tx, seq); err != nil || !more {
+			return err
+		}
+	}
+	return nil
+}
+
+// take adds line seq if it matches, and reports whether there is room for more.
+// A page that is full names the line above which the next one ends.
+func (r *trailPage) take(tx domain.Tx, seq uint64) (more bool, err error) {
+	if len(r.lines) == r.limit || r.looked == maxLooked {
+		r.next = paging.CursorAt(seq + 1)
+		return false, nil
+	}
+	r.looked++
+	line, err := r.read(tx, seq)
+	if err != nil {
+		return false, err
+	}
+	ok, err := r.matches(tx, line)
+	if err != nil {
+		return false, err
+	}
+	if ok {
+		r.lines = append(r.lines, line)
+	}
+	return true, nil
+}
+
+// read never says which cases a line covers: with the kind of list, that would tell of their content.
+func (r *trailPage) read(tx domain.Tx, seq uint64) (domain.Line, error) {
+	if r.f.Case != "" {
+		return LineOfCase(tx, r.f.Case, seq)
+	}
+	line, err := getLine(tx, seq)
+	line.Cases = ""
+	return line, err
+}
+
+func (r *trailPage) matches(tx domain.Tx, line domain.Line) (bool, error) {
+	f := r.f
+	switch {
+	case f.Case != "" && line.Case != f.Case,
+		f.User != "" && line.User != f.User,
+		!f.From.IsZero() && line.At.Before(f.From),
+		!f.To.IsZero() && !line.At.Before(f.To):
+		return false, nil
+	case f.by == nil || line.User == f.by.User:
+		return true, nil
+	}
+	return r.visible(tx, line.Case)
+}
+
+// visible reports whether f.by may see what others did to a case. A case that is
+// not here, or none at all, is nobody's: such lines are for those who see the
+// whole trail.
+func (r *trailPage) visible(tx domain.Tx, id domain.CaseID) (bool, error) {
+	if yes, asked := r.seen[id]; asked {
+		return yes, nil
+	}
+	var c *domain.Case
+	if id != "" {
+		var row domain.Case
+		found, err := tx.Get(table.Cases, string(id), string(id), &row)
+		if err != nil {
+			return false, fmt.Errorf("case of an audit line: %w", err)
+		}
+		if found {
+			c = &row
+		}
+	}
+	r.seen[id] = Gate{}.judge(tx, *r.f.by, domain.ReadAudit, c) == nil
+	return r.seen[id], nil
+}

@@ -1,0 +1,62 @@
+package access
+
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
+)
+
+// MarkHeard makes the access check obey what a backup peer has told of, until it is carried out.
+// An erasure counts as one only if it is heard during the review after a restore: see Privacy.repeatErasure.
+func MarkHeard(tx domain.Tx, e revocation.Effect, failed bool) error {
+	restored, err := IsUnderReview(tx)
+	if err != nil {
+		return err
+	}
+	kind := e.Table.Revokes()
+	if kind == table.Erasure && !restored {
+		kind = table.Secrecy
+	}
+	return revocation.Mark(tx, revocation.Pending{Effect: e, Kind: kind, Failed: failed})
+}
+
+// mayEraseAgain reports whether the review is open, or was when the erasure of these cases was heard.
+func mayEraseAgain(tx domain.Tx, cases []domain.CaseID) (bool, error) {
+	for _, id := range cases {
+		pending, err := revocation.PendingFor(tx, id)
+		if err != nil {
+			return false, err
+		}
+		if !pending.Has(table.Erasure) {
+			return IsUnderReview(tx)
+		}
+	}
+	return true, nil
+}
+
+// obeyPending returns c as the gate must judge it. A case that is being erased looks like one that is gone,
+// except to those who finish the erasure or stop what is under way.
+func obeyPending(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (*domain.Case, error) {
+	if tx == nil || c == nil || c.ID == "" {
+		return c, nil
+	}
+	pending, err := revocation.PendingFor(tx, c.ID)
+	if err != nil || !pending.Hides() && !pending.Has(table.Retraction) { // a wrong entry may be of a confidential case
+		return c, err
+	}
+	if pending.Has(table.Erasure) && act != domain.Erase && !by.TakesBack {
+		return c, hiddenError{errNeedsGrant}
+	}
+	hidden := *c
+	hidden.Hidden = true
+	return &hidden, nil
+}
+
+// isClosed reports whether an account is disabled, or that is pending.
+func isClosed(tx domain.Tx, row account) bool {
+	accounts := table.Users
+	if partners, ok := tx.(partnerTx); ok {
+		tx, accounts = partners.tx, table.PartnerUsers
+	}
+	return row.Disabled || revocation.IsEnding(tx, accounts, string(row.ID))
+}

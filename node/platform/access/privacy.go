@@ -1,0 +1,217 @@
+package access
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// PrivacyConfig is what Privacy needs. All but Keepers is required.
+type PrivacyConfig struct {
+	Accounts *Accounts
+	// Shred erases cases for good, with their keys.
+	Shred func(ctx context.Context, owners ...string) error
+	// Keepers find what is kept of a person beside their cases, and the codes that rooms gave out. nil: there is nothing.
+	Keepers func() feature.Keepers
+	// Forget takes a case out of the search index.
+	Forget func(id domain.CaseID)
+	Zone   *time.Location // of the balai: days begin at its midnight
+}
+
+// Check returns all that is wrong with c.
+func (c PrivacyConfig) Check() error {
+	return domain.Lacking("access", map[string]bool{
+		"Accounts": c.Accounts == nil, "Shred": c.Shred == nil, "Forget": c.Forget == nil, "Zone": c.Zone == nil,
+	})
+}
+
+// Privacy holds the use cases of the data protection officer: what people ask of their data,
+// restrictions, erasures and incidents. It starts no background work, and is safe for concurrent
+// use.
+type Privacy struct {
+	*Accounts
+	cfg PrivacyConfig
+}
+
+// NewPrivacy returns the use cases, or what Check says.
+func NewPrivacy(c PrivacyConfig) (*Privacy, error) {
+	if err := c.Check(); err != nil {
+		return nil, err
+	}
+	if c.Keepers == nil {
+		c.Keepers = func() feature.Keepers { return nil }
+	}
+	return &Privacy{Accounts: c.Accounts, cfg: c}, nil
+}
+
+// AskRequest writes down what a person asks of the data of a case. The clock of 3x24
+// hours runs from when it was asked. The error is Invalid with the faulty
+// fields, NotFound or Forbidden.
+func (p *Privacy) AskRequest(ctx context.Context, by domain.Actor, id domain.CaseID, in NewSubjectRequest) (SubjectRequest, error) {
+	now := p.clock().UTC()
+	if err := domain.Faulty(in.Check(now)...); err != nil {
+		return SubjectRequest{}, err
+	}
+	if in.At.IsZero() {
+		in.At = now
+	}
+	r := SubjectRequest{
+		ID: sortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
+		Due: in.At.UTC().Add(SubjectTime),
+	}
+	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.Reader, c domain.Case) error {
+		r.Number = c.Number
+		if err := p.putRequest(tx, c, &r); err != nil {
+			return fmt.Errorf("request: %w", err)
+		}
+		return p.tellWatchers(tx, c, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// AnswerRequest says what was done about a request. A second answer is a Conflict, and so is one
+// that does not refuse although nothing was done. A request that ended by its restriction still takes its words.
+func (p *Privacy) AnswerRequest(
+	ctx context.Context, by domain.Actor, id domain.CaseID, request string, in SubjectAnswer,
+) (r SubjectRequest, err error) {
+	if err := domain.Faulty(in.Check()...); err != nil {
+		return r, err
+	}
+	err = p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.Reader, c domain.Case) error {
+		found, err := tx.Get(table.Requests, string(id), request, &r)
+		switch {
+		case err != nil:
+			return fmt.Errorf("request: %w", err)
+		case !found:
+			return domain.NotFound.Because("there is no such request")
+		case !r.Done.IsZero() && (r.Answer != "" || in.Refused):
+			return domain.Conflict.Because("this request has been answered already")
+		case r.Done.IsZero():
+			r.Done, r.DoneBy, r.Refused, r.CarriedOut = p.clock().UTC(), by.User, in.Refused, !in.Refused
+			if r.CarriedOut {
+				err = checkCarriedOut(tx, c, r)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		r.Answer = in.Answer
+		return p.putRequest(tx, c, &r)
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// Requests returns what people asked: those not answered yet first, by when they are due, then the
+// others, newest first. It needs the right to oversee the balai.
+func (p *Privacy) Requests(ctx context.Context, by domain.Actor) (list []SubjectRequest, err error) {
+	list, err = oversee(ctx, p.guard, by, "requests", table.Requests, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
+		if secrecyHides(by, c) {
+			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
+		}
+		r.hideOtherBalai(c)
+		if r.Done.IsZero() {
+			r.Next, _, err = NextStep(tx, c, *r)
+		}
+		return err
+	})
+	slices.SortFunc(list, func(x, y SubjectRequest) int {
+		switch {
+		case x.Done.IsZero() && y.Done.IsZero():
+			return x.Due.Compare(y.Due)
+		case x.Done.IsZero():
+			return -1
+		case y.Done.IsZero():
+			return 1
+		}
+		return y.Done.Compare(x.Done)
+	})
+	return list, err
+}
+
+// TakeRestriction sets the restriction that another balai has told of, by whichever message. It stops no care,
+// and one that is here already stays. Only a person here lifts it. The caller writes the audit line.
+func TakeRestriction(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, now time.Time) error {
+	if found, err := tx.Get(table.Limits, string(id), string(id), new(struct{})); err != nil || found {
+		return err
+	}
+	r := Restriction{Case: id, Since: now.UTC(), Why: string(from) + ": " + RestrictedThere}
+	r.From = from
+	return tx.Put(table.Limits, string(id), string(id), r)
+}
+
+// RestrictedThere is the reason of a restriction that another balai has told of. It goes into the file, which is Indonesian.
+const RestrictedThere = "Yang bersangkutan meminta agar pemakaian datanya dibatasi."
+
+// readsWhy reports whether by may read the words of a restriction or a hold, which may tell the secret.
+func readsWhy(by domain.Actor, c domain.Case) bool {
+	return secrecy(by, domain.ReadCase, &c) == nil
+}
+
+// Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way.
+// Whoever holds something of them is told, and the requests for it end. A second call changes nothing.
+func (p *Privacy) Restrict(ctx context.Context, by domain.Actor, id domain.CaseID, in NewRestriction) (Restriction, error) {
+	if err := domain.Faulty(in.Check()...); err != nil {
+		return Restriction{}, err
+	}
+	by.TakesBack = true
+	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
+	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction", id, func(tx *domain.Reader, c domain.Case) error {
+		if err := endRequestsToRestrict(tx, r); err != nil {
+			return err
+		}
+		var was Restriction
+		found, err := tx.Get(table.Limits, string(id), string(id), &was)
+		if err != nil || found && was.From == "" {
+			if r = was; !readsWhy(by, c) || NotSuspended(tx) != nil {
+				r.Why = ""
+			}
+			return err
+		}
+		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil {
+			return err
+		}
+		return feature.Raise(p.facts, tx, feature.Wish{Kind: feature.Restriction, Cases: []domain.Case{c}})
+	})
+	return stored.UnlessFailed(r, err)
+}
+
+// Lift ends the restriction of a case; a second call changes nothing.
+func (p *Privacy) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) error {
+	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction lifted", id, func(tx *domain.Reader, _ domain.Case) error {
+		return tx.Delete(table.Limits, string(id), string(id))
+	})
+}
+
+// Restriction returns whether the use of a case is restricted, and why. Those
+// who may read the case or keep its privacy may; without the grant they are not told why.
+func (p *Privacy) Restriction(ctx context.Context, by domain.Actor, id domain.CaseID) (r Restriction, found bool, err error) {
+	err = p.guard.ReadVia(ctx, by, domain.KeepPrivacy, "restriction", func(tx *domain.Reader) error {
+		act := domain.KeepPrivacy
+		for _, nearer := range []domain.Action{domain.FollowUp, domain.ReadCase} {
+			if _, ok, err := tx.Listed(nearer, id); err != nil {
+				return err
+			} else if ok {
+				act = nearer
+			}
+		}
+		tx.Line.Act = string(act)
+		c, err := tx.Case(act, id)
+		if err != nil {
+			return err
+		}
+		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !readsWhy(by, c) {
+			r.Why, r.From = "", "" // that balai may be where the person is
+		}
+		return err
+	})
+	if err != nil {
+		return Restriction{}, false, err
+	}
+	return r, found, nil
+}

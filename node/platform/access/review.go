@@ -1,0 +1,222 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// ReviewPage is the page that a link of the review opens. Its code stands behind the #, as in an AccountLink.
+const ReviewPage = "/pemulihan/buka"
+
+// A RestoreReview says whether access is suspended, and how far its review has come.
+type RestoreReview struct {
+	Waits bool `json:"waits" doc:"Access is suspended until two people have gone through it"`
+	Suspension
+	First string       `json:"first,omitempty" doc:"Name of who has gone through it"`
+	Alone time.Time    `json:"alone,omitzero" doc:"Nobody else could: from then on the first may use the second link too"`
+	Cases []SecretCase `json:"cases,omitempty" doc:"The secret cases that you lead"`
+}
+
+// A ReviewAnswer is what one of the two people says.
+type ReviewAnswer struct {
+	Code string   `json:"code" maxLength:"100" doc:"Of the link"`
+	End  []string `json:"end,omitempty" doc:"Ids of the entrances that end; all others stay"`
+}
+
+// reviewAct is what the trail calls the review.
+const reviewAct = "review access"
+
+var errNoReview = domain.Conflict.Because("access is not suspended, so there is nothing to review")
+
+// ReviewLinks returns the codes of two new links, for whoever may read the data folder. The earlier
+// links may be in wrong hands, so they are void and both people begin again; what they ended stays so.
+// With putBack it suspends access first. The error is Conflict if access is not suspended.
+func (a *Accounts) ReviewLinks(ctx context.Context, putBack bool) (codes []string, err error) {
+	err = a.store.Update(ctx, func(tx domain.Tx) error {
+		s, on, err := suspensionOf(tx)
+		switch {
+		case err != nil:
+		case putBack:
+			codes, err = a.trail.Suspend(tx, AfterCopy, time.Time{})
+		case on:
+			codes, err = a.trail.beginReview(tx, s, "give review links")
+		}
+		if err == nil && codes == nil {
+			return errNoReview
+		}
+		return err
+	})
+	return stored.UnlessFailed(codes, err)
+}
+
+// RestoreReview tells everybody who works here whether access is suspended.
+func (a *Accounts) RestoreReview(ctx context.Context, by domain.Actor) (out RestoreReview, err error) {
+	var secret []domain.CaseID
+	err = a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
+		if out, err = reviewOf(tx); err == nil && out.Waits {
+			secret, err = a.secretCasesOf(tx, by)
+		}
+		return err
+	})
+	if err != nil || len(secret) == 0 {
+		return stored.UnlessFailed(out, err)
+	}
+	by.OnlyAdds = true
+	err = a.guard.ReadVia(ctx, by, domain.ReadCase, "alert", func(r *domain.Reader) error {
+		for _, id := range secret {
+			c, err := r.Case(domain.ReadCase, id)
+			if err != nil {
+				return err
+			}
+			out.Cases = append(out.Cases, SecretCase{ID: id, Number: c.Number, Alert: c.Alert})
+		}
+		return nil
+	})
+	slices.SortFunc(out.Cases, func(x, y SecretCase) int { return cmp.Compare(x.Number, y.Number) })
+	return stored.UnlessFailed(out, err)
+}
+
+func reviewOf(tx domain.Tx) (out RestoreReview, err error) {
+	s, on, err := suspensionOf(tx)
+	if out.Waits, out.Suspension = on, s.Suspension; err != nil || s.First.User == "" {
+		return out, err
+	}
+	first, err := getAccount(tx, s.First.User)
+	if err != nil {
+		return out, err
+	}
+	others, err := activeAccounts(tx, first.mayBeFollowedBy)
+	if out.First = first.Name; len(others) == 0 {
+		out.Alone = s.First.At.Add(SecondAlone)
+	}
+	return out, err
+}
+
+// mayBeFollowedBy reports whether next may be the second person after first. Two admins IT do not
+// suffice: neither knows who works with which case.
+func (first account) mayBeFollowedBy(next account) bool {
+	admins := slices.Contains(first.Roles, domain.AdminIT) && slices.Contains(next.Roles, domain.AdminIT)
+	return next.ID != first.ID && next.Password != "" && mayConfirm(next.Roles) && !admins
+}
+
+// mayReview is the right to confirm. The gate would refuse it, because it is suspended too.
+func (a *Accounts) mayReview(tx domain.Tx, by domain.Actor) error {
+	return cmp.Or(a.gate.Rule(by, domain.Confirm, NoRelation), checkScope(tx, by, domain.Confirm))
+}
+
+// openReview returns the suspension without the link of a code, if by may use that link.
+func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s suspension, err error) {
+	s, on, err := suspensionOf(tx)
+	i := slices.Index(s.Links, hashOf(foldCode(code)))
+	switch {
+	case err != nil:
+		return s, err
+	case !on:
+		return s, errNoReview
+	case i < 0:
+		return s, domain.Forbidden.Because("this link is wrong, or was used or replaced; on the machine of the node, serasi review links gives new ones")
+	}
+	s.Links = slices.Delete(s.Links, i, i+1)
+	if s.First.User == "" {
+		return s, nil
+	}
+	first, err1 := getAccount(tx, s.First.User)
+	next, err2 := getAccount(tx, by.User)
+	state, err3 := reviewOf(tx)
+	alone := by.User == first.ID && !state.Alone.IsZero() && !a.clock().Before(state.Alone)
+	if err = errors.Join(err1, err2, err3); err == nil && !alone && !first.mayBeFollowedBy(next) {
+		err = domain.Forbidden.Because("somebody else has to use the second link, and one of the two is the kepala balai or the data protection officer")
+	}
+	return s, err
+}
+
+// Entrances returns all that lets somebody in, for one of the two people. It uses nothing up. The
+// error is Forbidden, or Conflict if access is not suspended.
+func (p *Privacy) Entrances(ctx context.Context, by domain.Actor, code string) (list []Entrance, err error) {
+	by.StepUp = true // to look takes no proof
+	err = p.guardBy(p.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.Reader) error {
+		s, err := p.openReview(r, by, code)
+		if err == nil {
+			r.Line.What = "list"
+			list, err = p.entrances(r, by, s)
+		}
+		return err
+	})
+	return stored.UnlessFailed(list, err)
+}
+
+// ConfirmReview ends at once what by has named, and uses their link up. With the second person all else
+// works again. Only the codes of new requests join the list meanwhile, so both have seen all that comes
+// back. Until a balai has its first head one person suffices, as everywhere.
+//
+// The error is Invalid with the field "end", Forbidden, or Conflict if access is not suspended.
+func (p *Privacy) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewAnswer) (out RestoreReview, err error) {
+	err = p.write(ctx, by, p.mayReview, reviewAct, func(r *domain.Reader) error {
+		s, err := p.openReview(r, by, in.Code)
+		if err != nil {
+			return err
+		}
+		if err := p.endEntrances(r, by, s, in.End); err != nil {
+			return err
+		}
+		r.Line.Why = s.Cause
+		done, err := reviewIsDone(r, s)
+		switch {
+		case err != nil:
+			return err
+		case done: // the line of the review, then that of its end
+			err = p.trail.Record(r, r.Line)
+			r.Line.Act = "resume access"
+			return errors.Join(err, r.Delete(table.Settings, domain.NodeOwner, SuspensionRow))
+		}
+		s.First = reviewer{User: by.User, At: p.clock().UTC()}
+		if err := s.put(r); err != nil {
+			return err
+		}
+		out, err = reviewOf(r)
+		return err
+	})
+	return stored.UnlessFailed(out, err)
+}
+
+// reviewIsDone reports whether one more person ends the review of s. The first does not count if the
+// second has shut them out.
+func reviewIsDone(tx domain.Tx, s suspension) (bool, error) {
+	if s.First.User == "" {
+		headed, err := anyHead(tx)
+		return !headed, err
+	}
+	first, err := getAccount(tx, s.First.User)
+	return !first.Disabled && first.Password != "", err
+}
+
+func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, ids []string) error {
+	list, err := p.entrances(tx, by, s)
+	if err != nil {
+		return err
+	}
+	named := map[string]bool{}
+	for _, id := range ids {
+		named[id] = true
+	}
+	for _, e := range list {
+		if !named[e.ID] || e.Own {
+			continue
+		}
+		delete(named, e.ID)
+		if err := errors.Join(e.End(tx), p.trail.Record(tx, lineOf(by, "end access", domain.Done, e.ID))); err != nil {
+			return err
+		}
+	}
+	if len(named) > 0 {
+		return domain.Faulty(domain.Fault{Field: "end", Words: "names your own account, or something that has ended already; look at the list again"})
+	}
+	return nil
+}

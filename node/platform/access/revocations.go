@@ -1,0 +1,125 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"strconv"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+	"serasi/node/domain/revocation"
+)
+
+// RevocationRules returns the rules for erasures, consents, restrictions, secrecy and access.
+// In a node, apply calls Privacy.Repeat.
+func RevocationRules(apply func(context.Context, revocation.Effect) error) revocation.Rules {
+	return revocation.Rules{
+		{Table: table.Erasures, Apply: apply, Read: readErasure},
+		{Table: table.Consents, Apply: apply, Read: readWithdrawal},
+		{Table: table.Tokens, Apply: apply, Read: endedIf(func(t Token) bool { return t.Revoked })},
+		{Table: table.Grants, Apply: apply, Read: endedIf(func(g Grant) bool { return !g.Ended.IsZero() })},
+		{Table: table.AppTokens, Apply: apply, Read: readAppToken},
+		{Table: table.Users, Apply: apply, Read: readAccountEnd},
+		{Table: table.PartnerUsers, Apply: apply, Read: readAccountEnd},
+		{Table: table.Cases, Apply: apply, Read: readSecrecy},
+		{Table: table.Limits, Apply: apply, Read: readRestriction},
+		{Table: table.Teams, Apply: apply, Read: readTeamEnd},
+		{Table: table.Assignments, Apply: apply, Read: readAssignmentEnd},
+	}
+}
+
+// endedIf reads rows whose end is final.
+func endedIf[T any](hasEnded func(T) bool) func(domain.Tx, revocation.Effect) (string, bool, error) {
+	return func(tx domain.Tx, e revocation.Effect) (string, bool, error) {
+		row, err := stored.Row[T](tx, e.Table, e.Owner, e.ID)
+		if err != nil || !hasEnded(row) {
+			return "", false, err
+		}
+		return revocation.Ended, true, nil
+	}
+}
+
+// readWithdrawal says nothing of a consent in error, which its retraction ends again. Release 0.7 listed it as withdrawn.
+func readWithdrawal(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+	c, err := stored.Row[domain.Consent](tx, e.Table, e.Owner, e.ID)
+	if err != nil || c.Withdrawn.IsZero() {
+		return "", false, err
+	}
+	if c.InError {
+		return "", true, nil
+	}
+	return revocation.Ended, true, nil
+}
+
+// readAppToken counts a missing row as ended too, because the review after a restore deletes it.
+func readAppToken(tx domain.Tx, e revocation.Effect) (string, bool, error) {
+	opens, err := stored.Row[string](tx, e.Table, e.Owner, e.ID)
+	if opens != "" {
+		return "", true, err
+	}
+	return revocation.Ended, true, err
+}
+
+// readAccountEnd gives the era of an open account, since a new era ends its sessions.
+func readAccountEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+	var row account
+	known, err = tx.Get(e.Table, e.Owner, e.ID, &row)
+	switch {
+	case row.Disabled:
+		says = revocation.Ended
+	case row.Era > 0:
+		says = strconv.FormatUint(row.Era, 10)
+	}
+	return says, known, err
+}
+
+// readSecrecy gives the number of the case's groups, and never their names.
+func readSecrecy(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+	var c domain.Case
+	known, err = tx.Get(table.Cases, e.Owner, e.Owner, &c)
+	if c.NeedsGrant() {
+		says = strconv.Itoa(len(c.Groups()))
+	}
+	return says, known, err
+}
+
+// readRestriction gives the balai that told of a restriction, if another did.
+func readRestriction(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
+		return "", false, err
+	}
+	var source disclosure.Source
+	restricted, err := tx.Get(table.Limits, e.Owner, e.ID, &source)
+	if restricted {
+		says = cmp.Or(string(source.From), revocation.Ended)
+	}
+	return says, true, err
+}
+
+func readTeamEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
+		return "", false, err
+	}
+	isMember, err := tx.Get(table.Teams, e.Owner, e.ID, new(struct{}))
+	if !isMember {
+		says = revocation.Ended
+	}
+	return says, true, err
+}
+
+func readErasure(tx domain.Tx, subject revocation.Effect) (string, bool, error) {
+	e, err := stored.Row[Erasure](tx, table.Erasures, domain.NodeOwner, subject.ID)
+	if err != nil || e.Done.IsZero() {
+		return "", false, err
+	}
+	traces, err := stored.Row[[]string](tx, table.Settings, domain.NodeOwner, erasedTracesRow(subject.ID))
+	return erasureEffect(e, traces).Says, true, err
+}
+
+func erasureEffect(e Erasure, traces []string) revocation.Effect {
+	text, _ := json.Marshal(revocation.Erased{Cases: e.Cases, Traces: traces}) // only strings
+	return revocation.Effect{Table: table.Erasures, Owner: domain.NodeOwner, ID: e.ID, Says: string(text)}
+}

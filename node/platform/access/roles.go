@@ -1,0 +1,48 @@
+package access
+
+import "serasi/node/domain"
+
+// The other professions of a balai. None of them reads or finds a case. The first six get the
+// narrow view of Assist for the people in whose team they are.
+const (
+	Psychologist domain.Role = "psikolog"
+	Nurse        domain.Role = "perawat"
+	Therapist    domain.Role = "terapis"
+	Carer        domain.Role = "pengasuh"
+	Instructor   domain.Role = "instruktur"
+	Companion    domain.Role = "pendamping" // field staff: pendamping rehsos, TKS, volunteers
+	Secretariat  domain.Role = "sekretariat"
+)
+
+// Watcher reads how the nodes of all balai are, and nothing else.
+const Watcher domain.Role = "pemantau"
+
+// Ministry reads the sums of the whole country, and nothing else.
+const Ministry domain.Role = "kementerian"
+
+// ReadNational is to read those sums.
+const ReadNational domain.Action = "read national"
+
+// Roles are all roles that an account may hold.
+var Roles = []domain.Role{
+	domain.Worker, domain.Supervisor, domain.Head, domain.FrontDesk,
+	domain.AdminIT, domain.Auditor, domain.DPO,
+	Psychologist, Nurse, Therapist, Carer, Instructor, Companion, Secretariat, Watcher, Ministry,
+}
+
+// The actions that only rooms above this one ask for. The others are in package domain.
+const (
+	ServeCounter        domain.Action = "serve counter"         // give numbers, call, and settle on the spot
+	AnswerRequests      domain.Action = "answer requests"       // of families and partners
+	OpenPublicPort      domain.Action = "open public port"      // and close it
+	KeepPartnerAccounts domain.Action = "keep partner accounts" // of SLRT, Puskesos, Dinsos and LKS
+	RunWorkshop         domain.Action = "run workshop"          // the list of devices that are being made
+	RunCourses          domain.Action = "run courses"           // places, periods and participants
+	Outreach            domain.Action = "outreach"              // trips, and lists after a disaster
+	Assist              domain.Action = "assist"                // the narrow view of a case, and notes of one's own
+	ReportOwnWork       domain.Action = "report own work"       // one's own monthly report
+	AllowOffline        domain.Action = "allow offline"         // decide whether telephones may keep visits
+	ChooseKeepers       domain.Action = "choose keepers"        // the balai that keep a copy of this one
+	RunTraining         domain.Action = "run training"          // switch the training mode, and reset it
+	Watch               domain.Action = "watch"                 // read how the nodes of all balai are, and be told of it
+)

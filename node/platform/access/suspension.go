@@ -1,0 +1,270 @@
+package access
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
+	"serasi/node/platform/feature"
+)
+
+// A "no" is a row like any other, and goes back with the disk. So a node that comes back from a backup or a
+// copy trusts nothing that lets somebody in, until two people have gone through it: see review.go. That is
+// one row, which the places ask that let somebody in: the gate, tokens, links, the store of partners'
+// accounts, and the rooms that take a code.
+
+// SuspensionRow is the row of Settings that holds a Suspension. There is none while access is as usual.
+const SuspensionRow = "suspension"
+
+// Why access is suspended. The words are stored.
+const (
+	AfterBackup  = "backup"  // the node was restored
+	AfterKeepers = "keepers" // it was restored from the balai that kept its copy
+	AfterCopy    = "copy"    // its folder is a copy, or its machine was put back
+)
+
+// A Suspension says for which time a node knows nothing.
+type Suspension struct {
+	Cause string    `json:"cause,omitempty" doc:"backup, keepers, or copy"`
+	Known time.Time `json:"known,omitzero" doc:"The node knows nothing of the time from then until since; absent if not even that is known"`
+	Since time.Time `json:"since,omitzero" doc:"When access was suspended"`
+}
+
+// suspension is the stored row.
+type suspension struct {
+	Suspension
+	Links  []string `json:"links,omitempty"`  // hashes of the codes that nobody has used
+	Tokens []string `json:"tokens,omitempty"` // ids of those that were made since: no clock decides that
+	First  reviewer `json:"first,omitzero"`
+}
+
+// reviewer is the first of the two.
+type reviewer struct {
+	User domain.UserID `json:"user"`
+	At   time.Time     `json:"at"`
+}
+
+func suspensionOf(tx domain.Tx) (s suspension, on bool, err error) {
+	on, err = tx.Get(table.Settings, domain.NodeOwner, SuspensionRow, &s)
+	return s, on, wrapError("suspension", err)
+}
+
+func (s suspension) put(tx domain.Tx) error {
+	return putRow(tx, table.Settings, SuspensionRow, s)
+}
+
+// Suspend suspends all access, and returns the codes of the two links of the review. known is when the
+// backup was made; zero: not known. A review that was under way begins again, for the longer time.
+// A node without accounts has nothing to suspend, and gets no codes.
+func (t Trail) Suspend(tx domain.Tx, cause string, known time.Time) (codes []string, err error) {
+	if any, err := anyAccount(tx); err != nil || !any {
+		return nil, err
+	}
+	before, again, err := suspensionOf(tx)
+	if err != nil {
+		return nil, err
+	}
+	s := suspension{Suspension: Suspension{Cause: cause, Known: known.UTC(), Since: t.now().UTC()}}
+	if s.Since.Before(known) { // a new machine may not know the time yet, and nothing old may pass for new
+		s.Since = s.Known
+	}
+	if err := restorestate.AddGap(tx, restorestate.Gap{From: s.Known, To: s.Since}); err != nil {
+		return nil, err
+	}
+	if again && before.Known.Before(s.Known) {
+		s.Known = before.Known
+	}
+	for _, of := range []domain.Tx{tx, partnerTx{tx}} { // a backup holds no session, but a copy does
+		var hashes []string
+		if err := eachRow(of, table.Sessions, "", func(hash string, _ session) { hashes = append(hashes, hash) }); err != nil {
+			return nil, err
+		}
+		for _, hash := range hashes {
+			if err := of.Delete(table.Sessions, domain.NodeOwner, hash); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if err := putRow(tx, table.Settings, cameBackRow, s.Since); err != nil {
+		return nil, err
+	}
+	return t.beginReview(tx, s, "suspend access")
+}
+
+// cameBackRow is the row of Settings with the time of the last suspension. It outlives the review.
+const cameBackRow = "came back"
+
+// CameBackAt returns when this node last came back from a backup or a copy; zero if it never did.
+func CameBackAt(tx domain.Tx) (at time.Time, err error) {
+	_, err = tx.Get(table.Settings, domain.NodeOwner, cameBackRow, &at)
+	return at, err
+}
+
+// LastAt returns when the last line was written; zero if there is none that can be read.
+func (t Trail) LastAt(tx domain.Tx) time.Time {
+	count, _, _ := t.Head(tx) // the time only informs, and a damaged trail must not keep a node from starting
+	line, _ := getLine(tx, count)
+	return line.At
+}
+
+// beginReview stores s with two new links, and with nobody who has gone through the list.
+func (t Trail) beginReview(tx domain.Tx, s suspension, act string) (codes []string, err error) {
+	codes = []string{newCode(), newCode()}
+	s.Links, s.First = []string{hashOf(foldCode(codes[0])), hashOf(foldCode(codes[1]))}, reviewer{}
+	if err := s.put(tx); err != nil {
+		return nil, err
+	}
+	return codes, t.Record(tx, lineOf(domain.Actor{Via: "machine"}, act, domain.Done, s.Cause))
+}
+
+// The refusals of a suspended node.
+const (
+	suspendedAct     = "this node was restored, and this waits until two people have checked who has access; ask the kepala balai, and see the page Pemulihan"
+	suspendedToken   = "this node was restored, and this token is suspended until two people have checked who has access; sign in with your password, or ask the kepala balai"
+	suspendedOutside = "the balai is checking its system after a fault; try again tomorrow, or call the balai"
+)
+
+// NotSuspended refuses what the gate cannot tell from the daily work, and that must wait for the
+// review all the same: giving somebody a way in, and taking all data out.
+func NotSuspended(tx domain.Tx) error { return refuseIfSuspended(tx, suspendedAct) }
+
+func refuseIfSuspended(tx domain.Tx, words string) error {
+	_, on, err := suspensionOf(tx)
+	if on {
+		return domain.Forbidden.Because("%s", words)
+	}
+	return err
+}
+
+// OpenCode returns the id of what the hash of a code opens, in the table of a keeper. The error is
+// NotFound if that is nothing. A code that is right, but was made before access was suspended, gets
+// its id and an error that is Invalid with the field "code".
+func OpenCode(tx domain.Tx, k feature.Keeper, hash string) (id string, err error) {
+	if found, err := tx.Get(k.Table, domain.NodeOwner, hash, &id); err != nil || !found || revocation.IsEnding(tx, k.Table, hash) {
+		return "", cmp.Or(err, domain.NotFound.Because("there is no such record"))
+	}
+	_, made, err := k.Opens(tx, id)
+	if err != nil {
+		return "", err
+	}
+	return id, admitCode(tx, made)
+}
+
+func admitCode(tx domain.Tx, made time.Time) error {
+	s, on, err := suspensionOf(tx)
+	if on && !made.After(s.Since) {
+		return domain.Faulty(domain.Fault{
+			Field: "code",
+			Words: "is right, but waits while the balai checks its system; keep it and try again tomorrow, or call the balai",
+		})
+	}
+	return err
+}
+
+// admitToken refuses a token from before the suspension.
+func admitToken(tx domain.Tx, t Token) error {
+	s, on, err := suspensionOf(tx)
+	if on && !slices.Contains(s.Tokens, t.ID) {
+		return domain.Unknown.Because(suspendedToken)
+	}
+	return err
+}
+
+// noteNewToken lets a sign-in at a terminal work during a suspension. A token that lasts longer would
+// outlive a review that has not seen it.
+func noteNewToken(tx domain.Tx, t Token) error {
+	s, on, err := suspensionOf(tx)
+	switch {
+	case !on:
+		return err
+	case t.Expires.After(t.Created.AddDate(0, 0, 1)):
+		return domain.Forbidden.Because(suspendedAct)
+	}
+	s.Tokens = append(s.Tokens, t.ID)
+	return s.put(tx)
+}
+
+// goesOn are the acts that people cannot do without for some hours. Any other, also one that is
+// added later, waits for the review.
+var goesOn = map[domain.Action]bool{
+	domain.Register: true, domain.Find: true, ServeCounter: true, AnswerRequests: true, Outreach: true,
+	domain.ReadCase: true, domain.FollowUp: true, domain.AddToCase: true, domain.WriteCase: true, Assist: true,
+	domain.Assign: true, domain.Entrust: true, domain.PrepareAnswer: true, domain.Arrive: true,
+	domain.ReadStatus: true, domain.ManageNode: true, domain.ReadAudit: true, Watch: true,
+	ChooseKeepers: true, // only to allow all work on a node that is behind; the other use cases ask NotSuspended
+}
+
+// checkSuspension narrows what the gate would allow. byException says that only a place in a team,
+// duty or an emergency allows it; of those, the narrow view of a team goes on, for the day's care.
+func checkSuspension(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case, byException bool) error {
+	hides := act == domain.GrantSecrecy && c != nil // whoever went into hiding since must not wait, nor a "stop"
+	switch {
+	case tx == nil:
+		return nil
+	case !goesOn[act] && !hides && !by.TakesBack, byException && act != Assist:
+		return NotSuspended(tx)
+	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User, by.TakesBack:
+		return nil
+	}
+	return checkSuspendedSecret(tx, *c)
+}
+
+// checkSuspendedSecret closes what is secret, also to its lead, unless the person was registered here
+// since the suspension.
+func checkSuspendedSecret(tx domain.Tx, c domain.Case) error {
+	s, on, err := suspensionOf(tx)
+	if !on {
+		return err
+	}
+	if c.Opened.IsZero() && c.ID != "" { // lists ask with a part of the case
+		c, _ = domain.CaseOf(tx, c.ID) // one that cannot be read stays closed
+	}
+	if c.Opened.After(s.Since) && c.From == "" && c.By != "" {
+		return nil
+	}
+	return domain.Forbidden.Because(suspendedAct)
+}
+
+// ClosedForReview reports whether a case is secret and waits for the review. A use case that takes
+// something back is let in all the same, and must then give nothing of the case out.
+func ClosedForReview(tx domain.Tx, u domain.Unopened) bool {
+	return u.May(tx, reviewGate{}, domain.Actor{}, "") != nil
+}
+
+// reviewGate refuses only what the review closes.
+type reviewGate struct{}
+
+func (reviewGate) Check(tx domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
+	if c == nil || !c.NeedsGrant() {
+		return nil
+	}
+	return checkSuspendedSecret(tx, *c)
+}
+
+// A SecretCase is all that its lead sees of a secret case while access is suspended.
+type SecretCase struct {
+	ID     domain.CaseID `json:"id" doc:"It takes notes"`
+	Number string        `json:"number"`
+	Alert  string        `json:"alert,omitempty" doc:"What whoever looks after the person must know at once"`
+}
+
+// secretCasesOf returns the open cases that by leads, and that the suspension alone closes to them.
+func (a *Accounts) secretCasesOf(tx domain.Tx, by domain.Actor) (ids []domain.CaseID, err error) {
+	adding := by
+	adding.OnlyAdds = true
+	err = domain.AsNode(tx).All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		var c domain.Case
+		if err := decode(&c); err != nil || c.Lead != by.User || !teamIsAtWork(c) {
+			return true, err
+		}
+		if a.gate.Check(tx, by, domain.ReadCase, &c) != nil && a.gate.Check(tx, adding, domain.ReadCase, &c) == nil {
+			ids = append(ids, c.ID)
+		}
+		return true, nil
+	})
+	return ids, err
+}

@@ -1,0 +1,164 @@
+package access
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// Trail is the audit trail of a node: every view, search, change, export and
+// denial, as a chain of hashes in which no line can be changed, taken out or
+// put in unseen. Its head is to be anchored where this node cannot change it.
+//
+// The trail says who did what to which id. It holds no content of a case.
+type Trail struct {
+	Clock func() time.Time // for lines without a time; nil: time.Now
+	Zone  *time.Location   // of the days by which reads in lists are folded; nil: UTC
+}
+
+// storedLine is a row of Audit.
+type storedLine struct {
+	domain.Line
+	Covers string `json:"cases,omitempty"`
+}
+
+func storedAs(line domain.Line) storedLine { return storedLine{line, line.Cases} }
+
+func (s storedLine) line() domain.Line {
+	s.Cases = s.Covers
+	return s.Line
+}
+
+// trailHead is the row in Settings that says where the chain ends.
+type trailHead struct {
+	Count uint64 `json:"count"`
+	Hash  string `json:"hash"`
+}
+
+const trailHeadID = "audit head"
+
+// Record appends line in tx, so that the act and its line are durable together
+// or not at all. Seq, Prev and Hash are set here, and At if it is zero.
+func (t Trail) Record(tx domain.Tx, line domain.Line) error {
+	var head trailHead
+	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
+		return fmt.Errorf("audit head: %w", err)
+	}
+	if line.At.IsZero() {
+		line.At = t.now()
+	}
+	line = tidy(line)
+	line.Seq, line.Prev = head.Count+1, head.Hash
+	hash, err := digest(line)
+	if err != nil {
+		return err
+	}
+	line.Hash = hash
+	if err := tx.Put(table.Audit, domain.NodeOwner, lineID(line.Seq), storedAs(line)); err != nil {
+		return fmt.Errorf("audit line: %w", err)
+	}
+	if err := t.index(tx, line); err != nil {
+		return fmt.Errorf("audit line of a case: %w", err)
+	}
+	if err := t.indexListed(tx, line); err != nil {
+		return fmt.Errorf("audit line of a list: %w", err)
+	}
+	head = trailHead{Count: line.Seq, Hash: line.Hash}
+	return putRow(tx, table.Settings, trailHeadID, head)
+}
+
+// CopyOfRow lets the store keep the head decoded: nearly every update reads it.
+func (h trailHead) CopyOfRow() any { return h }
+
+// index files a line under its case. A denied line, or a look at the trail, may name a case that
+// never was; it is not filed, because the first row of an owner makes a key for it,
+// and guessing ids must not make keys.
+func (t Trail) index(tx domain.Tx, line domain.Line) error {
+	if line.Case == "" {
+		return nil
+	}
+	if line.Outcome != domain.Done || line.Act == string(domain.ReadAudit) {
+		if _, err := domain.UnopenedCase(tx, line.Case); errors.Is(err, domain.NotFound) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	return tx.Put(table.AuditByCase, string(line.Case), lineID(line.Seq), struct{}{})
+}
+
+// Head returns how many lines there are and the hash of the last one, "" if
+// there is none.
+func (t Trail) Head(tx domain.Tx) (count uint64, hash string, err error) {
+	var head trailHead
+	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
+		return 0, "", fmt.Errorf("audit head: %w", err)
+	}
+	return head.Count, head.Hash, nil
+}
+
+func (t Trail) now() time.Time {
+	if t.Clock == nil {
+		return time.Now()
+	}
+	return t.Clock()
+}
+
+// lineOf is a line about something that by did.
+func lineOf(by domain.Actor, act, outcome, why string) domain.Line {
+	line := by.Did(domain.Action(act), "")
+	line.Outcome, line.Why = outcome, why
+	return line
+}
+
+// lineID is the row of line seq: sixteen hex digits sort as numbers do.
+func lineID(seq uint64) string {
+	var raw [8]byte
+	binary.BigEndian.PutUint64(raw[:], seq)
+	return hex.EncodeToString(raw[:])
+}
+
+// digest is the hash of a line: SHA-256 over the hash before it and the line's
+// JSON with an empty hash. Fields of a line may be added later only with
+// omitempty, else old lines no longer add up.
+func digest(line domain.Line) (string, error) {
+	line.Hash = ""
+	b, err := json.Marshal(storedAs(line))
+	if err != nil {
+		return "", fmt.Errorf("encode audit line %d: %w", line.Seq, err)
+	}
+	sum := sha256.New()
+	sum.Write([]byte(line.Prev))
+	sum.Write(b)
+	return hex.EncodeToString(sum.Sum(nil)), nil
+}
+
+// tidy makes a line that reads back from JSON as it was written: UTC, and no
+// bytes that are not text. Without it an odd byte would break the chain. It goes
+// by the type of a field, so that a field added later is not forgotten.
+func tidy(line domain.Line) domain.Line {
+	line.At = line.At.UTC().Round(0)
+	fields := reflect.ValueOf(&line).Elem()
+	for i := range fields.NumField() {
+		if f := fields.Field(i); f.Kind() == reflect.String {
+			f.SetString(strings.ToValidUTF8(f.String(), "\uFFFD"))
+		}
+	}
+	return line
+}
+
+// getLine reads line seq of the trail. The error is *Broken if it is missing.
+func getLine(tx domain.Tx, seq uint64) (domain.Line, error) {
+	row, err := stored.Need[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
+	return row.line(), err
+}

@@ -1,0 +1,154 @@
+package feature
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+
+	"serasi/node/domain"
+)
+
+// A Trace is a row beside the cases that the two who erase must judge: it has only the name of
+// their person, or somebody still waits for its answer.
+type Trace struct {
+	ID     string       `json:"id"`
+	What   domain.Label `json:"what"`
+	Number string       `json:"number,omitempty" doc:"By which staff know it"`
+	Day    domain.Day   `json:"day,omitempty"`
+	Waits  bool         `json:"waits,omitempty" doc:"Somebody waits for an answer, so it stays"`
+	Spared bool         `json:"spared,omitempty" doc:"It is about somebody else, and stays"`
+}
+
+// A find is a row that is or may be about the erased.
+type find struct {
+	Row
+	keeper int
+	sure   bool
+}
+
+// search goes on until it learns nothing new, so that the order of the rooms does not matter: a
+// letter may name only a handoff, which names the case.
+func (ks Keepers) search(tx domain.Tx, cases []domain.CaseID, links ...string) (who Who, found []find, err error) {
+	who, err = personOf(tx, cases)
+	who.Links = append(who.Links, links...)
+	var linked []find // not about the person, as far as is known yet
+	judge := func(f find) {
+		switch likeness := who.Is(f.Who); {
+		case likeness != Other:
+			f.sure = likeness == Same
+			if found = append(found, f); f.sure && f.Key != "" {
+				who.Links = append(who.Links, f.Key)
+			}
+		case len(f.Links) > 0:
+			linked = append(linked, f)
+		}
+	}
+	for i, k := range ks {
+		if k.Search == nil {
+			continue
+		}
+		failed := k.Search(tx, func(r Row) {
+			if !slices.Contains(cases, domain.CaseID(r.Owner)) { // else it goes with its key
+				judge(find{Row: r, keeper: i})
+			}
+		})
+		if failed != nil {
+			err = errors.Join(err, fmt.Errorf("search %s: %w", k.Table, failed))
+		}
+	}
+	for known := 0; known < len(who.Links); {
+		again := linked
+		known, linked = len(who.Links), nil
+		for _, f := range again {
+			judge(f)
+		}
+	}
+	return who, found, err
+}
+
+func (ks Keepers) idOf(f find) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%s", ks[f.keeper].Table, f.Owner, f.ID))
+	return hex.EncodeToString(sum[:16])
+}
+
+// Traces returns what the two who erase some cases must judge.
+func (ks Keepers) Traces(tx domain.Tx, cases []domain.CaseID, spared []string) (list []Trace, err error) {
+	_, found, err := ks.search(tx, cases)
+	for _, f := range found {
+		if id := ks.idOf(f); !f.sure || f.Waits {
+			list = append(list, Trace{id, ks[f.keeper].Label, f.Number, f.Day, f.Waits, slices.Contains(spared, id)})
+		}
+	}
+	return list, err
+}
+
+// OwedTo returns the balai that still wait for something of c.
+func (ks Keepers) OwedTo(tx domain.Tx, c domain.Case) (all []domain.BalaiCode, _ error) {
+	for _, k := range ks {
+		if k.OwedTo == nil {
+			continue
+		}
+		some, err := k.OwedTo(tx, c)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, some...)
+	}
+	return all, nil
+}
+
+// Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It
+// returns the owners of further keys, which the caller must destroy with those of the cases. It may
+// be called again. links are the ids of things of the person that lie in no case here.
+func (ks Keepers) Erase(
+	ctx context.Context, store domain.Store, cases []domain.CaseID, stays func(trace string) bool, links ...string,
+) (keys []string, err error) {
+	var who Who
+	var found []find
+	err = store.View(func(tx domain.Tx) (err error) {
+		who, found, err = ks.search(tx, cases, links...)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	due := make([][]Row, len(ks))
+	for _, f := range found {
+		if f.Waits || !f.sure && stays != nil && stays(ks.idOf(f)) {
+			continue
+		}
+		if f.Key != "" {
+			keys = append(keys, f.Key)
+		}
+		due[f.keeper] = append(due[f.keeper], f.Row)
+	}
+	for i, k := range ks {
+		if k.Erase != nil {
+			err = errors.Join(err, k.Erase(ctx, who, due[i]))
+			continue
+		}
+		err = errors.Join(err, Change(ctx, store, due[i], func(tx domain.Tx, r Row) error {
+			if r.Key != "" { // it stays until then, to be found again after a crash
+				return nil
+			}
+			return tx.Delete(k.Table, r.Owner, r.ID)
+		}))
+	}
+	return keys, err
+}
+
+// Change calls f for each of some rows, in one transaction.
+func Change(ctx context.Context, store domain.Store, rows []Row, f func(domain.Tx, Row) error) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	return store.Update(ctx, func(tx domain.Tx) (err error) {
+		for _, r := range rows {
+			err = errors.Join(err, f(tx, r))
+		}
+		return err
+	})
+}

@@ -1,0 +1,147 @@
+package feature
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+)
+
+// A rule is checked when a thing is made. These are the facts that change under it afterwards. Each is
+// raised at the one place where it becomes true, and all rooms answer in that transaction: so a crash
+// keeps the fact with all that follows, or neither.
+
+// Death says that the person of a case has died, or that this was a mistake. It is raised for each case
+// of the person, secret ones too.
+//
+// Nothing asks for the dead or proposes them for aid, what was ordered ends also at other balai, and
+// whoever depended on them gets a worker's attention. No case may learn in which other one it was written.
+type Death struct {
+	Case  domain.Case // Died is the day, and empty once the death is taken back
+	Noted time.Time   // when it became known here: what was arranged later was meant for the dead
+}
+
+// Handover says that another balai answers for a case from now on.
+//
+// What this balai had promised ends, and whoever stays behind gets a worker's attention.
+type Handover struct{ Case domain.Case }
+
+// ClosedCase says that a case has ended here.
+//
+// Its bed and its places are free. What was begun for the person may still be finished.
+type ClosedCase struct{ Case domain.Case }
+
+// Joined says that two records are of one person, or that this was taken back.
+//
+// One person has one bed, one place and one line, and counts once.
+type Joined struct {
+	Cases [2]domain.Case // of which it was said
+	Apart bool           // they are two people after all
+
+	Reopened bool // nothing was said: the first case is open again, beside another of its person
+}
+
+// ClosedAccount says that somebody can no longer sign in. The row of the account says so already.
+//
+// No step waits for them any more.
+type ClosedAccount struct {
+	User      domain.UserID
+	OfPartner bool
+}
+
+// ChangedCalendar says that the balai works on other days, or by other deadlines. The new calendar is
+// stored already.
+//
+// Whoever is expected on a day that is closed now must hear of it.
+type ChangedCalendar struct{ Was, Now care.Calendar }
+
+// An Answer is what a room does about a fact F. Make it with Follows or Nothing.
+type Answer[F any] struct {
+	follow func(domain.Tx, F) error
+	why    string
+}
+
+// Follows answers a fact with f. It runs inside the transaction that raised the fact, and gets every
+// row: nothing that it reads may be shown to whoever asked. An error undoes the fact, so f refuses
+// nothing. It may get the same fact twice, and must then do no harm.
+func Follows[F any](f func(tx domain.Tx, fact F) error) Answer[F] { return Answer[F]{follow: f} }
+
+// Nothing answers a fact with the reason why the room has nothing to do about it.
+func Nothing[F any](why string) Answer[F] { return Answer[F]{why: why} }
+
+func (a Answer[F]) isGiven() bool { return a.follow != nil || a.why != "" }
+
+// Answers are those of one room, one for each fact.
+type Answers struct {
+	Death           Answer[Death]
+	Handover        Answer[Handover]
+	ClosedCase      Answer[ClosedCase]
+	Joined          Answer[Joined]
+	ClosedAccount   Answer[ClosedAccount]
+	ChangedCalendar Answer[ChangedCalendar]
+	Retracted       Answer[Retracted]
+
+	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
+}
+
+// NothingFollows answers all facts with one reason. It is only for a feature that neither holds nor sends personal data.
+func NothingFollows(why string) Answers {
+	return Answers{
+		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
+		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Retracted](why), Nothing[Wish](why),
+	}
+}
+
+// An Answerer is a room that says what follows from each fact for its own things.
+type Answerer interface{ Answers() Answers }
+
+// Facts carries facts to the rooms of one node. A nil Facts carries them nowhere.
+type Facts struct{ rooms []Answers }
+
+// Reach adds rooms, which answer in this order. Call it before any use case runs. The error names each
+// fact that a room has left unanswered.
+func (fs *Facts) Reach(rooms ...Answerer) (err error) {
+	for _, r := range rooms {
+		answers := r.Answers()
+		for field, answer := range reflect.ValueOf(answers).Fields() {
+			if field.Tag == "" && !answer.Interface().(interface{ isGiven() bool }).isGiven() {
+				err = errors.Join(err, fmt.Errorf("%T has no answer to the fact %s", r, field.Name))
+			}
+		}
+		fs.rooms = append(fs.rooms, answers)
+	}
+	return err
+}
+
+// Raise tells all rooms of a fact, which is one of the types in Answers.
+func Raise[F any](fs *Facts, tx domain.Tx, fact F) error {
+	if fs == nil {
+		return nil
+	}
+	tx = domain.AsNode(tx)
+	for _, room := range fs.rooms {
+		answer, isFact := answerTo[F](room)
+		if !isFact {
+			return fmt.Errorf("%T is no fact", fact)
+		}
+		if answer.follow == nil {
+			continue
+		}
+		if err := answer.follow(tx, fact); err != nil {
+			return fmt.Errorf("follow %T: %w", fact, err)
+		}
+	}
+	return nil
+}
+
+func answerTo[F any](room Answers) (Answer[F], bool) {
+	for _, field := range reflect.ValueOf(room).Fields() {
+		if answer, ok := field.Interface().(Answer[F]); ok {
+			return answer, true
+		}
+	}
+	return Answer[F]{}, false
+}

@@ -1,0 +1,61 @@
+package feature_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/domaintest"
+	"serasi/node/platform/feature"
+)
+
+type answering feature.Answers
+
+func (a answering) Answers() feature.Answers { return feature.Answers(a) }
+
+func TestARoomMustAnswerEachFact(t *testing.T) {
+	answers := feature.NothingFollows("it keeps nothing")
+	if err := new(feature.Facts).Reach(answering(answers)); err != nil {
+		t.Fatal(err)
+	}
+	answers.Joined, answers.Death = feature.Answer[feature.Joined]{}, feature.Nothing[feature.Death]("")
+	err := new(feature.Facts).Reach(answering(answers))
+	if err == nil || !strings.Contains(err.Error(), "fact Joined") || !strings.Contains(err.Error(), "fact Death") || strings.Contains(err.Error(), "Handover") {
+		t.Errorf("a room without two answers: %v", err)
+	}
+}
+
+func TestARoomMustAnswerARetraction(t *testing.T) {
+	answers := feature.NothingFollows("it keeps nothing")
+	answers.Retracted = feature.Answer[feature.Retracted]{}
+	if err := new(feature.Facts).Reach(answering(answers)); err == nil || !strings.Contains(err.Error(), "fact Retracted") {
+		t.Errorf("a room without that answer: %v", err)
+	}
+}
+
+func TestAFactIsKeptWithAllThatFollowsOrNotAtAll(t *testing.T) {
+	var refusal error
+	writes, fails := feature.NothingFollows("none"), feature.NothingFollows("none")
+	writes.ClosedAccount = feature.Follows(func(tx domain.Tx, f feature.ClosedAccount) error {
+		return tx.Put(table.RequestLoads, domain.NodeOwner, string(f.User), true)
+	})
+	fails.ClosedAccount = feature.Follows(func(domain.Tx, feature.ClosedAccount) error { return refusal })
+	facts, store := new(feature.Facts), &domaintest.Store{}
+	if err := facts.Reach(answering(writes), answering(fails)); err != nil {
+		t.Fatal(err)
+	}
+	raise := func(tx domain.Tx) error { return feature.Raise(facts, tx, feature.ClosedAccount{User: "u"}) }
+	refusal = errors.New("the disk is full")
+	if err := store.Update(t.Context(), raise); !errors.Is(err, refusal) || store.Count(table.RequestLoads) != 0 {
+		t.Errorf("an answer that fails: %v, with %d rows", err, store.Count(table.RequestLoads))
+	}
+	refusal = nil
+	if err := store.Update(t.Context(), raise); err != nil || store.Count(table.RequestLoads) != 1 {
+		t.Errorf("%v, with %d rows", err, store.Count(table.RequestLoads))
+	}
+	if err := store.View(func(tx domain.Tx) error { return feature.Raise(facts, tx, "a rumour") }); err == nil {
+		t.Error("what is no fact was raised")
+	}
+}

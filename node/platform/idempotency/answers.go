@@ -1,0 +1,34 @@
+package idempotency
+
+import (
+	"bytes"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// Answers say what follows here from each fact.
+func (*Book) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("a repeated call gets the answer of the first, for one day"),
+		Handover:        feature.Nothing[feature.Handover]("a repeated call gets the answer of the first, for one day"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("a repeated call gets the answer of the first, for one day"),
+		Joined:          feature.Nothing[feature.Joined]("an answer is about the case that was named"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a closed account cannot repeat a call"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("an answer is kept for a day on the clock"),
+		Retracted:       feature.Follows(dropAnswersAbout),
+	}
+}
+
+// dropAnswersAbout keeps a repeated call from showing an entry that was entered in error. The call still counts as done.
+func dropAnswersAbout(tx domain.Tx, fact feature.Retracted) error {
+	return stored.Each(tx, table.Replays, domain.NodeOwner, "", func(id string, o Outcome) error {
+		if !fact.InForce() || !bytes.Contains(o.Body, []byte(fact.Case.ID)) && !bytes.Contains(o.Body, []byte(fact.Rows[0].Key)) {
+			return nil
+		}
+		o.Body, o.Header, o.Shown = nil, nil, true
+		return tx.Put(table.Replays, domain.NodeOwner, id, o)
+	})
+}

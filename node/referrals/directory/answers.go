@@ -1,0 +1,16 @@
+package directory
+
+import "serasi/node/platform/feature"
+
+// Answers say what follows here from each fact.
+func (*Directory) Answers() feature.Answers {
+	return feature.Answers{
+		Death:           feature.Nothing[feature.Death]("free places are counted from the beds, and waits drops the answers to a question for a place"),
+		Handover:        feature.Nothing[feature.Handover]("free places are counted from the beds"),
+		ClosedCase:      feature.Nothing[feature.ClosedCase]("free places are counted from the beds"),
+		Joined:          feature.Nothing[feature.Joined]("free places are counted from the beds"),
+		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a profile names no account"),
+		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a profile names no working days"),
+		Retracted:       feature.Nothing[feature.Retracted]("a question for a place names nobody"),
+	}
+}

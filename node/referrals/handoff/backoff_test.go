@@ -1,0 +1,90 @@
+package handoff_test
+
+import (
+	"testing"
+	"time"
+
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff"
+	"serasi/node/tests/nodetest/wait"
+	"serasi/replication/ledger"
+)
+
+// neverRetry restarts a node with a backoff that no test waits for.
+func (b *balai) neverRetry() {
+	b.waits = 1000 * time.Hour
+	b.restart()
+}
+
+func (b *balai) awaitQueued(why string) {
+	b.world.t.Helper()
+	b.world.until("a command that waits because "+why, func() bool {
+		rows := b.outbox(handoff.Pending)
+		return len(rows) == 1 && rows[0].Waits == why
+	})
+}
+
+func TestAnArrivalIsSentAsSoonAsItsFileIsHere(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 91, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		srk.neverRetry()
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		mgl.cable(false)
+		srk.act(h, "accept", referral.Said{})
+		srk.sees(h, "accepted")
+		srk.act(h, "receive", referral.Said{})
+		srk.awaitQueued("the file is still on its way here")
+		idle()
+		w.wantEqual("tries of a command that was never sent", srk.outbox(handoff.Pending)[0].Tries, 0)
+
+		mgl.cable(true)
+		mgl.sees(h, "accepted")
+		srk.desk.Reached("MGL")
+		srk.sees(h, "received")
+
+		// SRK may have asked for the addenda before MGL knew of the arrival, and here it never retries by itself.
+		mgl.sees(h, "received")
+		srk.desk.Reached("MGL")
+		w.settled()
+	})
+}
+
+func TestAStepIsSentAsSoonAsASuspensionEnds(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 92, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		mgl.neverRetry()
+		id := mgl.open("SRK")
+		mgl.cable(false)
+		h := mgl.offer(letter("SRK", id))
+		w.decide(ledger.Suspend, "SRK")
+		mgl.cable(true)
+		mgl.awaitQueued("the other balai is not an active member now")
+
+		w.pass(73 * time.Hour)
+		srk.sees(h, "offered")
+		w.settled()
+	})
+}
+
+func TestAFileComesSoonFromANodeThatWasNotReadyWhenItReturned(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		w := found(t, 93, "MGL", "SRK", "GWA")
+		mgl, srk := w.balai["MGL"], w.balai["SRK"]
+		srk.configure = func(cfg *handoff.Config) { cfg.MaxBackoff = 0 } // as shipped
+		srk.restart()
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		srk.sees(h, "offered")
+		mgl.cable(false)
+		srk.act(h, "accept", referral.Said{})
+		<-time.After(5 * time.Minute)
+
+		srk.desk.Reached("MGL")
+		idle()
+		mgl.cable(true)
+		<-time.After(10 * time.Second)
+		w.wantEqual("the file", srk.get(h).Packet, "here")
+	})
+}

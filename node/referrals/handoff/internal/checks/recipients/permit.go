@@ -1,0 +1,133 @@
+package recipients
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff/internal/outbox"
+	"serasi/node/referrals/handoff/internal/packet"
+	"serasi/node/referrals/handoff/internal/packet/fetch"
+	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/replica"
+	"serasi/replication/ledger"
+)
+
+func (svc *Rules) awaitsConfirmation(id ledger.ID, from domain.BalaiCode) bool {
+	a := fetch.Request{From: from, Handoff: domain.HandoffID(id.String()), Part: packet.PartConfirmation}
+	found, err := svc.cfg.Records.ReadRow(table.FilesAsked, a.ID(), &a)
+	return err == nil && found
+}
+
+// ReleasePart asks whether a part may leave now, for a balai that MayFetch has let in.
+func (svc *Rules) ReleasePart(tx domain.Tx, rec record.Record, part string, to domain.BalaiCode) (disclosure.Release, error) {
+	if part == packet.PartPacket && rec.Stage != ledger.Received.String() {
+		waiting, _, also := outbox.PendingAct(tx, rec.ID)
+		release, err := svc.cfg.Disclosure.MayGoOn(tx, rec)
+		if disclosure.ObstacleIn(err) != 0 || waiting.State == outbox.Pending && waiting.LedgerAct() == ledger.Withdraw {
+			return disclosure.Release{}, domain.Unavailable.Because("this file may not be sent any more")
+		}
+		return release, errors.Join(err, also)
+	}
+	if rec.Case == "" { // it never came or was lost, which plainPart tells
+		return disclosure.WithoutCase(), nil
+	}
+	if part == packet.PartPacket {
+		if needs, err := svc.StillNeedsFile(tx, rec, to); err != nil || !needs {
+			return disclosure.Release{}, cmp.Or(err, packet.ErrLost)
+		}
+	}
+	release, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, to)
+	switch {
+	case errors.Is(err, domain.NotFound): // lost or erased, which plainPart tells
+		return disclosure.WithoutCase(), nil
+	case part == packet.PartPacket && rec.Outdated:
+		return disclosure.Release{}, packet.ErrLost
+	case part == packet.PartPacket && release.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
+		return disclosure.Release{}, packet.ErrLost
+	}
+	return release, err
+}
+
+// StillNeedsFile reports whether a balai that got the file under a transfer that has ended is responsible for the
+// case, or must pass on what it gets. It need not once the case has stayed here or come back: from then on this balai
+// serves whoever is responsible.
+func (svc *Rules) StillNeedsFile(tx domain.Tx, rec record.Record, balai domain.BalaiCode) (bool, error) {
+	owner, err := svc.cfg.Replica.OwnerOf(rec.Handle)
+	if err != nil || owner == balai {
+		return err == nil, err
+	}
+	if owner == svc.cfg.Balai || rec.HasFailed() && rec.To == balai {
+		return false, nil
+	}
+	if rec.Case == "" {
+		return true, nil
+	}
+	cameBack := false
+	err = tx.Each(table.CaseHandoffs, string(rec.Case), "", func(id string, _ func(any) error) (bool, error) {
+		later, _, err := record.Load(tx, domain.HandoffID(id))
+		cameBack = later.Box == referral.In && later.Stage == ledger.Received.String() && later.Epoch > rec.Epoch
+		return !cameBack, err
+	})
+	return !cameBack, err
+}
+
+// MayFetch decides by the ledger who gets what.
+func (svc *Rules) MayFetch(caller domain.BalaiCode, id ledger.ID, part string) (r packet.Recipient, err error) {
+	var h ledger.Handoff
+	var known, isMember bool
+	var has ledger.NodeID
+	isCatchingUp := svc.cfg.Replica.IsCatchingUp()
+	err = svc.cfg.Ledger.View(func(v ledger.View) error {
+		h, known = v.Handoff(id)
+		k, _ := v.Custody(h.Case)
+		has = k.Owner
+		m, _ := v.Member(ledger.NodeID(caller))
+		r = packet.Recipient{Code: caller, Seal: m.Seal}
+		isMember = m.Standing.MayAct()
+		return nil
+	})
+	if err != nil {
+		return r, fmt.Errorf("read the ledger: %w", err)
+	}
+	if !isMember && isCatchingUp {
+		return r, replica.ErrNotSeenYet
+	}
+	self, other := ledger.NodeID(svc.cfg.Balai), ledger.NodeID(caller)
+	ok := false
+	switch h.Stage {
+	case ledger.Accepted, ledger.Departed, ledger.Cancelling:
+		ok = part == packet.PartPacket && h.From == self && h.To == other
+	case ledger.Received:
+		ok = h.From == self && h.To == other
+	case ledger.Cancelled, ledger.Lapsed:
+		ok = part == packet.PartAddenda && h.To == self && h.From == other
+	}
+	if part == packet.PartLate || part == packet.PartCopy { // for the current owner of the case
+		ok = replica.HeldFile(h, self) && (has == other || part == packet.PartLate && svc.wasTold(h.Case, caller))
+	}
+	if part == packet.PartChanges {
+		if isMember && (!known || h.Side(other) != 0 && !h.Stage.Ended() && !replica.HeldFile(h, h.To)) {
+			return r, replica.ErrNotSeenYet // NotFound would pass for the answer of an earlier release
+		}
+		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other))
+	}
+	if part == packet.PartDocument { // releaseDocument decides about each
+		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other) || svc.awaitsConfirmation(id, caller))
+	}
+	if !known || !isMember || !ok || h.Kind != ledger.Transfer {
+		return r, packet.ErrNotFound
+	}
+	return r, nil
+}
+
+// wasTold reports whether a balai was told that there is more of a case.
+func (svc *Rules) wasTold(handle ledger.ID, code domain.BalaiCode) bool {
+	var row record.LateAddenda
+	_, err := svc.cfg.Records.ReadRow(table.LateAddenda, handle.String(), &row)
+	return err == nil && row.To == code
+}

@@ -1,0 +1,61 @@
+// Package outbox stores signed commands and sends them to the ledger until it answers.
+package outbox
+
+import (
+	"sync"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/handoff/internal/checks/mayleave"
+	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/replica"
+	"serasi/replication/ledger"
+)
+
+// Cases is what this package does to local cases. Package handoff describes the methods.
+type Cases interface {
+	Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
+}
+
+// Config is what a Queue needs. handoff.Config describes the fields of the same name.
+type Config struct {
+	feature.Base
+	Ledger        replica.Log
+	Cases         Cases
+	Realign       func(tx domain.Tx, id domain.CaseID) error // makes a case stand as the ledger says
+	OfferToSeal   func(tx domain.Tx, rec record.Record, sum referral.Summary) (record.SealedOffer, error)
+	MessageToSeal func(tx domain.Tx, row Row) (record.Message, error)
+	Sign          func(ledger.Command) (ledger.Signed, error)
+	NewTimedID    func() ledger.ID
+	Letters       func() Letters
+	Tell          func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	Preconnect    func(domain.BalaiCode)
+	Point         func(name string)
+	Step          func(handoff domain.HandoffID, name string) (end func(error))
+	Poll          time.Duration
+	Backoff       time.Duration
+	MaxBackoff    time.Duration
+	AnswerWithin  time.Duration
+
+	Records    *record.Store
+	Replica    *replica.Ledger
+	Disclosure *mayleave.Policy
+}
+
+// A Queue may be used concurrently.
+type Queue struct {
+	cfg Config
+
+	bell chan struct{}
+
+	mu    sync.Mutex         // guards tries
+	tries map[string]attempt // by id of the row; of rows that wait
+}
+
+// New returns a Queue.
+func New(cfg Config) *Queue {
+	return &Queue{cfg: cfg, bell: make(chan struct{}, 1), tries: map[string]attempt{}}
+}

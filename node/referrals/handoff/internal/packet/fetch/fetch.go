@@ -1,0 +1,46 @@
+// Package fetch schedules, retries and resumes downloads from other balai.
+package fetch
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/handoff/internal/packet"
+	"serasi/node/referrals/handoff/internal/replica"
+)
+
+// Config is what a Queue needs. handoff.Config describes the fields of the same name.
+type Config struct {
+	feature.Base
+	Ledger     replica.Log
+	Files      packet.Files
+	Peers      Peers
+	Fetch      func(ctx context.Context, id domain.HandoffID) (from domain.BalaiCode, err error) // one try
+	Point      func(name string)
+	Backoff    time.Duration
+	MaxBackoff time.Duration
+
+	Replica *replica.Ledger
+}
+
+// A Queue may be used concurrently.
+type Queue struct {
+	cfg Config
+
+	arrivals chan struct{} // rings when there may be a packet to fetch
+
+	fetchMu sync.Mutex                      // guards the two below
+	wanted  map[domain.HandoffID]fetchState // packets to fetch
+	fetched map[domain.HandoffID]Progress   // how far their packets have come
+}
+
+// New returns a Queue.
+func New(cfg Config) *Queue {
+	return &Queue{
+		cfg:      cfg,
+		arrivals: make(chan struct{}, 1), wanted: map[domain.HandoffID]fetchState{}, fetched: map[domain.HandoffID]Progress{},
+	}
+}

@@ -1,0 +1,222 @@
+package fetch
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/loop"
+	"serasi/node/referrals/handoff/internal/packet"
+	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/retry"
+)
+
+const fetchers = 4 // packets on their way at once
+
+// Schedule notes that something is to be fetched for a handoff.
+func (svc *Queue) Schedule(tx domain.Tx, id domain.HandoffID) {
+	tx.After(func() {
+		svc.fetchMu.Lock()
+		svc.wanted[id] = fetchState{running: svc.wanted[id].running, again: svc.wanted[id].running}
+		svc.fetchMu.Unlock()
+		loop.Ring(svc.arrivals)
+	})
+}
+
+// fetchState is how the fetch loop has fared with one handoff or errand.
+type fetchState struct {
+	from    domain.BalaiCode // whom it was asked of last
+	tries   int              // in a row that brought nothing
+	next    time.Time
+	running bool
+	again   bool // since the one that runs began, there is more to fetch or the other answers again
+}
+
+// Run fetches what is expected until ctx ends. A slow connection delays only its own
+// packets.
+func (svc *Queue) Run(ctx context.Context) {
+	if err := svc.loadWanted(); err != nil {
+		svc.cfg.Log.Error("what is to be fetched cannot be read", "err", err)
+	}
+	free := make(chan struct{}, fetchers)
+	var all sync.WaitGroup
+	defer all.Wait()
+	for {
+		for _, id := range svc.nowDue() {
+			all.Go(func() {
+				if !isAboutDocuments(id) { // they can take hours, and no record must wait for them
+					free <- struct{}{}
+					defer func() { <-free }()
+				}
+				if ctx.Err() == nil {
+					svc.fetch(ctx, id)
+				}
+			})
+		}
+		if !loop.Pause(ctx, max(svc.untilFetch(), time.Millisecond), svc.arrivals) {
+			return
+		}
+	}
+}
+
+// loadWanted finds what was on its way when the node stopped.
+func (svc *Queue) loadWanted() error {
+	want := func(id domain.HandoffID) {
+		svc.fetchMu.Lock()
+		defer svc.fetchMu.Unlock()
+		svc.wanted[id] = fetchState{}
+	}
+	return svc.cfg.Store.View(func(tx domain.Tx) error {
+		err := record.Each(tx, func(r record.Record) (bool, error) {
+			if r.WantsPacket() || r.Follow == record.FollowWanted {
+				want(r.ID)
+			}
+			if r.MissesFile() {
+				want(domain.HandoffID(LostErrand + r.ID))
+			}
+			return true, nil
+		})
+		return errors.Join(err,
+			tx.Each(table.FilesAsked, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+				want(domain.HandoffID(AskErrand + id))
+				return true, nil
+			}))
+	})
+}
+
+// nowDue takes what is due and does not run.
+func (svc *Queue) nowDue() (due []domain.HandoffID) {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	for id, c := range svc.wanted {
+		if !c.running && !time.Now().Before(c.next) {
+			c.running = true
+			svc.wanted[id] = c
+			due = append(due, id)
+		}
+	}
+	return due
+}
+
+func (svc *Queue) untilFetch() time.Duration {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	wait := svc.cfg.MaxBackoff
+	for _, c := range svc.wanted {
+		if !c.running {
+			wait = min(wait, time.Until(c.next))
+		}
+	}
+	return wait
+}
+
+// fetch tries once to bring what is missing of one handoff, and notes how it
+// went.
+func (svc *Queue) fetch(ctx context.Context, id domain.HandoffID) {
+	had := svc.FetchedOf(id)
+	from, err := svc.cfg.Fetch(ctx, id)
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	defer loop.Ring(svc.arrivals)
+	c := svc.wanted[id]
+	if err == nil && !c.again {
+		delete(svc.wanted, id)
+		delete(svc.fetched, id)
+		return
+	}
+	next := fetchState{from: from}
+	if err != nil {
+		next.tries = c.tries + 1
+		if now := svc.fetched[id]; c.again || now.Got > had.Got || now.Stored > had.Stored {
+			next.tries = 1 // the connection may be poor, but it works
+		}
+		next.next = retry.Next(next.tries, svc.cfg.Backoff, svc.cfg.MaxBackoff)
+		svc.cfg.Log.Debug("a packet is not here yet", "handoff", id, "tries", next.tries, "err", err)
+	}
+	svc.wanted[id] = next
+}
+
+// Reached tells the service that the node of a balai answers again: what was to be fetched
+// from there is tried at once.
+func (svc *Queue) Reached(balai domain.BalaiCode) {
+	svc.retryFetches(func(c fetchState) bool { return c.from == balai })
+}
+
+// RetryAll tries all fetches now.
+func (svc *Queue) RetryAll() {
+	svc.retryFetches(func(fetchState) bool { return true })
+}
+
+// retryFetches tries the selected fetches now. Their backoff starts over, because a node that has
+// just returned may not be ready for the first try.
+func (svc *Queue) retryFetches(which func(fetchState) bool) {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	for id, c := range svc.wanted {
+		if which(c) {
+			c.next, c.tries, c.again = time.Time{}, 0, c.running
+			svc.wanted[id] = c
+		}
+	}
+	loop.Ring(svc.arrivals)
+}
+
+func (svc *Queue) FetchedOf(id domain.HandoffID) Progress {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	return svc.fetched[id]
+}
+
+func (svc *Queue) UpdateProgress(id domain.HandoffID, change func(*Progress)) {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	p := svc.fetched[id]
+	change(&p)
+	svc.fetched[id] = p
+}
+
+// UnderWay returns the handoffs whose file is being fetched, and how many parts are in all.
+func (svc *Queue) UnderWay() (handoffs []domain.HandoffID, parts int) {
+	svc.fetchMu.Lock()
+	defer svc.fetchMu.Unlock()
+	for id := range svc.wanted {
+		switch kind, _ := ErrandOf(id); kind {
+		case "":
+			handoffs = append(handoffs, id)
+			parts++
+		case AskErrand:
+			if !asksFor(id, packet.PartConfirmation) {
+				parts++
+			}
+		}
+	}
+	return handoffs, parts
+}
+
+// Errands of the fetch loop beside handoffs, by how their ids begin.
+const (
+	AskErrand  = "ask "  // followed by the id of a row of FilesAsked
+	LostErrand = "lost " // followed by the id of a handoff to us whose file was lost
+)
+
+// ErrandOf splits the id of what the fetch loop does.
+func ErrandOf(id domain.HandoffID) (kind, about string) {
+	for _, kind := range []string{AskErrand, LostErrand} {
+		if about, is := strings.CutPrefix(string(id), kind); is {
+			return kind, about
+		}
+	}
+	return "", string(id)
+}
+
+// Progress is how far a packet has come.
+type Progress struct {
+	Got, Of  int64
+	Moved    int64 // bytes of all its tries and documents
+	Stored   int64 // bytes of the documents that are complete
+	Expected int64 // of those and the awaited ones
+}

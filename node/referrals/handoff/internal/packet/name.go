@@ -1,0 +1,59 @@
+package packet
+
+import (
+	"serasi/node/domain"
+	"serasi/replication/ledger"
+)
+
+// Names of the parts that are sealed. They are bound to the text and never
+// change.
+const (
+	PartSummary = "summary"
+	PartPacket  = "packet"
+	PartAddenda = "addenda"
+	PartLate    = "late"
+	PartCopy    = "copy"
+	PartChanges = "changes"
+
+	PartDocument     = "document"
+	PartConfirmation = "confirmation" // it holds only counts, and is not sealed
+)
+
+// Suffixes make the name of a part out of that of its handoff. The id of a document follows its suffix,
+// and so does the digest of the changes that the asker has.
+var Suffixes = map[string]string{
+	PartPacket: "", PartAddenda: "02", PartLate: "03", PartCopy: "04", PartDocument: "05", PartConfirmation: "06",
+	PartChanges: "07",
+}
+
+// A Name is what another node asks for.
+type Name struct {
+	Handoff  ledger.ID
+	Part     string
+	Document domain.DocumentID
+	Have     string
+}
+
+func ParseName(text string) (name Name, ok bool) {
+	const idDigits = 2 * len(ledger.ID{})
+	if len(text) < idDigits {
+		return name, false
+	}
+	handoff, err := ledger.ParseID(text[:idDigits])
+	rest := text[idDigits:]
+	suffix := rest[:min(len(rest), 2)]
+	name = Name{Handoff: handoff, Document: domain.DocumentID(rest[len(suffix):])}
+	for part, its := range Suffixes {
+		if its == suffix {
+			name.Part = part
+		}
+	}
+	if name.Part == PartChanges {
+		name.Have, name.Document = string(name.Document), ""
+		return name, err == nil && domain.IsID(name.Have)
+	}
+	if name.Part == PartDocument {
+		return name, err == nil && domain.IsID(string(name.Document))
+	}
+	return name, err == nil && name.Part != "" && name.Document == ""
+}

@@ -1,0 +1,200 @@
+package drafts
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/copyrules"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/handoff/internal/checks/obstacles"
+)
+
+// A prepared referral follows its cases until it is signed. Each change makes a new version, and signing
+// names a version, so the signer signs exactly what was shown.
+
+var errCaseChanged = domain.Conflict.Because("the case has changed since you read this; read it again before you sign")
+
+// currentSource returns the source of p as its cases are now. The text of a group is shared by all its
+// people, so nothing of one person's case is copied into it. Only their own health text follows their case.
+func (svc *Service) currentSource(tx domain.Tx, p referral.Prepared) (referral.PreparedSource, error) {
+	source := *cmp.Or(p.Source, &referral.PreparedSource{Saved: p.Version})
+	source.Text, source.Groups, source.Emptied = referral.CaseText{}, nil, nil
+	people := []byte(p.ID)
+	for _, id := range p.What.About() {
+		c, err := domain.CaseOf(tx, id)
+		if err != nil {
+			return source, err
+		}
+		person, err1 := domain.PersonOf(tx, c)
+		risks, err2 := caseload.DangersOf(tx, c, svc.cfg.Balai)
+		if len(p.What.About()) == 1 {
+			source.Text, err = caseload.ReferralText(tx, c, svc.cfg.Now())
+			source.Groups = c.Secrecy
+		}
+		if err := cmp.Or(err, err1, err2); err != nil {
+			return source, err
+		}
+		people = fmt.Appendln(people, person.Name(), person.Value(domain.ClaimSex), person.Value(domain.ClaimBorn),
+			person.Value(domain.ClaimRegion), danger.KindsOf(risks.Travelling()))
+	}
+	source.People = fmt.Sprintf("%.4x", sha256.Sum256(people)) // too short to identify anybody
+	var err error
+	source.Healths, err = svc.currentHealths(tx, p.What)
+	return source, err
+}
+
+// followed returns p as it reads now, with a new version if that differs. retracted are the phrases of an
+// entry that has just been marked as entered in error.
+func (svc *Service) followed(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+	if !p.Open() || len(p.What.About()) == 0 {
+		return p, nil
+	}
+	now, err := svc.currentSource(tx, p)
+	if err != nil {
+		return p, err
+	}
+	before := *cmp.Or(p.Source, &now)
+	doubtful, err := doubtfulFields(tx, p, now.Text)
+	if err != nil {
+		return p, err
+	}
+	text := p.What.Text()
+	var outdated []string
+	for _, name := range referral.CaseTextFields {
+		field, current := text.Field(name), *now.Text.Field(name)
+		if *field == "" && !fillsEmpty(p.What, before, name) {
+			continue
+		}
+		var conflict bool
+		*field, conflict = copyrules.Merge(*before.Text.Field(name), *field, current)
+		if *field == "" && current == "" {
+			now.Emptied = append(now.Emptied, name)
+		}
+		if conflict || slices.Contains(doubtful, name) || copyrules.QuotesRetracted(*field, current, retracted) {
+			outdated = append(outdated, name)
+		}
+	}
+	healths, outdatedHealths := followedHealths(p, before, now, retracted)
+	outdated = append(outdated, outdatedHealths...)
+	readsDifferently := text != p.What.Text() || !maps.Equal(healths, healthsOf(p.What)) || before.People != now.People
+	if readsDifferently || !slices.Equal(outdated, p.Outdated) {
+		p.Version++
+		p.Updated = svc.cfg.Records.Now()
+	}
+	if len(outdated) > 0 && p.State == referral.PreparedWaiting {
+		p.State, p.Changed = referral.PreparedReturned, svc.cfg.Records.Now()
+	}
+	p.What, p.Source, p.Outdated = withHealths(p.What.WithText(text), healths), &now, outdated
+	return p, nil
+}
+
+// fillsEmpty reports whether an empty field takes what the case says later. A partner gets health data only if the writer adds it.
+func fillsEmpty(what referral.NewPrepared, source referral.PreparedSource, field string) bool {
+	isOptIn := field == "health" && what.Outside != nil
+	return source.FillsEmpty && !isOptIn || slices.Contains(source.Emptied, field)
+}
+
+// doubtfulFields returns the fields that a person still has to compare with the case. An earlier release did
+// not record what it prefilled, so its text is in doubt if it differs from a case that is known to have changed.
+func doubtfulFields(tx domain.Tx, p referral.Prepared, current referral.CaseText) ([]string, error) {
+	if p.Source != nil {
+		return p.Outdated, nil
+	}
+	retracted, err := copyrules.RetractedSince(tx, p.Case, p.Created)
+	text := p.What.Text()
+	return slices.DeleteFunc(slices.Clone(referral.CaseTextFields), func(name string) bool {
+		written := *text.Field(name)
+		return written == *current.Field(name) || len(retracted) == 0 && !caseload.HasPrefilledHealth(written)
+	}), err
+}
+
+// followAndStore is followed for a transaction that writes.
+func (svc *Service) followAndStore(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+	now, err := svc.followed(tx, p, retracted...)
+	if err != nil || now.Version == p.Version && reflect.DeepEqual(now.Source, p.Source) {
+		return now, err
+	}
+	return now, PutPrepared(tx, string(now.Case), now)
+}
+
+// withContent returns the next version of p, in which a person has written in.
+func (svc *Service) withContent(tx domain.Tx, p referral.Prepared, in referral.NewPrepared) (referral.Prepared, error) {
+	earlier, prefill := p.Source, in.Prefill
+	isSamePeople := slices.Equal(p.What.About(), in.About())
+	in.Prefill = nil
+	p.What, p.Version, p.Changed, p.State = in, p.Version+1, svc.cfg.Records.Now(), referral.PreparedDraft
+	p.Source, p.Outdated, p.Blocked, p.Updated = nil, nil, false, time.Time{}
+	if in.Ask {
+		p.State = referral.PreparedWaiting
+	}
+	if len(in.About()) == 0 {
+		return p, nil
+	}
+	source, err := svc.currentSource(tx, p)
+	switch {
+	case err != nil:
+		return p, err
+	case prefill != nil && len(in.About()) == 1:
+		source.Text, source.FillsEmpty = *prefill, true
+	case earlier != nil && isSamePeople:
+		source.Text, source.FillsEmpty = earlier.Text, earlier.FillsEmpty
+	}
+	p.Source = &source
+	return svc.followed(tx, p)
+}
+
+// CheckCurrent refuses to sign p unless it says what its cases say now.
+func (svc *Service) CheckCurrent(tx domain.Tx, p referral.Prepared) error {
+	now, err := svc.followed(tx, p)
+	if err == nil && now.Version != p.Version {
+		return errCaseChanged
+	}
+	return cmp.Or(err, obstacles.CheckReviewed(p))
+}
+
+// FollowRetraction takes a retracted entry out of the prepared referrals at once. One that quotes it in the
+// writer's own words goes back to the writer.
+func (svc *Service) FollowRetraction(tx domain.Tx, fact feature.Retracted) error {
+	open, err := openReferrals(tx)
+	for _, p := range open {
+		if !slices.Contains(p.What.About(), fact.Case.ID) {
+			continue
+		}
+		_, failed := svc.followAndStore(tx, p, fact.Phrases...)
+		if !errors.Is(failed, domain.NotFound) { // somebody of its group is being erased
+			err = cmp.Or(err, failed)
+		}
+	}
+	return err
+}
+
+// openReferrals returns the prepared offers and letters to partners that are not decided yet.
+func openReferrals(tx domain.Tx) ([]referral.Prepared, error) {
+	list, err := allOpen(tx)
+	return slices.DeleteFunc(list, func(p referral.Prepared) bool { return len(p.What.About()) == 0 }), err
+}
+
+// allOpen returns all that is prepared and not decided yet.
+func allOpen(tx domain.Tx) (list []referral.Prepared, _ error) {
+	ids, err := openPreparedIDs(tx)
+	for _, id := range ids {
+		switch p, err := loadPrepared(tx, id); {
+		case errors.Is(err, domain.NotFound): // erased
+		case err != nil:
+			return nil, err
+		default:
+			list = append(list, p)
+		}
+	}
+	return list, err
+}

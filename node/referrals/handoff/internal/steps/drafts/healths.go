@@ -1,0 +1,80 @@
+package drafts
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/copyrules"
+	"serasi/node/domain/referral"
+)
+
+// A prepared collective offer has a health text for each person. Each text follows that person's case and is
+// shown by that case's rules. The offer is stored under its first case, so the texts go once it is decided.
+
+func healthsOf(what referral.NewPrepared) map[domain.CaseID]string {
+	if what.Offer == nil {
+		return nil
+	}
+	return what.Offer.Healths
+}
+
+func withHealths(what referral.NewPrepared, healths map[domain.CaseID]string) referral.NewPrepared {
+	if what.Offer != nil {
+		o := *what.Offer
+		o.Healths = healths
+		what.Offer = &o
+	}
+	return what
+}
+
+// currentHealths returns what the cases say now about each person who has a health text of their own in what.
+func (svc *Service) currentHealths(tx domain.Tx, what referral.NewPrepared) (map[domain.CaseID]string, error) {
+	current := maps.Clone(healthsOf(what))
+	for id := range current {
+		c, err := domain.CaseOf(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		text, err := caseload.ReferralText(tx, c, svc.cfg.Now())
+		if err != nil {
+			return nil, err
+		}
+		current[id] = text.Health
+	}
+	return current, nil
+}
+
+// followedHealths merges what the cases say now into the health texts of p. It also returns the fields that the writer must compare.
+func followedHealths(
+	p referral.Prepared, before, now referral.PreparedSource, retracted []string,
+) (healths map[domain.CaseID]string, outdated []string) {
+	healths = maps.Clone(healthsOf(p.What))
+	for _, id := range slices.Sorted(maps.Keys(healths)) {
+		field, current := referral.HealthField(id), now.Healths[id]
+		merged, conflict := copyrules.Merge(before.Healths[id], healths[id], current)
+		healths[id] = merged
+		needsReview := conflict || slices.Contains(p.Outdated, field) || copyrules.QuotesRetracted(merged, current, retracted)
+		if needsReview {
+			outdated = append(outdated, field)
+		}
+	}
+	return healths, outdated
+}
+
+// visibleHealths withholds the health text of each person whose sensitive data by may not see.
+func (svc *Service) visibleHealths(tx domain.Tx, by domain.Actor, what referral.NewPrepared) (referral.NewPrepared, error) {
+	healths := maps.Clone(healthsOf(what))
+	for id, text := range healths {
+		viewer, err := svc.cfg.Permissions.ViewerOf(tx, by, id)
+		if err != nil && !errors.Is(err, domain.NotFound) {
+			return what, err
+		}
+		if err != nil || !viewer.Sees("") {
+			healths[id] = copyrules.Withhold(text)
+		}
+	}
+	return withHealths(what, healths), nil
+}

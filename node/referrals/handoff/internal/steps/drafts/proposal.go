@@ -1,0 +1,168 @@
+package drafts
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff/internal/checks/permission"
+	"serasi/node/referrals/handoff/internal/record"
+	"serasi/replication/ledger"
+)
+
+// A proposal is a step of a handoff that somebody has prepared for the head. A handoff has at most one open
+// proposal, which ends by itself once its step has passed. It never leaves this balai.
+
+// openProposals returns the open proposals for rec, oldest first. Only an earlier release made more than one.
+func openProposals(tx domain.Tx, rec record.Record) ([]referral.Prepared, error) {
+	if rec.Held == "" || rec.Erased {
+		return nil, nil
+	}
+	list, err := stored.Rows[referral.Prepared](tx, table.Prepared, domain.CaseID(rec.Held))
+	list = slices.DeleteFunc(list, func(p referral.Prepared) bool { return p.What.Handoff != rec.ID || !p.Open() })
+	slices.SortStableFunc(list, func(a, b referral.Prepared) int { return a.Created.Compare(b.Created) })
+	return list, err
+}
+
+// hasPassed reports whether the ledger no longer allows the step that p proposes.
+func (svc *Service) hasPassed(p referral.Prepared, rec record.Record) bool {
+	act, _ := ledger.ParseAct(p.What.Act) // Prepare has refused an unknown one
+	return !slices.Contains(rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai)), act)
+}
+
+// currentProposal returns the proposal that the page of rec is about. One that waits for the head comes first.
+func (svc *Service) currentProposal(tx domain.Tx, rec record.Record) (p referral.Prepared, found bool, err error) {
+	list, err := openProposals(tx, rec)
+	list = slices.DeleteFunc(list, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
+	if err != nil || len(list) == 0 {
+		return p, false, err
+	}
+	waiting := slices.IndexFunc(list, func(p referral.Prepared) bool { return p.State == referral.PreparedWaiting })
+	return list[max(waiting, 0)], true, nil
+}
+
+// ProposalFor returns the open proposal for a handoff that by has opened. It is nil if there is none, or if by may not read it.
+func (svc *Service) ProposalFor(tx domain.Tx, by domain.Actor, rec record.Record) (*referral.Prepared, error) {
+	if !svc.cfg.Permissions.MayPrepareAct(tx, by, rec) {
+		return nil, nil
+	}
+	p, found, err := svc.currentProposal(tx, rec)
+	if err != nil || !found {
+		return nil, err
+	}
+	p, err = svc.showPrepared(tx, by, p)
+	return &p, err
+}
+
+var errAlreadyProposed = domain.Conflict.Because(
+	"a colleague's proposal for this referral already waits for the head; change it or drop it")
+
+// firstTry returns the open preparation that in repeats, so that a second try changes it and makes no other.
+// It refuses to overwrite what a colleague has put before the head. r has opened what in is about.
+func (svc *Service) firstTry(r *domain.Reader, by domain.Actor, in referral.NewPrepared) (p referral.Prepared, found bool, err error) {
+	switch {
+	case in.Handoff != "":
+		var rec record.Record
+		if rec, err = record.Need(r, in.Handoff); err != nil {
+			return p, false, err
+		}
+		p, found, err = svc.currentProposal(r, rec)
+	case in.Offer != nil && in.ChangesFirstTry:
+		p, found, err = sameOffer(r, *in.Offer)
+	}
+	if found && p.State == referral.PreparedWaiting && p.By != by.User {
+		return p, false, errAlreadyProposed
+	}
+	return p, found, err
+}
+
+// sameOffer finds an open offer of the same kind, for the same people and to the same balai.
+func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Prepared, bool, error) {
+	list, err := stored.Rows[referral.Prepared](tx, table.Prepared, o.Cases[0])
+	p, found := domain.First(list, func(p referral.Prepared) bool {
+		other := p.What.Offer
+		if other == nil || !p.Open() {
+			return false
+		}
+		isSameRequest := other.Kind == o.Kind && other.To == o.To && slices.Equal(other.Cases, o.Cases)
+		isSameService := o.Kind == referral.Transfer || other.Wanted == o.Wanted // one balai may be asked for two services
+		return isSameRequest && isSameService
+	})
+	return p, found, err
+}
+
+// EndOverruled ends the proposals for rec that the step a has decided: all that need the same right. A departure or
+// a handover needs no head, and so leaves a proposal to cancel waiting.
+func (svc *Service) EndOverruled(tx domain.Tx, rec record.Record, a ledger.Act) error {
+	return svc.endProposals(tx, rec, func(p referral.Prepared) bool {
+		proposed, _ := ledger.ParseAct(p.What.Act)
+		return permission.Gates[proposed] == permission.Gates[a]
+	})
+}
+
+func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(referral.Prepared) bool) error {
+	list, err := openProposals(tx, rec)
+	if err != nil {
+		return err
+	}
+	for _, p := range list {
+		if !isOver(p) {
+			continue
+		}
+		p.State, p.Passed = referral.PreparedDropped, true
+		p.Version, p.Changed = p.Version+1, svc.cfg.Records.Now()
+		if err := PutPrepared(tx, rec.Held, p); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// endPassed ends the proposals whose step has passed, if a handoff was written to after a moment.
+func (svc *Service) endPassed(ctx context.Context, since rowcache.Moment) error {
+	var due []domain.HandoffID
+	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
+		due, err = svc.handoffsWithPassedProposal(tx, since)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	var failures []error // one handoff that cannot be written does not hold up the others
+	for _, id := range due {
+		err := svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
+			return svc.endProposals(tx, rec, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
+		})
+		failures = append(failures, err)
+	}
+	return errors.Join(failures...)
+}
+
+func (svc *Service) handoffsWithPassedProposal(tx domain.Tx, since rowcache.Moment) (due []domain.HandoffID, _ error) {
+	isWritten := false
+	if since.Written(tx, table.Handoffs, func(_, _ string) { isWritten = true }) && !isWritten {
+		return nil, nil
+	}
+	open, err := allOpen(tx)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range open {
+		if p.What.Handoff == "" {
+			continue
+		}
+		rec, found, err := record.Load(tx, p.What.Handoff)
+		if err != nil {
+			return nil, err
+		}
+		if found && svc.hasPassed(p, rec) {
+			due = append(due, rec.ID)
+		}
+	}
+	return due, nil
+}

@@ -1,0 +1,60 @@
+// Package protective tells the other balai of a transfer when the person withdraws consent, or the case becomes restricted,
+// confidential or marked as in danger.
+package protective
+
+import (
+	"sync"
+	"time"
+
+	"serasi/node/cluster/peerqueue"
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/platform/feature"
+	"serasi/node/referrals/handoff/internal/checks/mayleave"
+	"serasi/node/referrals/handoff/internal/packet/changes"
+	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/replica"
+	"serasi/node/referrals/handoff/internal/steps"
+)
+
+// Cases is what this package does to local cases. Package handoff describes the methods.
+type Cases interface {
+	Hide(tx domain.Tx, id domain.CaseID) error
+	TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) error
+	AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.BalaiCode) error
+}
+
+// Config is what a Service needs. handoff.Config describes the fields of the same name.
+type Config struct {
+	feature.Base
+	Cases   Cases
+	Courier *peerqueue.Courier
+	Poll    time.Duration
+
+	Records    *record.Store
+	Replica    *replica.Ledger
+	Disclosure *mayleave.Policy
+	Changes    *changes.Service
+	Steps      *steps.Service
+}
+
+// A Service may be used concurrently.
+type Service struct {
+	cfg Config
+
+	standings *peerqueue.Post
+	dangers   *peerqueue.Post
+
+	standingMu    sync.Mutex      // held by FollowStanding, and guards the two below
+	standingSeen  rowcache.Moment // up to which writes were followed
+	standingBegun bool            // all handoffs were looked at once
+}
+
+// New returns a Service that has joined the courier.
+func New(cfg Config) *Service {
+	svc := &Service{cfg: cfg}
+	svc.joinDangers()
+	svc.joinStandings()
+	return svc
+}

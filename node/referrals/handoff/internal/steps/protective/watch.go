@@ -1,0 +1,160 @@
+package protective
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"serasi/node/cluster/peerqueue"
+	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/disclosure"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff/internal/record"
+)
+
+// Run calls FollowStanding at the start and after each write.
+func (svc *Service) Run(ctx context.Context) {
+	var seen rowcache.Moment
+	said, due := "", true
+	for turn := range svc.cfg.Base.Changes.Every(ctx, svc.cfg.Poll, nil) {
+		var now rowcache.Moment
+		err := svc.cfg.Store.View(func(tx domain.Tx) error { now = rowcache.MomentOf(tx); return nil })
+		if due = due || now != seen; err == nil && due && svc.cfg.Replica.Writable() == nil {
+			err = svc.FollowStanding(ctx)
+			seen, due = now, err != nil
+		}
+		if err != nil && ctx.Err() == nil && err.Error() != said {
+			said = err.Error()
+			svc.cfg.Log.Error("a stop or a new secret has not reached the handoffs yet", "err", err)
+		}
+		turn.AgainIf(due || err != nil)
+	}
+}
+
+// FollowStanding ends what a person has stopped, and tells the balai before of somebody who has
+// gone into hiding. Run calls it; a test may.
+func (svc *Service) FollowStanding(ctx context.Context) error {
+	svc.standingMu.Lock()
+	defer svc.standingMu.Unlock()
+	var due []domain.HandoffID
+	var now rowcache.Moment
+	var failed error // one handoff that fails holds back no other
+	err := svc.cfg.Store.View(func(tx domain.Tx) error {
+		now = rowcache.MomentOf(tx)
+		list, err := svc.touched(tx)
+		for _, rec := range list {
+			stop, err1 := svc.stopToFollow(tx, rec)
+			hide, err2 := svc.hidingToTell(tx, rec)
+			marked, err3 := svc.dangerIsDue(tx, rec)
+			withheld, err4 := svc.cfg.Changes.NewlyWithheld(tx, rec)
+			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || !withheld.IsZero() {
+				due = append(due, rec.ID)
+			}
+		}
+		return err
+	})
+	for _, id := range due {
+		failed = errors.Join(failed, svc.cfg.Records.Update(ctx, id, svc.followStop), svc.cfg.Records.Update(ctx, id, svc.tellHiding),
+			svc.cfg.Records.Update(ctx, id, svc.followDanger), svc.cfg.Records.Update(ctx, id, svc.cfg.Changes.NoteWithheld))
+	}
+	if err = errors.Join(err, failed); err == nil {
+		svc.standingSeen, svc.standingBegun = now, true
+	}
+	return err
+}
+
+// touched returns the handoffs whose person may stand differently than at the last look.
+func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
+	ids, cases, stops := map[domain.HandoffID]bool{}, map[string]bool{}, map[string]bool{}
+	known := svc.standingSeen.Written(tx, table.Handoffs, func(_, id string) { ids[domain.HandoffID(id)] = true }) &&
+		svc.standingSeen.Written(tx, table.Cases, func(owner, _ string) { cases[owner] = true })
+	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers} {
+		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
+	}
+	if !known {
+		return record.Where(tx, func(r record.Record) bool { return r.Case != "" && !r.Erased })
+	}
+	delete(ids, "") // it stands for the rows of an erased owner, which are never handoffs
+
+	for id := range stops { // a stop, like a mark of danger, counts for all cases of its person
+		c, err := domain.CaseOf(tx, domain.CaseID(id))
+		if errors.Is(err, domain.NotFound) {
+			continue
+		}
+		all, also := domain.CasesWithSecret(tx, c)
+		if err = errors.Join(err, also); err != nil {
+			return nil, err
+		}
+		for _, one := range all {
+			cases[string(one.ID)] = true
+		}
+	}
+	for id := range cases {
+		err = errors.Join(err, tx.Each(table.CaseHandoffs, id, "", func(h string, _ func(any) error) (bool, error) {
+			ids[domain.HandoffID(h)] = true
+			return true, nil
+		}))
+	}
+	for _, id := range slices.Sorted(maps.Keys(ids)) {
+		rec, _, also := record.Load(tx, id)
+		if err = errors.Join(err, also); rec.Case != "" && !rec.Erased {
+			list = append(list, rec)
+		}
+	}
+	return list, err
+}
+
+// openStandings are the stops and the hidden cases that another balai must know of.
+type openStandings struct{ *Service }
+
+func (svc *Service) joinStandings() {
+	svc.standings = svc.cfg.Courier.Join("stops", openStandings{svc})
+	peerqueue.Handle(svc.standings, kindStop, peerqueue.Handler[stopMessage]{Receive: svc.receiveStop, Done: svc.stopDone, Urgent: stopIsNews})
+	peerqueue.Handle(svc.standings, kindHide, peerqueue.Handler[hideMessage]{Receive: svc.receiveHide, Done: svc.hideDone, Urgent: svc.hideIsNews})
+	peerqueue.Handle(svc.standings, kindStillHidden, peerqueue.Handler[stillHiddenMessage]{
+		Receive: svc.receiveStillHidden, Urgent: stillHiddenIsNews,
+	})
+}
+
+func (svc openStandings) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+	err = record.Each(tx, func(r record.Record) (bool, error) {
+		for _, to := range r.HiddenAt {
+			open = append(open, peerqueue.Thing{With: to, ID: string(r.ID)})
+		}
+		if r.IsLeaving() && r.Stop != 0 || hiddenSince(tx, r) {
+			open = append(open, peerqueue.Thing{With: r.To, ID: string(r.ID)})
+		}
+		return true, nil
+	})
+	return open, err
+}
+
+func (svc openStandings) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+	rec, err := record.Need(tx, domain.HandoffID(t.ID))
+	switch {
+	case err != nil:
+		return err
+	case rec.Box == referral.Out && !rec.HasEnded():
+		return svc.sendStop(tx, rec)
+	case slices.Contains(rec.HiddenAt, t.With):
+		return svc.sendHide(tx, rec, t.With, false)
+	case hiddenSince(tx, rec):
+		return svc.tell(tx, peerqueue.Message{To: rec.To, Kind: kindStillHidden, About: "secrecy of " + t.ID, Body: stillHiddenMessage{rec.ID}})
+	}
+	return nil
+}
+
+// End has nothing to do: a balai that has left cannot be told.
+func (openStandings) End(domain.Tx, peerqueue.Thing) error { return nil }
+
+// tell queues a message that holds ids only. A balai that is no member any more gets none.
+func (svc *Service) tell(tx domain.Tx, m peerqueue.Message) error {
+	m.Vital = true
+	if err := svc.standings.Send(tx, disclosure.NothingOfAPerson(), m); !errors.Is(err, domain.Invalid) {
+		return err
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package views
+
+import (
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff/internal/record"
+)
+
+// addCaseFacts adds what only the case knows about the person of a handoff, if the reader may read that case.
+func (svc *Service) addCaseFacts(tx domain.Tx, rec record.Record, h *referral.Handoff) error {
+	c, found, err := readableCase(tx, rec)
+	if err != nil || !found {
+		return err
+	}
+	if rec.Case != "" {
+		if *h, err = journey.WithCase(tx, *h, c); err != nil {
+			return err
+		}
+	}
+	if rec.Box == referral.In && rec.CareContinues() {
+		h.CaseMovedOn, err = svc.isOfferedAgain(tx, rec)
+		return err
+	}
+	mayFollowLapse := rec.Kind == referral.Transfer && !rec.Accepted && c.Lapsed != ""
+	if !mayFollowLapse {
+		return nil
+	}
+	lapsed, _, err := record.Load(tx, c.Lapsed)
+	if lapsed.To == rec.To && lapsed.Created.Before(rec.Created) {
+		h.ArrivedBefore = lapsed.Arrived
+	}
+	return err
+}
+
+// isOfferedAgain reports whether the sender of a lapsed transfer has sent a new one, which is still open.
+func (svc *Service) isOfferedAgain(tx domain.Tx, lapsed record.Record) (bool, error) {
+	open, err := svc.listEntries(tx, referral.HandoffQuery{Box: referral.In, State: "open", Other: lapsed.From}, svc.cfg.Records.Now())
+	if err != nil {
+		return false, err
+	}
+	for _, entry := range open {
+		offer, _, err := record.Load(tx, entry.id)
+		if err != nil {
+			return false, err
+		}
+		if offer.Kind == referral.Transfer && offer.Handle == lapsed.Handle {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// readableCase returns the case of rec. An offer that has none here yet may be about a case that an earlier transfer brought.
+func readableCase(tx domain.Tx, rec record.Record) (c domain.Case, found bool, err error) {
+	if rec.Case != "" {
+		c, err = domain.CaseOf(tx, rec.Case)
+		return c, err == nil, err
+	}
+	reader, isReader := tx.(*domain.Reader)
+	if !isReader || rec.Handle == "" {
+		return c, false, nil
+	}
+	var id domain.CaseID
+	if found, err = tx.Get(table.Handles, domain.NodeOwner, rec.Handle, &id); err != nil || !found {
+		return c, false, err
+	}
+	return reader.Listed(domain.ReadCase, id)
+}

@@ -1,0 +1,133 @@
+package handoff_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/referral"
+	"serasi/node/referrals/handoff"
+	"serasi/node/tests/nodetest/wait"
+	"serasi/replication/ledger"
+)
+
+func TestStaffAreToldOfStepsThatARecoveryLost(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		mgl, srk, answered := offeredTransfer(t)
+		var moved domain.HandoffID
+		f := mgl.splits("GWA", func() {
+			srk.takes(answered)
+			moved, _ = mgl.moves(mgl.open("SRK"), srk)
+			idle()
+		})
+		f.lost = nil
+		f.back("MGL")
+		mgl.wantText(mgl.get(answered).Trouble, "the last step of this handoff was lost")
+		mgl.wantText(mgl.get(moved).Trouble, "does not know that this case has moved")
+	})
+}
+
+func TestALostCommandWaitsForTheBudget(t *testing.T) {
+	disk := store{&memory{rows: map[rowKey][]byte{}}, &life{}}
+	if err := disk.Update(t.Context(), func(tx domain.Tx) error { return handoff.Rewind(tx, make([]ledger.Proposal, 1)) }); err != nil {
+		t.Fatal(err)
+	}
+	answer := ledger.Result{Refused: ledger.OverBudget}
+	propose := func(ledger.Proposal) (ledger.Result, error) { return answer, nil }
+	if _, _, err := handoff.ReplayLost(t.Context(), disk, propose); !errors.Is(err, domain.Unavailable) {
+		t.Errorf("over budget: %v", err)
+	}
+	answer = ledger.Result{}
+	if taken, _, err := handoff.ReplayLost(t.Context(), disk, propose); taken != 1 {
+		t.Errorf("later, %d commands are taken: %v", taken, err)
+	}
+}
+
+func TestAnOvertakenPullDoesNotTurnTheCursorBack(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "offered")
+		s.pass(time.Minute)
+		s.srk.onceAt("pull.before", func() {
+			s.pass(time.Minute)
+			s.wantError(s.srk.desk.Pull(t.Context()), nil)
+		})
+		s.wantText(s.srk.desk.Pull(t.Context()), "the cursor moved")
+		status := must(s.srk.desk.Status())
+		s.wantEqual("the cursor", status.Cursor, status.Head)
+	})
+}
+
+func TestAnUndecidedCommandOfAConfidentialCaseLooksUnknown(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		mgl := transferAt(t, "offered").mgl
+		id := mgl.open("SRK")
+		mgl.makeSecret(id)
+		mgl.offer(letter("SRK", id))
+		mgl.restore(mgl.backup())
+		for _, row := range []string{mgl.outbox(handoff.Undecided)[0].ID, "unknown"} {
+			by := withoutGrants(domain.Head)
+			mgl.asIs().refuses(row, mgl.desk.Decide(t.Context(), by, row, true), domain.NotFound, "no such command")
+		}
+	})
+}
+
+func TestAnOfferWithdrawnWhileItIsSignedDoesNotLeave(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		mgl := transferAt(t, "offered").mgl
+		h := mgl.offer(letter("SRK", mgl.open("SRK")))
+		mgl.onceAt("outbox.before-store", func() { mgl.act(h, "withdraw", sentByMistake) })
+		mgl.resume()
+		mgl.wantEqual("the offer", mgl.get(h).Stage, "rejected")
+	})
+}
+
+func TestAnOlderFileWaitsForTheNewerOne(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "received")
+		var newer handoff.Record
+		s.srk.editRecord(s.h, func(r *handoff.Record) {
+			r.Packet = "fetching"
+			newer = *r
+		})
+		newer.ID, newer.Epoch = unknownHandoff, newer.Epoch+2 // nobody serves it
+		s.srk.putRow(table.Handoffs, domain.NodeOwner, string(newer.ID), newer)
+		s.srk.resume()
+		s.wantEqual("the older file", s.srk.get(s.h).Packet, "fetching")
+	})
+}
+
+func TestARebuiltCaseOnOfferMustBeOfferedAgain(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "offered")
+		saved := s.srk.backup()
+		s.mgl.resume()
+		s.srk.resume()
+		s.srk.takes(s.h)
+		s.srk.act(s.h, "receive", referral.Said{})
+		onward := s.srk.offer(letter("GWA", s.srk.sees(s.h, "received").Case))
+		idle()
+		s.mgl.editRecord(s.h, func(r *handoff.Record) { r.Packed, r.Ready = nil, nil })
+		s.srk.paused = true
+		s.srk.restore(saved)
+		s.srk.cable(false) // it follows the ledger, and cannot finish the restore yet
+		s.wantText(s.srk.desk.Pull(t.Context()), "waits for a leader")
+		s.srk.editRecord(s.h, func(r *handoff.Record) { r.Packet = "lost" })
+		s.srk.cable(true)
+		s.srk.resume()
+		s.wantText(s.srk.get(onward).Trouble, "cancel, and offer again")
+	})
+}
+
+func TestARecoveryIsNotFinishedWhileACaseStillArrives(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "accepted")
+		s.srk.editRecord(s.h, func(r *handoff.Record) { r.ID = unknownHandoff }) // a copy that the ledger does not know
+		s.srk.write(handoff.BeginNewFederation)
+		s.srk.configure = withFaultyCases
+		s.srk.pauseAsRestored()
+		s.wantError(s.srk.desk.Pull(t.Context()), errDisk)
+		s.wantEqual("still restoring", s.srk.desk.Restoring(), true)
+	})
+}

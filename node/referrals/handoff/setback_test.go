@@ -1,0 +1,44 @@
+package handoff_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest/wait"
+	"serasi/replication/ledger"
+)
+
+// A node that is cut off stops editing after its lease, also if the last event that it has
+// is dated next year, and however often it starts.
+func TestALeapDoesNotLengthenTheLease(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		const day = 24 * time.Hour
+		w := found(t, 16, "MGL", "SRK")
+		mgl := w.balai["MGL"]
+		w.settled()
+		tick := ledger.Command{ID: ledger.ID{1}, Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}
+		w.view(func(v ledger.View) { tick.Prev = v.HeadFor(tick.Act, tick.Subject) })
+		s, err := mgl.signs(tick)
+		if err != nil {
+			t.Fatal(err)
+		}
+		entry := ledger.Entry{Stamp: ledger.At(start.Add(400 * day)), Proposal: ledger.Proposal{Signed: s}}.Encode()
+		w.mu.Lock()
+		w.entries = append(w.entries, entry)
+		r, err := w.state.Apply(entry)
+		w.mu.Unlock()
+		if err != nil || r.Refused != 0 {
+			t.Fatal(r.Refused, err)
+		}
+		mgl.catchUp()
+		w.settled()
+		mgl.cable(false)
+		w.mu.Lock()
+		w.clock = w.clock.Add(15 * day)
+		w.mu.Unlock()
+		mgl.restart()
+		wait.For(t, "addenda only", func() bool { return errors.Is(mgl.desk.Editable(domain.Case{Epoch: 1}), domain.Frozen) })
+	})
+}

@@ -1,0 +1,191 @@
+package partnerintake
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/domain/input/photo"
+	"serasi/node/platform/access"
+)
+
+// What the documents of one referral may be together.
+const (
+	MaxDocuments     = 10
+	MaxDocumentBytes = 10 << 20
+)
+
+// A NewDocument comes with a referral. Its content says what medium it is.
+type NewDocument struct {
+	Kind    string // one of domain.DocumentKinds; empty: other
+	Title   string
+	Content []byte
+}
+
+// A ReferralDocument is a document that the partner sent. It lies under the key of its referral.
+type ReferralDocument struct {
+	Kind   string    `json:"kind"`
+	Title  string    `json:"title"`
+	Media  string    `json:"media"`
+	Size   int64     `json:"size" doc:"Bytes"`
+	Digest string    `json:"digest" doc:"SHA-256 of the content, hex"`
+	Blob   string    `json:"blob" doc:"Names it within its referral"`
+	At     time.Time `json:"at"`
+}
+
+func (n NewDocument) medium() (domain.Medium, bool) {
+	return domain.Sniff(n.Content[:min(len(n.Content), 32<<10)])
+}
+
+func checkDocuments(list []NewDocument, earlier []ReferralDocument) (f domain.Checker) {
+	if n := len(list) + len(earlier); n > MaxDocuments {
+		f.Addf("documents", "has %d entries; at most %d are possible", n, MaxDocuments)
+		return f
+	}
+	var size int64
+	for _, d := range earlier {
+		size += d.Size
+	}
+	for i, d := range list {
+		at := domain.Indexed("documents", i)
+		f.OneOfOrEmpty(at+".kind", d.Kind, domain.DocumentKinds...)
+		f.Need(at+".title", d.Title, domain.MaxValue)
+		if size += int64(len(d.Content)); len(d.Content) == 0 {
+			f.Addf(at+".content", "is empty")
+		} else if _, known := d.medium(); !known {
+			f.Addf(at+".content", "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text")
+		}
+	}
+	if size > MaxDocumentBytes {
+		f.Addf("documents", "must be 0 to %d bytes", int64(MaxDocumentBytes))
+	}
+	return f
+}
+
+// storeDocuments keeps the contents. Housekeeping removes those that no referral comes to name.
+func (r *room) storeDocuments(ctx context.Context, id ID, list []NewDocument) (stored []ReferralDocument, err error) {
+	for _, n := range list {
+		medium, _ := n.medium()
+		d := ReferralDocument{Kind: cmp.Or(n.Kind, "other"), Title: n.Title, Media: medium.Type, At: r.now()}
+		content := bytes.NewReader(photo.WithoutPosition(n.Content))
+		if d.Blob, d.Size, d.Digest, err = r.cfg.Blobs.PutBlob(ctx, string(id), content); err != nil {
+			return nil, err
+		}
+		stored = append(stored, d)
+	}
+	return stored, nil
+}
+
+func keepDocuments(tx domain.Tx, keep func(name string)) error {
+	return stored.All(tx, table.PartnerReferrals, func(_, _ string, file ReferralFile) error {
+		for _, d := range file.Documents {
+			keep(d.Blob)
+		}
+		return nil
+	})
+}
+
+// Document opens a document of a referral for whoever may read cases like it. The caller closes the content.
+func (r *Register) Document(ctx context.Context, by domain.Actor, id ID, blob string) (domain.Document, io.ReadCloser, error) {
+	var d ReferralDocument
+	err := r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "document of a referral", func(tx *domain.Reader) error {
+		rec, err := r.load(tx, id)
+		if err != nil {
+			return err
+		}
+		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
+		shown, err := r.shownTo(tx, by, rec)
+		if shown.Withheld {
+			return errWithheld
+		}
+		if d, _ = domain.First(shown.Documents, func(d ReferralDocument) bool { return d.Blob == blob }); d.Blob == "" {
+			return cmp.Or(err, errNoReferral)
+		}
+		return readsCases(tx, by)
+	})
+	if err != nil {
+		return domain.Document{}, nil, err
+	}
+	content, err := r.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	return d.inCase(""), content, err
+}
+
+func (d ReferralDocument) inCase(id domain.CaseID) domain.Document {
+	return domain.Document{ID: domain.DocumentID(d.Blob), Case: id, Kind: d.Kind, Title: d.Title, Media: d.Media, Size: d.Size, Digest: d.Digest}
+}
+
+// hasUnfiled reports whether a referral has documents that its case lacks.
+func (k Card) hasUnfiled() bool { return k.Case != "" && !k.Shredded && k.Filed < k.Documents }
+
+// fileDocuments copies the documents of a referral into its case, so that they travel and end with it. Content
+// is stored outside a transaction, so this follows the answer; what fails is left to fileLeftovers.
+func (r *room) fileDocuments(ctx context.Context, id ID) {
+	var rec *record
+	err := r.cfg.Store.View(func(tx domain.Tx) (err error) {
+		rec, err = r.load(tx, id)
+		return err
+	})
+	for ; err == nil && rec.hasUnfiled(); rec.Filed++ {
+		err = r.fileDocument(context.WithoutCancel(ctx), rec)
+	}
+	if kind, _ := domain.Explain(err); err != nil && (kind == domain.Internal || kind == domain.Unavailable) {
+		r.cfg.Log.Warn("a document of a partner is not in its case yet", "referral", id, "err", err)
+	}
+}
+
+// copyToCase copies the content of a document. One that a restore has lost is filed as lost, or else it
+// would keep all later ones out of the case.
+func (r *room) copyToCase(ctx context.Context, rec *record, from ReferralDocument) (domain.Document, error) {
+	d := from.inCase(rec.Case)
+	content, err := r.cfg.Blobs.OpenBlob(string(rec.ID), from.Blob)
+	if errors.Is(err, domain.NotFound) {
+		d.Lost = r.cfg.Now().UTC()
+		return d, nil
+	}
+	if err != nil {
+		return d, err
+	}
+	defer func() { _ = content.Close() }() // it was only read
+	d.Blob, _, _, err = r.cfg.Blobs.PutBlob(ctx, string(rec.Case), content)
+	return d, err
+}
+
+func (r *room) fileDocument(ctx context.Context, rec *record) error {
+	d, err := r.copyToCase(ctx, rec, rec.file.Documents[rec.Filed])
+	if err != nil {
+		return err
+	}
+	err = r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		cards, err := cardsByID(tx, []string{string(rec.ID)})
+		if len(cards) == 0 || !cards[0].hasUnfiled() || cards[0].Filed != rec.Filed {
+			return cmp.Or(err, errMoved)
+		}
+		cards[0].Filed++
+		return cmp.Or(r.cfg.Cases.AddSenderDocument(tx, d), putCard(tx, cards[0]))
+	})
+	if err != nil {
+		_ = r.cfg.Blobs.DropBlob(d.Blob) // else housekeeping does
+	}
+	return err
+}
+
+// fileLeftovers files what a crash or a full disk has kept out of the cases.
+func (r *room) fileLeftovers(ctx context.Context) error {
+	var cards []Card
+	err := r.cfg.Plain(func(tx domain.Tx) (err error) {
+		cards, err = allCards(tx)
+		return err
+	})
+	for _, k := range cards {
+		if k.hasUnfiled() {
+			r.fileDocuments(ctx, k.ID)
+		}
+	}
+	return err
+}

@@ -1,0 +1,162 @@
+package partnerintake
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
+
+// How long a referral is kept. One that waits for the balai is never deleted. The table says how long
+// the file of a draft is, or of one that was declined or withdrawn.
+const (
+	keepEndedDays = 365 // the file of a referral, after its case ended here
+	keepCardYears = 5   // the number and the dates, after it was sent
+)
+
+// CardsKeptYears is for how long a report can count a referral.
+const CardsKeptYears = keepCardYears
+
+// Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
+func (r *Register) Sweep(ctx context.Context) error {
+	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx), r.freeRoom(ctx)); err != nil { // before their files go
+		return err
+	}
+	var ids []string
+	err := r.cfg.Store.View(func(tx domain.Tx) error {
+		cards, err := allCards(tx)
+		for _, k := range cards {
+			over, err1 := r.fileIsOld(tx, &k)
+			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
+			if err = cmp.Or(err, err1, err2); over || k.Shredded && (file != "" || r.cardIsOld(k)) || r.erasedIsOld(k) {
+				ids = append(ids, string(k.ID))
+			}
+		}
+		return err
+	})
+	if err != nil || len(ids) == 0 {
+		return err
+	}
+	// The update decides again, because somebody may have taken up a referral meanwhile.
+	owners, err := r.markShredded(ctx, ids)
+	if err != nil || len(owners) == 0 {
+		return err
+	}
+	return r.cfg.Shred(ctx, owners...)
+}
+
+func (r *Register) fileIsOld(tx domain.Tx, k *Card) (bool, error) {
+	if owed, _ := k.Owed(caseload.Progress{}, r.cfg.Zone); k.Shredded || owed != "" || k.Review != "" {
+		return false, nil
+	}
+	if k.Case == "" {
+		return r.now().After(k.Changed.AddDate(0, 0, table.PartnerReferrals.Days())), nil
+	}
+	c, err := domain.CaseOf(tx, k.Case)
+	if errors.Is(err, domain.NotFound) {
+		return true, nil
+	}
+	ended := c.State == domain.Closed || c.State == domain.HandedOver
+	return ended && r.now().After(cmp.Or(c.Ended, c.Changed).AddDate(0, 0, keepEndedDays)), err
+}
+
+// cardsByID leaves out the cards that are gone.
+func cardsByID(tx domain.Tx, ids []string) (cards []Card, err error) {
+	for _, id := range ids {
+		var k Card
+		if found, err := tx.Get(table.PartnerReferralCards, domain.NodeOwner, id, &k); err != nil {
+			return nil, err
+		} else if found {
+			cards = append(cards, k)
+		}
+	}
+	return cards, nil
+}
+
+// Keepers look after the files of referrals. An erasure cuts their cards loose from the case.
+func (r *Register) Keepers() []feature.Keeper {
+	return []feature.Keeper{{
+		Table:      table.PartnerReferrals,
+		Label:      domain.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
+		Sweep:      r.Sweep,
+		Files:      keepDocuments,
+		Unfinished: feature.UnfinishedWhere(table.PartnerReferralCards, func(k Card) (bool, []domain.CaseID) { return k.State == Sent, nil }),
+		Mend: func(ctx context.Context) error {
+			return cmp.Or(r.cfg.Store.Update(ctx, r.passStepsOn), r.cfg.Store.Update(ctx, r.markForReview))
+		},
+		Search: func(tx domain.Tx, see func(feature.Row)) error {
+			cards, err := allCards(tx)
+			for _, k := range cards {
+				id := string(k.ID)
+				row := feature.Row{Owner: id, ID: id, Key: id, Number: k.Number, Day: domain.DayOf(k.Changed.In(r.cfg.Zone))}
+				if row.Cases = []domain.CaseID{k.Case}; k.Case == "" {
+					var file ReferralFile
+					_, failed := tx.Get(table.PartnerReferrals, id, id, &file)
+					err = cmp.Or(err, failed)
+					row.Who, row.Waits = feature.WhoIs(file.claims()...), slices.Contains(Chain[1:], k.State)
+				}
+				see(row)
+			}
+			return err
+		},
+		Erase: func(ctx context.Context, _ feature.Who, rows []feature.Row) error {
+			return feature.Change(ctx, r.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
+				cards, err := cardsByID(tx, []string{row.ID})
+				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
+					err = cmp.Or(err, r.eraseSubject(tx, &k))
+					k.Review, k.Twin = "", ""
+					k.Secrecy = k.secrecyAfterErasure()
+					k.Case, k.Consent, k.Told, k.Shredded, k.Unread = "", "", "", true, time.Time{}
+					err = cmp.Or(err, putCard(tx, k))
+				}
+				return err
+			})
+		},
+	}}
+}
+
+// secrecyAfterErasure keeps a confidential card closed without saying which group the person was in.
+// The card of an accepted referral needs none, because nobody sees it without its case.
+func (k Card) secrecyAfterErasure() []domain.Secrecy {
+	if k.State == Accepted || len(k.Secrecy) == 0 {
+		return nil
+	}
+	return slices.Clone(domain.Secrecies)
+}
+
+// markShredded marks those of some cards whose time is over, and returns all marked ones that still have a file.
+// After a crash between marking and shredding, the next call returns them again.
+func (r *Register) markShredded(ctx context.Context, ids []string) (owners []string, err error) {
+	err = r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		cards, err := cardsByID(tx, ids)
+		for _, k := range cards {
+			picked, err1 := r.fileIsOld(tx, &k)
+			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
+			if err = cmp.Or(err, err1, err2); picked {
+				k.Shredded, k.Unread = true, time.Time{}
+				err = cmp.Or(err, putCard(tx, k))
+			}
+			if r.erasedIsOld(k) {
+				k.Erased = nil
+				err = cmp.Or(err, putCard(tx, k))
+			}
+			if k.Shredded && file != "" {
+				owners = append(owners, string(k.ID))
+			} else if k.Shredded && r.cardIsOld(k) {
+				err = cmp.Or(err, deleteCard(tx, k))
+			}
+		}
+		return err
+	})
+	return stored.UnlessFailed(owners, err)
+}
+
+// cardIsOld is also true of a card that was never sent.
+func (r *room) cardIsOld(k Card) bool { return r.now().After(k.Sent.AddDate(keepCardYears, 0, 0)) }

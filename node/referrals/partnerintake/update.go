@@ -1,0 +1,181 @@
+package partnerintake
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/input/photo"
+)
+
+// An escalation is what a message adds to the urgency and confidentiality of a referral.
+type escalation struct {
+	urgency domain.Urgency
+	groups  []domain.Secrecy
+}
+
+func (e escalation) any() bool { return e.urgency != "" || len(e.groups) > 0 }
+
+func (m Message) escalationOf(t ReferralText) (e escalation) {
+	if m.Urgency.Rank() < t.urgency().Rank() {
+		e.urgency = m.Urgency
+	}
+	for _, g := range m.Groups {
+		if !slices.Contains(t.Secrecy, g) && !slices.Contains(e.groups, g) {
+			e.groups = append(e.groups, g)
+		}
+	}
+	return e
+}
+
+// update applies a later message in one transaction.
+func (d *Desk) update(ctx context.Context, a Agent, id ID, m Message) (out InboundReferral, err error) {
+	if err := d.KnowsNews(); err != nil {
+		return out, err
+	}
+	docs, err := d.storeNewDocuments(ctx, a, id, m)
+	if err != nil {
+		return out, err
+	}
+	what := ofMessage
+	if m.Cancel {
+		what = "withdrawal of a referral"
+	}
+	err = d.change(ctx, a, id, what, func(tx domain.Tx, rec *record) error {
+		files, err := d.decide(rec, m)
+		if files {
+			err = d.fileMessage(tx, a, rec, m, docs)
+		}
+		if err != nil {
+			return err
+		}
+		if m.Cancel {
+			rec.withdraw(d.now())
+		}
+		out = rec.shownToPartner()
+		return nil
+	})
+	if err == nil && len(docs) > 0 {
+		d.fileDocuments(ctx, id)
+	}
+	return out, err
+}
+
+// storeNewDocuments stores nothing of a message that will be refused.
+func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message) ([]ReferralDocument, error) {
+	if len(m.Later.Documents) == 0 {
+		return nil, nil
+	}
+	var list []NewDocument
+	err := d.read(ctx, a, MayDraft, ofReferral, func(tx *domain.Reader) error {
+		rec, err := d.open(tx, a, id)
+		if err != nil {
+			return err
+		}
+		if files, err := d.decide(rec, m); !files || rec.Shredded {
+			return err
+		}
+		list = m.Later.Documents
+		if len(m.Subject) > 0 { // such a message may restate the whole referral
+			list = slices.DeleteFunc(slices.Clone(list), rec.file.hasDocument)
+		}
+		return domain.Faulty(checkDocuments(list, rec.file.Documents)...)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return d.storeDocuments(ctx, id, list)
+}
+
+func (f ReferralFile) hasDocument(n NewDocument) bool {
+	asSent := fmt.Sprintf("%x", sha256.Sum256(n.Content)) // earlier releases stored a photo with its position
+	asStored := fmt.Sprintf("%x", sha256.Sum256(photo.WithoutPosition(n.Content)))
+	return slices.ContainsFunc(f.Documents, func(d ReferralDocument) bool { return d.Digest == asSent || d.Digest == asStored })
+}
+
+func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs []ReferralDocument) error {
+	text := m.Later.Text
+	if rec.hasText(m) {
+		text = ""
+	}
+	rec.Later = append(rec.Later, m.print())
+	rec.Labels = rec.Labels.with(m.Later.Labels)
+	if len(m.Groups) > 0 && !rec.Discreet {
+		rec.Discreet, rec.ByAge = true, rec.State == Sent
+	}
+	subject, _ := m.Subject.withoutRecordOf(rec.ID)
+	if rec.Shredded { // nothing more is collected about somebody who was erased
+		if e := rec.Erased; e != nil {
+			e.Digests = e.Digests.Merged(e.digest(subject))
+		}
+		return nil
+	}
+	rec.file.Subject = rec.file.Person().Merged(subject)
+	rec.file.Documents = append(rec.file.Documents, docs...)
+	if m.First != nil && rec.State == Sent {
+		rec.file.fillPerson(m.First.ReferralText)
+	}
+	raised := m.escalationOf(rec.file.ReferralText)
+	switch {
+	case text != "":
+	case len(docs) > 0:
+		text = "Dokumen menyusul."
+	case raised.any():
+		text = "Pengirim menaikkan tingkat kemendesakan atau kerahasiaan rujukan ini."
+	default:
+		return nil
+	}
+	d.escalate(rec, m, raised)
+	return d.hearMessage(tx, rec, PartnerMessage{By: cmp.Or(m.Later.By, a.Name), Text: text}, raised)
+}
+
+// hasText reports whether a message restates what staff can read already: a retry under a new number does, and so
+// does the sender's copy of a referral that it cannot read back.
+func (rec *record) hasText(m Message) bool {
+	if m.First != nil {
+		return m.First.Need == rec.file.Need && (rec.State == Sent || m.First.Number == rec.Number) && rec.file.hasPerson(m.First.ReferralText)
+	}
+	if rec.partnerHears() {
+		return false
+	}
+	said := strings.Split(rec.file.Need, "\n")
+	for _, old := range rec.file.Messages {
+		said = append(said, strings.Split(old.Text, "\n")...)
+	}
+	return !slices.ContainsFunc(strings.Split(m.Later.Text, "\n"), func(line string) bool { return !slices.Contains(said, line) })
+}
+
+func (t ReferralText) hasPerson(other ReferralText) bool {
+	return slices.EqualFunc(t.claims(), other.claims(), func(a, b domain.Claim) bool { return a.Value == b.Value })
+}
+
+// fillPerson takes what the first message did not say of the person.
+func (t *ReferralText) fillPerson(from ReferralText) {
+	t.Name = cmp.Or(t.Name, from.Name)
+	t.Born = cmp.Or(t.Born, from.Born)
+	t.Sex = cmp.Or(t.Sex, from.Sex)
+	t.NIK = cmp.Or(t.NIK, from.NIK)
+	t.Address = cmp.Or(t.Address, from.Address)
+	t.Phone = cmp.Or(t.Phone, from.Phone)
+}
+
+// escalate raises a referral, and brings forward the time by which staff must answer it or read the message.
+func (d *Desk) escalate(rec *record, m Message, raised escalation) {
+	rec.file.Secrecy = append(rec.file.Secrecy, raised.groups...)
+	rec.file.Urgency = cmp.Or(raised.urgency, rec.file.Urgency)
+	stillWaits := rec.State == Declined && m.Urgency == domain.Within24h // the sender has not heard of the refusal
+	if m.Cancel || raised.urgency == "" && !stillWaits {
+		return
+	}
+	due, deadline := d.now().Add(m.Urgency.Term()), &rec.ReadBy
+	if rec.State == Sent {
+		deadline = &rec.Due
+	}
+	if deadline.IsZero() || due.Before(*deadline) {
+		*deadline = due
+	}
+}

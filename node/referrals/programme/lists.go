@@ -1,0 +1,82 @@
+package programme
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+)
+
+var titles = map[string]string{
+	"KPD":  "Kartu Penyandang Disabilitas",
+	"nik":  "NIK",
+	"ktp":  "KTP",
+	"kk":   "Kartu Keluarga",
+	"akta": "Akta Kelahiran",
+	"kia":  "Kartu Identitas Anak",
+}
+
+// Title is the official name of a programme or an identity paper.
+func Title(programme string) string { return cmp.Or(titles[programme], programme) }
+
+// OwnLists are what a balai adds to the built-in lists.
+type OwnLists = letter.OwnLists
+
+const maxOwn = 100
+
+func checkOwnLists(l OwnLists) error {
+	var f domain.Checker
+	for field, n := range map[string]int{"programmes": len(l.Programmes), "laws": len(l.Laws)} {
+		if n > maxOwn {
+			f.Addf(field, "has %d entries; at most %d are possible", n, maxOwn)
+			return domain.Faulty(f...)
+		}
+	}
+	taken := append(caseload.BuiltInProgrammes(), "lainnya")
+	once := func(field, name string) {
+		name = strings.TrimSpace(name)
+		if slices.ContainsFunc(taken, func(t string) bool { return strings.EqualFold(t, name) || strings.EqualFold(Title(t), name) }) {
+			f.Addf(field, "is there twice")
+		}
+		taken = append(taken, name)
+	}
+	for i, name := range l.Programmes {
+		f.Need(domain.Indexed("programmes", i), name, 80)
+		once(domain.Indexed("programmes", i), name)
+	}
+	for i, law := range l.Laws {
+		f.Within(domain.Indexed("laws", i), law.Check())
+		once(domain.Indexed("laws", i)+".code", law.Code)
+	}
+	return domain.Faulty(f...)
+}
+
+// Lists returns what the balai added. It names nobody, so all staff may read it.
+func (s *Service) Lists(ctx context.Context, by domain.Actor) (l OwnLists, err error) {
+	err = s.cfg.Ask(ctx, by, domain.ReadStatus, ofLists, func(tx domain.Tx) error {
+		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &l)
+		return err
+	})
+	return l, err
+}
+
+// SetLists replaces the lists that were read at version.
+func (s *Service) SetLists(ctx context.Context, by domain.Actor, version uint64, l OwnLists) (OwnLists, error) {
+	l.Version = version + 1
+	return l, s.cfg.Write(ctx, by, domain.SetUp, ofLists, func(tx *domain.Reader) error {
+		var was OwnLists
+		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &was)
+		if err := cmp.Or(err, checkOwnLists(l)); err != nil {
+			return err
+		}
+		if was.Version != version {
+			return domain.Stale(was, l)
+		}
+		return tx.Put(table.Settings, domain.NodeOwner, letter.OwnListsRow, l)
+	})
+}

@@ -1,0 +1,146 @@
+package programme
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
+
+// listedClaims returns what the list of names for a programme says of a person.
+func listedClaims(programme string, p domain.Person) map[domain.ClaimKind]string {
+	kinds := []domain.ClaimKind{
+		domain.ClaimName, domain.ClaimNIK, domain.ClaimKK, domain.ClaimSex,
+		domain.ClaimBirthplace, domain.ClaimBorn, domain.ClaimAddress,
+	}
+	if p.Value(domain.ClaimName) == "" {
+		kinds = append(kinds, domain.ClaimAlias)
+	}
+	if p.Value(domain.ClaimAddress) == "" {
+		kinds = append(kinds, domain.ClaimRegion)
+	}
+	if slices.Contains(care.CivilKinds, programme) {
+		kinds = append(kinds, domain.ClaimMother)
+	}
+	claims := map[domain.ClaimKind]string{}
+	for _, kind := range kinds {
+		if value := p.Value(kind); value != "" || kind == domain.ClaimName { // the list always has something for a name
+			claims[kind] = value
+		}
+	}
+	return claims
+}
+
+// entryOn makes the entry of a person from what was known on a day.
+func (n Nomination) entryOn(tx domain.Tx, p domain.Person, day domain.Day) (caseload.SignedEntry, error) {
+	entry := caseload.SignedEntry{Claims: listedClaims(n.Programme, p)}
+	if slices.Contains(care.CivilKinds, n.Programme) {
+		return entry, nil
+	}
+	known, err := caseload.OutcomesOf(tx, n.Case, "DTSEN")
+	var newest domain.Day
+	for _, o := range known {
+		if o.Decile > 0 && o.Day >= newest && o.Day <= day {
+			entry.Decile, newest = strconv.Itoa(o.Decile), o.Day
+		}
+	}
+	return entry, err
+}
+
+// fixEntries gives each member the entry that the head signs. Two records of one person share a place.
+func (s *Service) fixEntries(tx domain.Tx, by domain.Actor, members []member) error {
+	var listed []AnnexPerson
+	for i, m := range members {
+		p, err1 := domain.PersonFor(tx, s.cfg.Gate, by, m.c)
+		entry, err2 := m.entryOn(tx, p, s.cfg.Today())
+		if err := cmp.Or(err1, err2); err != nil {
+			return err
+		}
+		person := annexPersonOf(entry)
+		entry.Place = slices.IndexFunc(listed, person.isDoubleOf) + 1
+		if entry.Place == 0 {
+			listed = append(listed, person)
+			entry.Place = len(listed)
+		}
+		entry.At, entry.Groups = s.cfg.Clock(), m.c.Groups()
+		members[i].Signed = &entry
+	}
+	for _, m := range members {
+		m.Signed.Of = len(listed)
+	}
+	return nil
+}
+
+// signedEntry returns the entry as it was signed. An earlier release stored none. Its entry is made from
+// the claims that were known when its letter was written.
+func (s *Service) signedEntry(tx domain.Tx, n Nomination, p domain.Person) (caseload.SignedEntry, error) {
+	if n.Signed != nil {
+		return *n.Signed, nil
+	}
+	written, err1 := n.letterWritten(tx)
+	at := cmp.Or(written, n.Sent.Plus(1).In(s.cfg.Zone).Add(-time.Second))
+	entry, err2 := n.entryOn(tx, p.AsOf(at), n.Sent)
+	entry.At = at
+	return entry, cmp.Or(err1, err2)
+}
+
+// letterWritten is zero for a reader who may not find letters.
+func (n Nomination) letterWritten(tx domain.Tx) (at time.Time, err error) {
+	r, isReader := tx.(*domain.Reader)
+	if !isReader || r.Admit(domain.Find, n.Proposal, nil, nil) == nil { // the letter names nobody, and has a key of its own
+		var cover letter.Letter
+		cover, err = stored.Row[letter.Letter](tx, table.Letters, n.Proposal, n.Proposal)
+		at = cover.Created
+	}
+	return at, err
+}
+
+func annexPersonOf(e caseload.SignedEntry) AnnexPerson {
+	return AnnexPerson{
+		Place:      e.Place,
+		Name:       cmp.Or(e.Claims[domain.ClaimName], e.Claims[domain.ClaimAlias], domain.Person{}.Name()),
+		NIK:        e.Claims[domain.ClaimNIK],
+		KK:         e.Claims[domain.ClaimKK],
+		Sex:        e.Claims[domain.ClaimSex],
+		Birthplace: e.Claims[domain.ClaimBirthplace],
+		Born:       e.Claims[domain.ClaimBorn],
+		Address:    cmp.Or(e.Claims[domain.ClaimAddress], domain.Place(e.Claims[domain.ClaimRegion])),
+		Mother:     e.Claims[domain.ClaimMother],
+		Decile:     e.Decile,
+	}
+}
+
+func (p AnnexPerson) isDoubleOf(other AnnexPerson) bool {
+	return p.NIK != "" && p.NIK == other.NIK && p.Name == other.Name
+}
+
+// annexPerson returns a person as signed, with the changes since that by may know of.
+func (s *Service) annexPerson(r *domain.Reader, by domain.Actor, n Nomination, c domain.Case) (AnnexPerson, error) {
+	whole, err1 := domain.PersonOf(r, c)
+	p, err2 := domain.PersonFor(r, s.cfg.Gate, by, c)
+	signed, err3 := s.signedEntry(r, n, p)
+	now, err4 := n.entryOn(r, p, s.cfg.Today())
+	out := annexPersonOf(signed)
+	out.Number = c.Number
+	for _, kind := range domain.ClaimKinds() {
+		was, is := signed.Claims[kind], p.Value(kind)
+		isListed := was != "" || now.Claims[kind] != ""
+		if isListed && was != is && is == whole.Value(kind) {
+			row := letter.ClaimRow(kind, was)
+			out.Changes = append(out.Changes, letter.LaterChange{Label: row.Name, Signed: row.Value, Now: letter.ClaimRow(kind, is).Value})
+		}
+	}
+	if now.Decile != signed.Decile {
+		out.Changes = append(out.Changes, letter.LaterChange{Label: decileLabel, Signed: signed.Decile, Now: now.Decile})
+	}
+	return out, cmp.Or(err1, err2, err3, err4)
+}
+
+const decileLabel = "Desil DTSEN"

@@ -1,0 +1,75 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/platform/loop"
+	"serasi/node/platform/store"
+)
+
+// newKeyID is the row of Settings that is true until the folder has a backup for the key in force.
+const newKeyID = "backup key is new"
+
+// SetBackupKey makes a recipient the recovery key, which starts backups and backup peers. If that takes a
+// second person it reports that it waits; their confirmation then does the same. The error is Invalid or Forbidden.
+func (k *Keeper) SetBackupKey(ctx context.Context, by domain.Actor, recipient string) (waits bool, err error) {
+	if err := k.folder.Allow(ctx, by, domain.ManageNode); err != nil {
+		return false, err
+	}
+	recipient = strings.TrimSpace(recipient)
+	kept, err := k.Recipient()
+	err = cmp.Or(err, store.CheckRecipients(recipient))
+	if err != nil || recipient == strings.TrimSpace(kept) {
+		return false, err
+	}
+	err = k.chooseKey(ctx, by, recipient)
+	if access.WaitsForSecond(err) {
+		return true, nil
+	}
+	return false, err
+}
+
+// chooseKey sets the recovery key of all later backups, or asks a second person.
+func (k *Keeper) chooseKey(ctx context.Context, by domain.Actor, recipient string) error {
+	if err := store.CheckRecipients(recipient); err != nil {
+		return err
+	}
+	ask := access.Second{Act: access.SecondKey, About: KeyFingerprint(recipient), Change: access.SecondChange{Recipient: recipient}}
+	return k.accounts.ByTwo(ctx, by, ask, func(r *domain.Reader) error {
+		r.Line.Act, r.Line.Why = "set backup key", ask.About
+		return k.storeKey(r, recipient)
+	})
+}
+
+// storeKey puts a key in force. It opens none of the earlier backups, so a new one is made and read back at once.
+func (k *Keeper) storeKey(tx domain.Tx, recipient string) error {
+	tx.After(k.wake)
+	return errors.Join(
+		// The backup itself has to know: a restored node goes on making them.
+		tx.Put(table.Settings, domain.NodeOwner, recipientID, recipient),
+		tx.Put(table.Settings, domain.NodeOwner, newKeyID, true),
+		tx.Delete(table.Settings, domain.NodeOwner, provenID),
+	)
+}
+
+func (k *Keeper) wake() { loop.Ring(k.bell) }
+
+// noteBackup stores when a backup was made and read back, unless the key was replaced meanwhile.
+func (k *Keeper) noteBackup(tx domain.Tx, recipient string, readBack bool) error {
+	var inForce string
+	if _, err := tx.Get(table.Settings, domain.NodeOwner, recipientID, &inForce); err != nil || inForce != recipient {
+		return err
+	}
+	now := k.folder.Clock().UTC()
+	err := errors.Join(tx.Put(table.Settings, domain.NodeOwner, backedUpID, now), tx.Delete(table.Settings, domain.NodeOwner, newKeyID))
+	if err != nil || !readBack {
+		return err
+	}
+	return tx.Put(table.Settings, domain.NodeOwner, provenID, now)
+}

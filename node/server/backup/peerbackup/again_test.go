@@ -1,0 +1,172 @@
+package peerbackup
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"serasi/federation/rpc"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/store"
+	"serasi/node/tests/nodetest/wait"
+)
+
+// GWA has some pieces of MGL and never had room for a link. SRK lacks one document.
+func TestAFullPeerDoesNotStopTheRestoreFromTheOther(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, 20*time.Millisecond)
+		mgl, gwa := w.of("MGL"), w.of("GWA")
+		lost, kept := mgl.attach("a", "hilang"), mgl.attach("b", "selamat")
+		mgl.waitKept()
+		mgl.stop()
+		gwa.stop()
+		w.must(os.Remove(filepath.Join(gwa.cfg.Dir, keptFolder, "MGL", linksFile)))
+		w.must(os.Remove(filepath.Join(w.of("SRK").cfg.Dir, keptFolder, "MGL", piecesFolder, lost)))
+		gwa.start().state()
+
+		back, got, err := w.burn()
+		w.must(err)
+		if got.Lacking != 1 || documentOf(back, "b", kept) != "selamat" || len(got.Sources) != 2 || !got.Sources[0].Until.IsZero() {
+			t.Errorf("came back as %+v", got)
+		}
+	})
+}
+
+func TestAPeerThatFallsSilentIsNamedWithTheWayOn(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, 20*time.Millisecond)
+		blob := w.of("MGL").attach("a", "hanya di GWA")
+		w.of("MGL").waitKept()
+		w.of("MGL").stop()
+		w.must(os.Remove(filepath.Join(w.of("SRK").cfg.Dir, keptFolder, "MGL", piecesFolder, blob)))
+		w.change(func() {
+			w.tamper = func(keeper domain.BalaiCode, r request, answer []byte) ([]byte, error) {
+				if keeper == "GWA" && r.Ask == askGet {
+					return nil, os.ErrDeadlineExceeded
+				}
+				return answer, nil
+			}
+		})
+		_, _, err := w.burn()
+		if _, words := domain.Explain(err); !strings.Contains(words, "GWA has stopped answering") || !strings.Contains(words, "--from") {
+			t.Fatalf("the restore says: %v", err)
+		}
+		if _, got, err := w.fetchFrom("SRK"); err != nil || got.Lacking != 1 {
+			t.Errorf("with --from: %+v, %v", got, err)
+		}
+		w.change(func() { w.tamper = nil })
+		if back, _, err := w.fetch(); err != nil || documentOf(back, "a", blob) != "hanya di GWA" {
+			t.Errorf("when it is on again: %v", err)
+		}
+	})
+}
+
+func TestAWaitingDocumentIsCountedOnce(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, 20*time.Millisecond)
+		mgl := w.of("MGL")
+		mgl.waitKept()
+		w.change(func() {
+			w.tamper = func(_ domain.BalaiCode, r request, answer []byte) ([]byte, error) {
+				if waiting := mgl.view().Keepers[0].Documents; waiting > 1 {
+					t.Errorf("one document is counted as %d before the call %q", waiting, r.Ask)
+				}
+				return answer, nil
+			}
+		})
+		mgl.attach("a", "surat")
+		mgl.waitKept()
+	})
+}
+
+func TestARestartHidesNoLag(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, 20*time.Millisecond)
+		mgl := w.of("MGL")
+		mgl.waitKept()
+		c := mgl.settings()
+		c.BudgetMB = 1
+		w.must(mgl.folder.SaveSetting(t.Context(), settingsRow, c))
+		mgl.attach("a", strings.Repeat("x", 1_100_000))
+		mgl.waitKept()
+		mgl.attach("b", "menunggu")
+		gwa := func() health.Keeper { return w.of("MGL").view().Keepers[0] }
+		w.until("a document to wait", func() bool { return gwa().Documents == 1 })
+		w.change(func() { w.silent["GWA"] = true })
+		mgl.write("c", "belum sampai")
+		w.until("the lag to be saved", func() bool {
+			saved := mgl.savedLags()["GWA"]
+			return gwa().Trouble == health.KeeperSilent && saved.Until.Equal(gwa().Until) && !saved.LacksSince.IsZero() && saved.Documents == 1
+		})
+		was := gwa()
+		mgl.stop()
+		w.ahead.Add(int64(3 * time.Hour))
+		mgl.start()
+		w.until("the next try", func() bool { return gwa().Trouble == health.KeeperSilent })
+		now := gwa()
+		if !now.Until.Equal(was.Until) || !now.LacksSince.Equal(was.LacksSince) || now.Documents != 1 || !now.DocumentsSince.Equal(was.DocumentsSince) {
+			t.Errorf("before the restart %+v, after it %+v", was, now)
+		}
+		w.change(func() { w.silent["GWA"] = false })
+		w.until("the lag to end", func() bool { return gwa().LacksSince.IsZero() && gwa().DocumentsSince.IsZero() })
+	})
+}
+
+func TestSavedKeysOpenWithEitherTheRootKeyOrTheRecoveryKey(t *testing.T) {
+	t.Parallel()
+	w := &world{t: t}
+	invitation, err := rpc.Invitation{Inviter: "SRK", Endpoints: []string{"a:1"}, Code: "MGL", Expires: time.Unix(6000, 0)}.Encode()
+	w.must(err)
+	_, first, err := store.RecoveryKey()
+	w.must(err)
+	_, second, err := store.RecoveryKey()
+	w.must(err)
+	cfg := w.config()
+	cfg.Key, cfg.Ask = "passphrase", func() ([]byte, error) { return []byte("a passphrase for tests"), nil }
+	otherRoot := cfg
+	otherRoot.Key = w.config().Key
+	saved, err := applicationFor(cfg, first, invitation)
+	w.must(err)
+	w.must(saved.save())
+
+	if a, err := applicationFor(cfg, second, invitation+"\r\n"); err != nil || !a.ID.PublicKey().Equal(saved.ID.PublicKey()) {
+		t.Errorf("with another recovery key: %v", err)
+	}
+	if _, err := applicationFor(otherRoot, second, invitation); !errors.Is(err, domain.Invalid) {
+		t.Errorf("with neither key: %v", err)
+	}
+	if a, err := applicationFor(otherRoot, first, invitation); err != nil || !a.ID.PublicKey().Equal(saved.ID.PublicKey()) || a.save() != nil {
+		t.Errorf("with another root key: %v", err)
+	}
+}
+
+func FuzzSavedApplication(f *testing.F) {
+	w := &world{t: f}
+	golden, err := os.ReadFile("testdata/application-1/keys")
+	w.must(err)
+	recovery, err := os.ReadFile("testdata/application-1/recovery.txt")
+	w.must(err)
+	f.Add(golden)
+	f.Add(golden[:len(golden)/2])
+	f.Fuzz(func(t *testing.T, content []byte) {
+		a := &application{recovery: string(recovery), dir: t.TempDir()}
+		if err := os.WriteFile(filepath.Join(a.dir, applicationFile), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		err := a.load()
+		if err != nil && (string(content) == string(golden) || !errors.Is(err, domain.Invalid)) {
+			t.Fatal(err)
+		}
+		if err == nil && (a.ID.Code != "MGL" || a.ID.Advertise != "mgl.example:7400" || !a.Filed) {
+			t.Errorf("read the keys of %s at %s", a.ID.Code, a.ID.Advertise)
+		}
+	})
+}

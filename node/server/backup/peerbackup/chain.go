@@ -1,0 +1,399 @@
+package peerbackup
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"serasi/node/domain"
+	"serasi/node/platform/store"
+	"serasi/node/server/datadir"
+)
+
+const (
+	ownFolder = "keeping" // in the data folder: the shelf of what the keepers are to have
+	partsFile = "parts"   // on that shelf: for each part of the base a keyed digest of its text, and its name
+
+	generationEnds = 35 * 24 * time.Hour
+	newBaseAfter   = 28 * 24 * time.Hour // a poor line has a week for it
+	quietTicks     = 15                  // then a batch goes although it is empty, so that a restore can tell quiet from loss
+	pastChains     = 64
+)
+
+// chainRow is in backups and not in what keepers have. So a node that comes from a file knows how far
+// its keepers were then.
+const chainRow = datadir.NotKeptRow + "chain"
+
+// A chain is an unbroken run of batches, as the node remembers it.
+type chain struct {
+	position
+	At    store.Point `json:"at"`
+	Base  name        `json:"base"` // link of the newest
+	Begun time.Time   `json:"begun"`
+	Raft  string      `json:"raft"` // the incarnation that cuts it
+
+	Recovery  name   `json:"recovery"`  // of the recipient of the recovery key
+	Recipient string `json:"recipient"` // of pieces
+	Key       name   `json:"key"`       // piece that opens the others
+
+	Limit     batchLimit `json:"limit,omitzero"`
+	EarlyBase time.Time  `json:"earlyBase,omitzero"` // when an empty peer last made it cut a base
+
+	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
+	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
+}
+
+// includes reports whether the store has all that a keeper has up to p. linkAt may be nil; it names the
+// batches that led to c, for a machine that was put back may have cut others under the same numbers.
+func (c chain) includes(p position, linkAt func(chain, n uint64) (name, bool)) bool {
+	known, met := append(slices.Clone(c.Past), c.position), false
+	if slices.Contains(known, p) {
+		return true
+	}
+	if linkAt != nil {
+		if last, found := linkAt(p.Chain, p.N); found && last != p.Last {
+			return false
+		}
+	}
+	for _, k := range known {
+		if k.Chain == p.Chain && p.N < k.N {
+			return true
+		}
+		met = met || k.Chain == p.Chain
+	}
+	return !met && p.Rank < known[0].Rank
+}
+
+// A cutter turns the commits of the store into links and pieces on the node's own shelf. One goroutine uses it.
+type cutter struct {
+	folder *datadir.Folder
+	shelf  *shelf
+	chain  chain
+	named  map[string]bool // documents of the generation that are not gone
+	cutAt  time.Time       // of this run of the program
+
+	tick     time.Duration
+	tidiedAt time.Time
+	urgent   map[name]bool // documents of the generation that go first
+}
+
+func openCutter(f *datadir.Folder) (c *cutter, err error) {
+	c = &cutter{folder: f, tick: tickOf(f)}
+	if c.shelf, err = openShelf(filepath.Join(f.Config.Dir, ownFolder)); err != nil {
+		return nil, err
+	}
+	if err := f.Setting(chainRow, &c.chain); err != nil {
+		return nil, err
+	}
+	g, l, ok := c.generation()
+	sameKey := g.base.signer().Equal(f.ID.PublicKey()) // backup peers take nothing under a former key
+	if ok && sameKey && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String() {
+		c.named = map[string]bool{}
+		for _, p := range g.pieces(l) {
+			if p.document {
+				c.named[p.name.String()] = true
+			}
+		}
+	}
+	return c, nil
+}
+
+func (c *cutter) generation() (g generation, l list, ok bool) {
+	for _, g := range generationsOf(c.shelf.links()) {
+		if g.base.name == c.chain.Base {
+			l, err := c.shelf.listOf(g.base)
+			return g, l, err == nil
+		}
+	}
+	return g, l, false
+}
+
+// cut makes a batch if there is something to say, and a base if one is due. A rank above zero breaks
+// the chain, and the next one has at least that.
+func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64, due bool) error {
+	if c.folder.DB.Damage() != nil { // a base would lack rows, and replace a good one
+		if c.named == nil {
+			return store.ErrDamaged
+		}
+		return c.batch(ctx, time.Since(c.cutAt) >= quiet)
+	}
+	if c.named == nil || rank > 0 || c.chain.Recovery != nameOf([]byte(recovery)) {
+		return c.begin(ctx, recovery, rank)
+	}
+	err := c.batch(ctx, due || time.Since(c.cutAt) >= quiet)
+	switch {
+	case errors.Is(err, store.ErrGap):
+		return c.begin(ctx, recovery, 0)
+	case err == nil && due:
+		return c.base(ctx, c.chain)
+	}
+	return err
+}
+
+func (c *cutter) batch(ctx context.Context, evenEmpty bool) error {
+	made := c.folder.Clock()
+	text, cut, changed, err := c.folder.DB.CutBatch(ctx, c.chain.At, c.named)
+	if err != nil || !changed && !evenEmpty {
+		return err
+	}
+	if len(cut.Documents) > documentsABatch {
+		return store.ErrGap
+	}
+	next := c.chain
+	l := link{linkHead: linkHead{Chain: next.Chain, Rank: next.Rank, N: next.N + 1, Made: made.UnixMilli(), Prev: next.Last}, Documents: blobNames(cut.Documents)}
+	if l.Body, err = c.seal(next, text); err != nil {
+		return err
+	}
+	if err := errors.Join(syncPath(c.shelf.path(l.Body)), c.shelf.syncPieces()); err != nil {
+		return err
+	}
+	l = l.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
+	next.position, next.At = l.position(), cut.At
+	next.Limit = next.Limit.add(made, c.tick)
+	if err := c.commit(ctx, l, next); err != nil {
+		return err
+	}
+	for _, blob := range cut.Documents {
+		c.named[blob] = true
+	}
+	for _, blob := range cut.Dropped {
+		delete(c.named, blob)
+	}
+	return nil
+}
+
+func (c *cutter) seal(in chain, text []byte) (name, error) {
+	sealed, err := c.folder.DB.SealPiece(in.Recipient, text)
+	if err != nil {
+		return name{}, err
+	}
+	return c.shelf.put(sealed)
+}
+
+// commit makes a link count. If only the shelf gets it, the chain breaks, and nobody has seen that link.
+func (c *cutter) commit(ctx context.Context, l link, next chain) error {
+	err := c.shelf.add(record{since: l.made(), link: l})
+	if err == nil {
+		err = c.folder.SaveSetting(context.WithoutCancel(ctx), chainRow, next)
+	}
+	if err != nil {
+		c.named = nil
+		return err
+	}
+	c.chain, c.cutAt = next, time.Now()
+	return nil
+}
+
+func blobNames(blobs []string) []name {
+	all := make([]name, len(blobs))
+	for i, blob := range blobs {
+		_ = all[i].UnmarshalText([]byte(blob)) // the store has checked it
+	}
+	return all
+}
+
+// begin starts a new chain: at first, after a restore, for a new recovery key, and after a gap.
+func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error {
+	c.named = nil
+	next, id := c.chain, c.folder.ID
+	if next.Chain != 0 {
+		next.Past = append(slices.Clone(next.Past[max(0, len(next.Past)-pastChains):]), next.position)
+	}
+	var random [8]byte
+	_, _ = rand.Read(random[:])   // never fails
+	for _, p := range next.Past { // one that was given up may rank higher
+		rank = max(rank, p.Rank+1)
+	}
+	next.position = position{Chain: binary.BigEndian.Uint64(random[:]) | 1, Rank: max(next.Rank+1, rank)}
+	next.Unsure = next.Unsure || next.Raft != id.Raft.String() && id.Incarnation > 1
+	next.Raft = id.Raft.String()
+	if _, lost := c.shelf.read(next.Key); lost != nil || next.Recovery != nameOf([]byte(recovery)) {
+		recipient, key, err := store.NewPieceKey(recovery)
+		if err != nil {
+			return err
+		}
+		if next.Key, err = c.shelf.put(key); err != nil {
+			return err
+		}
+		next.Recovery, next.Recipient = nameOf([]byte(recovery)), recipient
+		return c.base(ctx, next, next.Key)
+	}
+	return c.base(ctx, next)
+}
+
+// base seals only the parts whose text is new. A chain that goes on keeps its Point: the next batch then
+// fits behind the old base as well, for a keeper that does not have the new one yet.
+// If it fails, the fresh pieces go: each try seals others.
+func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error) {
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, c.shelf.remove(fresh))
+		}
+	}()
+	if err := rememberHashes(ctx, c.folder, c.chain.position, c.shelf.links()); err != nil { // tidy drops those links
+		return err
+	}
+	reserve := c.folder.DB.Stats().MinFree
+	made, before := c.folder.Clock(), c.sealedParts()
+	l, pairs := list{parts: []name{next.Key}}, []name(nil)
+	cut, err := c.folder.DB.CutBase(ctx, func(text []byte) (err error) {
+		mac := hmac.New(sha256.New, []byte(next.Recipient))
+		mac.Write(text)
+		digest := name(mac.Sum(nil)[:16])
+		part, known := before[digest]
+		if !known || !c.shelf.sound(part) {
+			if !c.hasRoom(reserve + uint64(len(text))) {
+				return errNoRoom
+			}
+			part, err = c.seal(next, text)
+			fresh = append(fresh, part)
+		}
+		l.parts, pairs = append(l.parts, part), append(pairs, digest, part)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	l.documents = blobNames(cut.Documents)
+	base := link{linkHead: linkHead{Base: true, Chain: next.Chain, Rank: next.Rank, N: next.N, Made: made.UnixMilli(), Prev: next.Last}}
+	base.Documents = pastNames(next.Past)
+	encoded := l.encode()
+	if !c.shelf.has(nameOf(encoded)) { // else the base in force has the same list
+		fresh = append(fresh, nameOf(encoded))
+	}
+	if base.Body, err = c.shelf.put(encoded); err != nil {
+		return err
+	}
+	if err := os.WriteFile(filepath.Join(c.shelf.dir, partsFile), appendNames(nil, pairs), 0o600); err != nil {
+		return err
+	}
+	base = base.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
+	if next.Base, next.Begun = base.name, made; next.Chain != c.chain.Chain {
+		next.At = cut.At
+	}
+	if err := c.commit(ctx, base, next); err != nil {
+		return err
+	}
+	// The next batch names again what only one of the two bases has.
+	named := map[string]bool{}
+	for _, blob := range cut.Documents {
+		if c.named == nil || c.named[blob] {
+			named[blob] = true
+		}
+	}
+	c.named, c.urgent = named, nil
+	return nil
+}
+
+var errNoRoom = errors.New("keeping: the disk has no room for a new base")
+
+func (c *cutter) hasRoom(bytes uint64) bool {
+	free, _, err := datadir.SystemOf(c.folder.Config).Room(c.folder.Config.Dir)
+	return err != nil || free >= bytes // then the write tells
+}
+
+// sealedParts are those of the last base. Without the file all are sealed anew.
+func (c *cutter) sealedParts() map[name]name {
+	b, _ := os.ReadFile(filepath.Join(c.shelf.dir, partsFile))
+	pairs, _ := splitNames(b)
+	all := map[name]name{}
+	for i := 0; i+1 < len(pairs); i += 2 {
+		all[pairs[i]] = pairs[i+1]
+	}
+	return all
+}
+
+// tidy leaves the newest generation on the shelf, and for a day the batches before it, which a keeper may still lack.
+func (c *cutter) tidy() error {
+	c.tidiedAt = time.Now()
+	if damaged, err := c.shelf.repairLinks(c.folder.Clock()); err != nil {
+		return err
+	} else if damaged {
+		c.folder.NoteRepair(ownFolder)
+	}
+	g, l, ok := c.generation()
+	if !ok {
+		return nil
+	}
+	keep, err := c.shelf.newMarks()
+	if err != nil {
+		return err
+	}
+	now := c.folder.Clock()
+	keep.generation(g, l)
+	for _, r := range c.shelf.records {
+		if !r.Base && r.Chain == c.chain.Chain && domain.Since(now, r.since) < unnamedFor {
+			keep.links[r.name] = true
+			keep.piece(r.Body)
+		}
+	}
+	return c.shelf.keepOnly(keep, now)
+}
+
+// An offer is what the keepers are to have. Nobody changes it.
+type offer struct {
+	chain
+	shelf   *shelf // only its files
+	base    link
+	batches []link // of the chain, without a gap; some may be older than the base
+	pieces  []wanted
+	urgent  map[name]bool
+}
+
+func (c *cutter) offer() (*offer, bool) {
+	g, l, ok := c.generation()
+	if !ok || g.last().position() != c.chain.position {
+		c.named = nil
+		return nil, false
+	}
+	o := &offer{chain: c.chain, shelf: c.shelf, base: g.base, pieces: g.pieces(l), urgent: c.urgent}
+	for _, r := range c.shelf.records {
+		if !r.Base && r.Chain == c.chain.Chain {
+			o.batches = append(o.batches, r.link)
+		}
+	}
+	return o, true
+}
+
+// extend is offer after one more batch, without reading the whole generation again.
+func (c *cutter) extend(o *offer) (*offer, bool) {
+	if o == nil || len(c.shelf.records) == 0 {
+		return c.offer()
+	}
+	last := c.shelf.records[len(c.shelf.records)-1].link
+	if o.Base != c.chain.Base || !last.follows(o.position) || last.position() != c.chain.position {
+		return c.offer()
+	}
+	// Whoever holds o never looks beyond its lengths.
+	return &offer{
+		chain: c.chain, shelf: c.shelf, base: o.base, urgent: c.urgent,
+		batches: append(o.batches, last), pieces: last.appendPieces(o.pieces),
+	}, true
+}
+
+func (o *offer) batch(n uint64) (link, bool) {
+	if i, found := slices.BinarySearchFunc(o.batches, n, func(l link, n uint64) int { return cmp.Compare(l.N, n) }); found {
+		return o.batches[i], true
+	}
+	return link{}, false
+}
+
+func (o *offer) names(piece name) bool {
+	return slices.ContainsFunc(o.pieces, func(p wanted) bool { return p.name == piece }) ||
+		slices.ContainsFunc(o.batches, func(l link) bool { return l.Body == piece })
+}
+
+func (o *offer) has(p position) bool {
+	return o.includes(p, func(chain, n uint64) (name, bool) {
+		l, found := o.batch(n)
+		return l.name, found && chain == o.Chain
+	})
+}

@@ -1,0 +1,338 @@
+package peerbackup
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"time"
+
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
+	"serasi/node/platform/loop"
+	"serasi/node/server/datadir"
+)
+
+const (
+	keepersWanted = 2
+	usualLimitGB  = 100 // ten years of the largest balai, with photos that were shrunk
+	usualBudgetMB = 200
+	replacedAfter = 3 * 24 * time.Hour // of trouble, for a keeper that the head did not choose
+	toldFor       = 7 * 24 * time.Hour // that a copy was handed out
+
+	settingsRow = "keepers"
+	provenRow   = datadir.NotKeptRow + "proven"
+	handedRow   = "copies handed out"
+)
+
+// settings are the head's choice, and the keepers in force.
+type settings struct {
+	health.KeeperChoice
+	InForce []domain.BalaiCode `json:"inForce,omitempty"`
+}
+
+func (c settings) limit() int64  { return int64(cmp.Or(c.LimitGB, usualLimitGB)) * 1e9 }
+func (c settings) budget() int64 { return int64(cmp.Or(c.BudgetMB, usualBudgetMB)) * 1e6 }
+
+func (s *Service) settings() (c settings) {
+	_ = s.folder.Setting(settingsRow, &c) // an unreadable store has a check of its own
+	return c
+}
+
+// A statement is what a member says as a keeper. A node of an earlier release says nothing.
+type statement struct {
+	Keeps  []domain.BalaiCode `json:"keeps,omitempty"`
+	Full   bool               `json:"full,omitempty"`
+	Handed []handed           `json:"handed,omitempty"`
+	Mails  bool               `json:"mails,omitempty"` // it can write to the admin of a server that is down
+
+	Gigabytes   map[domain.BalaiCode]uint32 `json:"gigabytes,omitempty"` // that each balai has here
+	QuotaLeftMB map[domain.BalaiCode]uint32 `json:"quotaLeftMB,omitempty"`
+}
+
+type handed struct {
+	Balai    domain.BalaiCode `json:"balai"`
+	At       time.Time        `json:"at"`
+	Admitted uint64           `json:"admitted"` // the event that allowed it
+}
+
+func (s *Service) statements() map[domain.BalaiCode]statement {
+	all := map[domain.BalaiCode]statement{}
+	for code, body := range s.federation.KeepingStatements() {
+		var said statement
+		if json.Unmarshal(body, &said) == nil {
+			all[code] = said
+		}
+	}
+	return all
+}
+
+func (s *Service) statedKeepersOf(balai domain.BalaiCode) (keepers []domain.BalaiCode) {
+	for code, said := range s.statements() {
+		if code != balai && slices.Contains(said.Keeps, balai) {
+			keepers = append(keepers, code)
+		}
+	}
+	slices.Sort(keepers)
+	return keepers
+}
+
+// state tells the members when this node has something new to say.
+func (s *Service) state() {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	said := statement{Full: s.freeRoom() < s.spare(), Handed: s.handedLately(), Gigabytes: s.gigabytesKept()}
+	said.QuotaLeftMB, said.Mails = s.quotasLeft(), s.folder.Config.Alerts.Relay != ""
+	for _, w := range s.allWards() {
+		if !w.released() {
+			said.Keeps = append(said.Keeps, w.code)
+		}
+	}
+	body, _ := json.Marshal(said) // of words, times and numbers
+	if !bytes.Equal(body, s.stated) && s.federation.StateKeeping(body) == nil {
+		s.stated = body
+	}
+}
+
+func (s *Service) handedLately() (all []handed) {
+	_ = s.folder.Setting(handedRow, &all) // an unreadable store has a check of its own
+	return slices.DeleteFunc(all, func(h handed) bool { return domain.Since(s.folder.Clock(), h.At) > toldFor })
+}
+
+func (s *Service) noteHandedOut(ctx context.Context, balai domain.BalaiCode, admitted uint64) (err error) {
+	s.rowMu.Lock()
+	all := s.handedLately()
+	told := slices.ContainsFunc(all, func(h handed) bool { return h.Balai == balai && h.Admitted == admitted })
+	if !told {
+		all = append(all, handed{balai, s.folder.Clock().UTC().Truncate(time.Second), admitted})
+		line := domain.Line{Name: "SERASI", Via: "node", Act: "hand out copy", Why: string(balai), Outcome: domain.Done}
+		err = s.folder.Record(ctx, line)
+		if err == nil { // with the setting saved, the next request gets the copy and writes no line
+			err = s.folder.SaveSetting(ctx, handedRow, all)
+		}
+	}
+	s.rowMu.Unlock()
+	if !told {
+		s.state()
+	}
+	return err
+}
+
+func (s *Service) provenAt(keeper domain.BalaiCode) time.Time {
+	var all map[domain.BalaiCode]time.Time
+	_ = s.folder.Setting(provenRow, &all) // then it is proven again
+	return all[keeper]
+}
+
+func (s *Service) noteProven(ctx context.Context, keeper domain.BalaiCode, at time.Time) error {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	all := map[domain.BalaiCode]time.Time{}
+	if err := s.folder.Setting(provenRow, &all); err != nil || all[keeper].Equal(at) {
+		return err
+	}
+	all[keeper] = at
+	return s.folder.SaveSetting(ctx, provenRow, all)
+}
+
+// candidates are the members that can keep this balai, the best first: one that does so already, one with
+// room, one that keeps few. The rest goes by a hash of both codes, so that not all choose the same.
+func (s *Service) candidates() []domain.BalaiCode {
+	self, said := s.folder.ID.Balai(), s.statements()
+	delete(said, self)
+	key := func(code domain.BalaiCode) []byte {
+		lot, st := nameOf([]byte(self+" "+code)), said[code]
+		return append([]byte{flag(!slices.Contains(st.Keeps, self)), flag(st.Full), byte(min(len(st.Keeps), 255))}, lot[:]...) //nolint:gosec // bounded
+	}
+	return slices.SortedFunc(maps.Keys(said), func(a, b domain.BalaiCode) int { return bytes.Compare(key(a), key(b)) })
+}
+
+func flag(set bool) byte {
+	if set {
+		return 1
+	}
+	return 0
+}
+
+// settle returns the keepers: those that the head chose, one on another island, those in force, and others until there are two.
+func (s *Service) settle(ctx context.Context) ([]domain.BalaiCode, error) {
+	s.rowMu.Lock()
+	defer s.rowMu.Unlock()
+	var c settings
+	if err := s.folder.Setting(settingsRow, &c); err != nil {
+		return nil, err
+	}
+	var well, ill []domain.BalaiCode
+	place := placeOf(s)
+	for _, code := range place.inGoodStanding(slices.Concat(c.InForce, s.candidates())) {
+		if s.hasLongTrouble(code) {
+			ill = append(ill, code)
+		} else {
+			well = append(well, code)
+		}
+	}
+	chosen := place.inGoodStanding(c.Chosen)
+	var keepers []domain.BalaiCode
+	for _, code := range slices.Concat(chosen, place.farPeer(chosen, well, c.InForce), s.preferAlwaysOn(well, c.InForce), ill) {
+		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) {
+			keepers = append(keepers, code)
+		}
+	}
+	if slices.Equal(keepers, c.InForce) {
+		return keepers, nil
+	}
+	c.InForce = keepers
+	return keepers, s.folder.SaveSetting(ctx, settingsRow, c)
+}
+
+// preferAlwaysOn moves members that stay on before those that are switched off regularly. Only one that answers
+// and has room takes the place of a backup peer.
+func (s *Service) preferAlwaysOn(codes, inForce []domain.BalaiCode) []domain.BalaiCode {
+	if !slices.ContainsFunc(codes, func(code domain.BalaiCode) bool { return s.federation.Presence(code).PartTime }) {
+		return codes
+	}
+	said := s.statements()
+	preferred := slices.DeleteFunc(slices.Clone(codes), func(code domain.BalaiCode) bool {
+		p := s.federation.Presence(code)
+		return p.PartTime || !slices.Contains(inForce, code) && (!p.Alive || said[code].Full)
+	})
+	return append(preferred, codes...)
+}
+
+// hasLongTrouble is false while all keepers have trouble: then it is this node's own line.
+func (s *Service) hasLongTrouble(code domain.BalaiCode) (long bool) {
+	othersWork := false
+	for _, l := range s.allLanes() {
+		state := l.state()
+		long = long || l.keeper == code && time.Since(state.worked) > replacedAfter
+		othersWork = othersWork || l.keeper != code && state.trouble == ""
+	}
+	return long && othersWork && !s.federation.Presence(code).MayBeOff
+}
+
+// ChooseKeepers sets who keeps this balai, and what keeping may cost it. A former keeper goes on
+// until the new ones have all.
+func (s *Service) ChooseKeepers(ctx context.Context, by domain.Actor, choice health.KeeperChoice) (health.Keepers, error) {
+	s.rowMu.Lock()
+	c, candidates := s.settings(), s.candidates()
+	choice.Chosen = slices.DeleteFunc(slices.Clone(choice.Chosen), func(code domain.BalaiCode) bool { return code == "" })
+	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *domain.Reader) error {
+		if err := cmp.Or(access.NotSuspended(r), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
+			return err
+		}
+		c.KeeperChoice, r.Line.Why = choice, domain.Joined(choice.Chosen)
+		return r.Put(table.Settings, domain.NodeOwner, settingsRow, c)
+	})
+	s.rowMu.Unlock()
+	if err == nil {
+		_, err = s.settle(ctx)
+	}
+	loop.Ring(s.bell)
+	return s.view(), err
+}
+
+func checkChoice(c health.KeeperChoice, able []domain.BalaiCode) error {
+	var faults []domain.Fault
+	switch {
+	case len(c.Chosen) > keepersWanted || len(c.Chosen) == keepersWanted && c.Chosen[0] == c.Chosen[1]:
+		faults = append(faults, domain.Fault{Field: "chosen", Words: "must be at most two different balai"})
+	case slices.ContainsFunc(c.Chosen, func(code domain.BalaiCode) bool { return !slices.Contains(able, code) }):
+		faults = append(faults, domain.Fault{Field: "chosen", Words: "must be other members whose program can keep a copy"})
+	}
+	if c.LimitGB < 0 || c.LimitGB > 100_000 {
+		faults = append(faults, domain.Fault{Field: "limitGB", Words: "must be between 1 and 100000"})
+	}
+	if c.BudgetMB < 0 || c.BudgetMB > 100_000 {
+		faults = append(faults, domain.Fault{Field: "budgetMB", Words: "must be between 1 and 100000"})
+	}
+	return domain.Faulty(faults...)
+}
+
+// Keepers says who keeps this balai and how far, and whom it keeps.
+func (s *Service) Keepers(ctx context.Context, by domain.Actor) (health.Keepers, error) {
+	if err := s.folder.Allow(ctx, by, domain.ReadStatus); err != nil {
+		return health.Keepers{}, err
+	}
+	return s.view(), nil
+}
+
+func (s *Service) view() health.Keepers {
+	c := s.settings()
+	recovery, _ := s.recovery() // an unreadable store has a check of its own
+	v := health.Keepers{
+		KeeperChoice: health.KeeperChoice{Chosen: c.Chosen, LimitGB: int(c.limit() / 1e9), BudgetMB: int(c.budget() / 1e6)},
+		Keyed:        recovery != "", Keepers: s.keepers(c), Candidates: slices.Sorted(slices.Values(s.candidates())), HandedOut: s.handedOut(),
+		SameIsland: placeOf(s).lacksFarPeer(c.InForce),
+	}
+	for _, w := range s.allWards() {
+		var h holding
+		w.describe(&h)
+		w.mu.Lock()
+		kept := health.KeptCopy{Balai: w.code, Bytes: w.used + w.noes.Size, Ending: w.released()}
+		w.mu.Unlock()
+		if l, err := decodeLink(h.Whole); err == nil {
+			kept.Until = l.made()
+		}
+		v.Kept = append(v.Kept, kept)
+	}
+	return v
+}
+
+func (s *Service) handedOut() (all []health.HandedOut) {
+	for keeper, said := range s.statements() {
+		for _, h := range said.Handed[:min(len(said.Handed), 16)] {
+			if domain.IsBalai(h.Balai) && domain.Elapsed(s.folder.Clock().Add(time.Hour), h.At) < toldFor {
+				all = append(all, health.HandedOut{Balai: h.Balai, By: keeper, At: h.At})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b health.HandedOut) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.By, b.By)) })
+	return all
+}
+
+// returned believes a keeper only where the ledger has the admission, so that no member can wake people at will.
+func (s *Service) returned() map[domain.BalaiCode]uint64 {
+	all := map[domain.BalaiCode]uint64{}
+	for _, said := range s.statements() {
+		for _, h := range said.Handed[:min(len(said.Handed), 16)] {
+			if h.Admitted > 0 && all[h.Balai] == 0 && s.federation.Admission(h.Balai) == h.Admitted {
+				all[h.Balai] = h.Admitted
+			}
+		}
+	}
+	return all
+}
+
+// AddFacts tells the health checks and the statement of health how this balai is kept.
+func (s *Service) AddFacts(b *health.Backup, now time.Time) {
+	recovery, _ := s.recovery() // an unreadable store has a check of its own
+	if s.every < 0 {
+		return
+	}
+	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
+	choice := s.settings()
+	b.Keeping.Keepers, b.Keeping.SameIsland = s.keepers(choice), placeOf(s).lacksFarPeer(choice.InForce)
+	b.Keeping.Unasked = s.awaitsPeers(choice.InForce)
+	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.Keepers)
+	for _, w := range s.allWards() {
+		if !w.released() {
+			b.Keeping.Keeps = append(b.Keeping.Keeps, w.code)
+		}
+	}
+	for _, k := range b.Keeping.Keepers {
+		fact := health.Keeping{Balai: k.Balai, Proven: -1}
+		if !k.Proven.IsZero() {
+			fact.Proven = domain.Since(now, k.Proven)
+		}
+		if k.Until.IsZero() || k.Trouble == health.KeeperNewer {
+			fact.Behind = -1
+		} else if !k.LacksSince.IsZero() {
+			fact.Behind = domain.Since(now, k.LacksSince)
+		}
+		b.Keepers = append(b.Keepers, fact)
+	}
+}

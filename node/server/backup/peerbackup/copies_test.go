@@ -1,0 +1,115 @@
+package peerbackup
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/tests/nodetest/wait"
+)
+
+// image stops b and copies its disk.
+func (b *balai) image() (dir string) {
+	b.stop()
+	dir = filepath.Join(b.t.TempDir(), "image")
+	b.must(os.CopyFS(dir, os.DirFS(b.cfg.Dir)))
+	return dir
+}
+
+// SRK has the newer work, and is silent while a node of an older state goes on with GWA.
+func TestAStaleKeeperNeverWinsUnasked(t *testing.T) {
+	t.Parallel()
+	for what, newChain := range map[string]bool{"a disk that was put back": false, "a restore from a file": true} {
+		t.Run(what, func(t *testing.T) {
+			t.Parallel()
+			wait.Bubble(t, func(t *testing.T) {
+				w := newWorld(t, tick)
+				mgl := w.of("MGL")
+				mgl.waitKeptAt("lama", "GWA", "SRK")
+				image := mgl.image()
+				w.silence(true, "GWA")
+				mgl = mgl.start()
+				mgl.waitKeptAt("baru", "SRK")
+				mgl.stop()
+
+				w.silence(true, "SRK")
+				w.silence(false, "GWA")
+				if mgl.cfg.Dir = image; newChain {
+					w.must(os.RemoveAll(filepath.Join(image, ownFolder)))
+				}
+				mgl = mgl.start()
+				for _, text := range []string{"satu", "dua", "tiga", "lain"} { // further than SRK is
+					mgl.waitKeptAt(text, "GWA")
+				}
+				w.silence(false, "SRK")
+				w.until("the head to be told", func() bool { return mgl.view().Keepers[1].Trouble == health.KeeperNewer })
+
+				if _, _, err := w.burn(); !errors.Is(err, domain.Conflict) || !strings.Contains(err.Error(), "--from") {
+					t.Fatalf("nobody chooses: %v", err)
+				}
+				back, got, err := w.fetchFrom("SRK")
+				if err != nil || noteOf(back, "owner") != "baru" || !got.Sources[0].GivenUp {
+					t.Fatalf("from SRK: %+v, %v", got, err)
+				}
+				var restored chain
+				w.must(back.Setting(chainRow, &restored))
+				if !restored.includes(w.wardAt("GWA").generations()[0].last().position(), nil) {
+					t.Error("the head would be asked again about what was given up")
+				}
+				if back, _, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "lain" {
+					t.Errorf("from GWA: %v", err)
+				}
+			})
+		})
+	}
+}
+
+func TestASilentKeeperIsNotPassedOverUnasked(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.waitKeptAt("lama", "GWA", "SRK")
+		w.until("both to say that they keep it", func() bool { return len(mgl.statedKeepersOf("MGL")) == 2 })
+		w.silence(true, "GWA")
+		mgl.waitKeptAt("antara", "SRK")
+		mgl.breakChain(mgl.offer.Load(), 5) // a new chain that has grown from what GWA has is no other history
+		w.until("the new chain", func() bool { return mgl.offer.Load().Rank == 5 })
+		mgl.waitKeptAt("baru", "SRK")
+		mgl.stop()
+		w.silence(false, "GWA")
+		w.silence(true, "SRK")
+		if _, _, err := w.burn(); !errors.Is(err, domain.Unavailable) || !strings.Contains(err.Error(), "--from GWA") {
+			t.Fatalf("nobody chooses: %v", err)
+		}
+		if back, got, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "lama" || !got.Sources[1].Silent {
+			t.Errorf("without it: %+v, %v", got, err)
+		}
+		w.silence(false, "SRK")
+		if back, got, err := w.fetch(); err != nil || noteOf(back, "owner") != "baru" || !got.Sources[0].Short || got.Sources[1].Short {
+			t.Errorf("with both: %+v, %v", got, err)
+		}
+	})
+}
+
+func TestAKeeperThatLacksWhatItClaimsIsNamed(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.waitKeptAt("lama", "GWA", "SRK")
+		w.silence(true, "GWA")
+		mgl.waitKeptAt("antara", "SRK")
+		mgl.waitKeptAt("baru", "SRK")
+		mgl.stop()
+		w.silence(false, "GWA")
+		w.must(os.Remove(w.wardAt("SRK").path(w.wardAt("SRK").generations()[0].last().Body)))
+		if _, got, err := w.burn(); err != nil || !got.Sources[1].False || got.Sources[0].False {
+			t.Errorf("%+v, %v", got, err)
+		}
+	})
+}

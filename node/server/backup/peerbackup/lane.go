@@ -1,0 +1,489 @@
+package peerbackup
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"sync"
+	"time"
+
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/store"
+)
+
+// A lane brings one keeper up to the offer. Batches go first, between any two calls of other work.
+type lane struct {
+	service *Service
+	keeper  domain.BalaiCode
+	bell    chan struct{}
+	stop    context.CancelFunc
+	stopped <-chan struct{}
+	checks  chan chan<- error // requests for the storage check
+
+	// Only its goroutine uses these.
+	known   bool     // top and base are what the keeper has
+	top     position // where its newest chain ends
+	base    name
+	filled  int64 // it has the pieces of that base's generation before this one
+	early   sentEarly
+	day     time.Time
+	spent   int64     // bytes of documents in the 24 hours from day
+	refuted time.Time // when it last gave a false proof
+	noes    laneNoes
+	done    bool // it is a former keeper, and was released
+
+	checkDue bool
+
+	mu sync.Mutex // guards what follows
+	laneState
+}
+
+// laneState is what the node knows of a keeper.
+type laneState struct {
+	former    bool      // it is no keeper any more, and is released once the present ones have all
+	heard     time.Time // when it first answered in this run
+	whole     link      // the last that a restore from there would reach
+	newer     bool      // that is more than this node has
+	compared  bool      // with this node, in this run
+	rank      uint64
+	documents int    // that wait for the budget or for room
+	trouble   string // one of health's words, or empty
+	worked    time.Time
+}
+
+func (l *lane) state() laneState {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.laneState
+}
+
+func (l *lane) note(change func(*laneState)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	change(&l.laneState)
+}
+
+func (l *lane) run(ctx context.Context) {
+	var requested chan<- error
+	for {
+		err := l.round(ctx)
+		l.report(ctx, err)
+		if requested != nil {
+			requested <- err
+			requested = nil
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-l.bell:
+		case requested = <-l.checks:
+			l.checkDue = true
+		}
+	}
+}
+
+func (l *lane) report(ctx context.Context, err error) {
+	trouble := ""
+	switch {
+	case ctx.Err() != nil, errors.Is(err, errOwnDamage):
+		return
+	case errors.Is(err, domain.TooMany), err == nil && l.noes.full:
+		trouble = health.KeeperFull
+	case !l.refuted.IsZero():
+		trouble = health.KeeperFails
+	case err != nil:
+		trouble = health.KeeperSilent
+	}
+	if err != nil && trouble != l.state().trouble {
+		l.service.folder.Log.Warn("a keeper does not get the copy of this balai", "keeper", l.keeper, "err", err)
+	}
+	l.known = l.known && err == nil
+	l.note(func(s *laneState) {
+		if s.trouble = trouble; trouble == "" {
+			s.worked = time.Now()
+		}
+	})
+}
+
+func (l *lane) ask(ctx context.Context, r request, data []byte) (answer, error) {
+	a, _, err := ask(ctx, l.service.federation, l.keeper, r, data)
+	return a, err
+}
+
+func (l *lane) round(ctx context.Context) error {
+	o, former := l.service.offer.Load(), l.state().former
+	l.noes.full, l.done = false, l.done && former
+	switch {
+	case l.done, o == nil && l.noes.known && l.state().compared:
+		return nil
+	case o == nil:
+		return l.learnWithoutOffer(ctx)
+	case !l.known || l.top.Chain != o.Chain:
+		if err := l.learn(ctx, o); err != nil {
+			return err
+		}
+	}
+	switch s := l.state(); {
+	case s.newer, !l.service.isSure(o):
+		return l.sendNoes(ctx, l.sendSomeNoes)
+	case former && l.service.isKeptElsewhere():
+		_, err := l.ask(ctx, request{Ask: askRelease}, nil)
+		l.done = err == nil
+		return err
+	case former && s.whole.signed == nil: // any member can say that it is a keeper
+		return nil
+	case l.top.Chain != o.Chain && l.top.Rank >= o.Rank: // a chain of a lost disk that never became whole
+		l.service.breakChain(o, l.top.Rank+1)
+		return nil
+	case l.top.Chain != o.Chain:
+		newest := l.service.offerForEmptyPeer(ctx, o)
+		if newest.Chain != o.Chain { // the next round compares the peer with that chain
+			return nil
+		}
+		o = newest
+	}
+	err := l.sendAll(ctx, o)
+	if errors.Is(err, domain.TooMany) { // the list has room of its own
+		err = errors.Join(err, l.sendNoes(ctx, l.sendSomeNoes))
+	}
+	return err
+}
+
+func (l *lane) sendAll(ctx context.Context, o *offer) error {
+	l.countWaiting(o)
+	noes := func(ctx context.Context, o *offer) error {
+		return l.sendNoes(ctx, func(ctx context.Context) error { return l.sendBatches(ctx, o) })
+	}
+	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, noes, l.fill, l.proveIfDue} {
+		if err := step(ctx, o); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sendNoes repeats some, which sends a few, until none waits.
+func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) (err error) {
+	for err == nil && l.noesWait() {
+		err = cmp.Or(ctx.Err(), some(ctx))
+	}
+	return err
+}
+
+// askHolding believes of a keeper only what this balai has signed or sealed.
+func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, err error) {
+	a, err := l.ask(ctx, request{Ask: askHolding}, nil)
+	if err != nil {
+		return newest, whole, base, err
+	}
+	self := l.service.folder.ID.Balai()
+	keys := append(l.service.federation.Keys(self).All(), l.service.folder.ID.PublicKey())
+	var links [2]link
+	for i, signed := range [][]byte{a.Holding.Newest, a.Holding.Whole} {
+		if signed == nil {
+			continue
+		}
+		if links[i], err = genuineLink(signed, self, keys); err != nil {
+			return newest, whole, base, err
+		}
+	}
+	if a.Holding.Newest == nil && l.state().former { // it never was a keeper, and has nothing to tell
+		a.Holding.Noes = tally{}
+	}
+	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes, links[0])
+}
+
+func (l *lane) learnWithoutOffer(ctx context.Context) error {
+	_, whole, _, err := l.askHolding(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = l.service.compare(ctx, l.keeper, whole, nil)
+	l.note(func(s *laneState) { s.compared = err == nil })
+	return err
+}
+
+func (l *lane) learn(ctx context.Context, o *offer) error {
+	newest, whole, base, err := l.askHolding(ctx)
+	if err != nil {
+		return err
+	}
+	if base != l.base || newest.Chain != l.top.Chain || newest.N < l.top.N { // or its own disk was put back
+		l.filled, l.early = 0, sentEarly{}
+	}
+	l.known, l.top, l.base = true, newest.position(), base
+	l.countWaiting(o)
+	newer, err := l.service.compare(ctx, l.keeper, whole, o)
+	l.note(func(s *laneState) {
+		s.heard, s.whole, s.newer, s.rank = cmp.Or(s.heard, time.Now()), whole, newer, newest.Rank
+		s.compared = true
+	})
+	if whole.signed != nil {
+		return err
+	}
+	if newest.Chain == o.Chain && !o.has(l.top) {
+		l.service.breakChain(o, o.Rank+1)
+	}
+	return l.service.noteProven(ctx, l.keeper, time.Time{}) // what it proved is gone
+}
+
+// sendBatches sends those of the newest offer, if that is still of the same chain, and some noes.
+func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
+	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
+		sent, err := l.sendNextBatches(ctx, o)
+		if err != nil {
+			return err
+		}
+		if len(sent) == 0 {
+			break
+		}
+		for _, batch := range sent {
+			l.noteSent(o, batch)
+		}
+	}
+	return l.sendSomeNoes(ctx)
+}
+
+func (l *lane) noteSent(o *offer, batch link) {
+	l.top = batch.position()
+	if len(batch.Documents) > 0 {
+		l.countWaiting(o) // counted anew, because the last count may include them
+	}
+	l.note(func(s *laneState) {
+		if batch.follows(s.whole.position()) {
+			s.whole = batch
+		}
+	})
+}
+
+func (l *lane) sendBase(ctx context.Context, o *offer) error {
+	if l.base == o.Base {
+		return nil
+	}
+	if err := l.send(ctx, o, wanted{name: o.base.Body}, o.base.signed, true); err != nil {
+		return err
+	}
+	if l.base, l.filled = o.Base, 0; l.top.Chain != o.Chain || l.top.N < o.base.N {
+		l.top = o.base.position()
+	}
+	l.countWaiting(o)
+	return l.sendBatches(ctx, o)
+}
+
+func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
+	if p.document {
+		return store.SealedDocument(l.service.folder.Config.Dir, p.name.String())
+	}
+	content, err := o.shelf.read(p.name)
+	if err != nil {
+		return nil, nil, l.replaceOwnCopy(o, p.name)
+	}
+	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), nil
+}
+
+// errOwnDamage is no fault of a keeper.
+var errOwnDamage = errors.New("keeping: a file of this node is damaged, and is being repaired")
+
+func (l *lane) replaceOwnCopy(o *offer, unreadable name) error {
+	l.service.offerMu.Lock()
+	defer l.service.offerMu.Unlock()
+	if newest := l.service.offer.Load(); newest.isOf(o) && newest.names(unreadable) { // else the piece was only tidied away
+		l.service.folder.NoteRepair(ownFolder)
+		l.service.breakChain(o, o.Rank+1)
+	}
+	return errOwnDamage
+}
+
+// checkOwn reads a piece of this node from the device. The error is fs.ErrNotExist for a document that is gone.
+func (l *lane) checkOwn(o *offer, p wanted) error {
+	if !p.document && !o.shelf.sound(p.name) {
+		return l.replaceOwnCopy(o, p.name)
+	}
+	if !p.document {
+		return nil
+	}
+	err := l.service.folder.DB.Documents().Verify(p.name.String())
+	if errors.Is(err, store.ErrDamaged) {
+		return errOwnDamage
+	}
+	return err
+}
+
+// send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
+func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) error {
+	if p.document { // a keeper never replaces a piece, so a damaged one must not go out
+		if err := l.checkOwn(o, p); err != nil {
+			return err
+		}
+	}
+	content, file, err := l.open(o, p)
+	if err != nil {
+		return err
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	c := chunk{Name: p.name, Size: content.Size()}
+	if p.document {
+		sum, err := digestOf(content)
+		if err != nil {
+			return err
+		}
+		c.Document = name(sum[:16])
+	}
+	if c.Size <= chunkBytes { // else the first call only asks where to go on
+		c.Length = c.Size
+	}
+	for {
+		data, r := make([]byte, c.Length), request{Ask: askPut, Chunks: []chunk{c}}
+		if _, err := io.ReadFull(io.NewSectionReader(content, c.Offset, c.Length), data); err != nil {
+			return err
+		}
+		if link != nil && c.Offset+c.Length == c.Size {
+			r.Links = [][]byte{link}
+		}
+		a, err := l.ask(ctx, r, data)
+		if p.document {
+			l.spent += c.Length
+		}
+		switch {
+		case err != nil, a.Have == c.Size && (link == nil || r.Links != nil):
+			return err
+		case a.Have < c.Offset+c.Length || a.Have > c.Size || a.Have == c.Offset && r.Links != nil:
+			return errMalformed
+		case yields:
+			if err := l.sendBatches(ctx, o); err != nil {
+				return err
+			}
+		}
+		c.Offset, c.Length = a.Have, min(chunkBytes, c.Size-a.Have)
+	}
+}
+
+// fill sends the parts and documents that the keeper lacks.
+func (l *lane) fill(ctx context.Context, o *offer) error {
+	if l.filled == 0 { // the keeper may have lost them
+		l.early = sentEarly{}
+	}
+	for l.filled < int64(len(o.pieces)) && l.service.offer.Load().isOf(o) {
+		if l.filled > 0 && o.pieces[l.filled].link != nil { // a batch came with its link
+			l.filled++
+			continue
+		}
+		if err := l.sendUrgent(ctx, o); err != nil {
+			return err
+		}
+		if o.pieces[l.filled].document && !l.maySpend() {
+			break
+		}
+		before := l.filled
+		if err := l.fillSome(ctx, o); err != nil || l.filled == before {
+			l.countWaiting(o)
+			return err
+		}
+	}
+	l.countWaiting(o)
+	return nil
+}
+
+func (o *offer) isOf(other *offer) bool { return o != nil && o.Base == other.Base }
+
+func (l *lane) countWaiting(o *offer) {
+	waiting := 0
+	if newest := l.service.offer.Load(); newest.isOf(o) {
+		o = newest
+	}
+	for _, p := range o.pieces[min(l.filled, int64(len(o.pieces))):] {
+		if p.document && !l.early.documents[p.name] {
+			waiting++
+		}
+	}
+	l.note(func(s *laneState) { s.documents = waiting })
+}
+
+func (l *lane) maySpend() bool {
+	if now := l.service.folder.Clock(); domain.Elapsed(now, l.day) >= 24*time.Hour {
+		l.day, l.spent = now, 0
+	}
+	return l.spent < l.service.settings().budget()
+}
+
+func (l *lane) fillSome(ctx context.Context, o *offer) error {
+	a, err := l.ask(ctx, request{Ask: askLacks, Name: o.Base, From: l.filled}, nil)
+	if err != nil {
+		return err
+	}
+	var parts []wanted
+	var documents []int64
+	for _, i := range a.Lacks {
+		switch {
+		case i < 0 || i >= int64(len(o.pieces)):
+		case o.pieces[i].document:
+			documents = append(documents, i)
+		default:
+			parts = append(parts, o.pieces[i])
+		}
+	}
+	if err := l.sendParts(ctx, o, parts); err != nil {
+		return err
+	}
+	if len(parts) > 0 || l.state().whole.position() != l.top { // the base may be whole now
+		if err := l.learn(ctx, l.service.newest(o)); err != nil {
+			return err
+		}
+	}
+	return l.sendDocuments(ctx, o, documents, a.To)
+}
+
+// sendDocuments sends those that the keeper lacks before the piece end, as far as the daily limit allows.
+func (l *lane) sendDocuments(ctx context.Context, o *offer, documents []int64, end int64) error {
+	for _, i := range documents {
+		l.filled = i
+		if err := l.sendUrgent(ctx, o); err != nil {
+			return err
+		}
+		if l.early.documents[o.pieces[i].name] {
+			continue
+		}
+		if !l.maySpend() {
+			return nil
+		}
+		if err := l.send(ctx, o, o.pieces[i], nil, true); err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
+			return err
+		}
+		if err := l.sendBatches(ctx, o); err != nil {
+			return err
+		}
+	}
+	l.filled = max(0, min(end, int64(len(o.pieces))))
+	return nil
+}
+
+// sendParts puts small pieces together, because each call costs a way there and back.
+func (l *lane) sendParts(ctx context.Context, o *offer, parts []wanted) error {
+	r, data := request{Ask: askPut}, []byte(nil)
+	for i, p := range parts {
+		content, err := o.shelf.read(p.name)
+		if err != nil || len(content) > chunkBytes {
+			if err := l.send(ctx, o, p, nil, true); err != nil {
+				return err
+			}
+		} else {
+			r.Chunks = append(r.Chunks, chunk{Name: p.name, Size: int64(len(content)), Length: int64(len(content))})
+			data = append(data, content...)
+		}
+		if len(data) == 0 || len(data) < chunkBytes/2 && i < len(parts)-1 {
+			continue
+		}
+		if _, err := l.ask(ctx, r, data); err != nil {
+			return err
+		}
+		if err := l.sendBatches(ctx, o); err != nil {
+			return err
+		}
+		r.Chunks, data = nil, nil
+	}
+	return nil
+}

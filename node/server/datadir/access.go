@@ -1,0 +1,90 @@
+package datadir
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/base64"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/platform/durable"
+	"serasi/node/platform/feature"
+)
+
+// Gate decides by the permission table and the node's clock.
+func (f *Folder) Gate() access.Gate { return access.Gate{Clock: f.Clock} }
+
+// Trail returns the audit trail.
+func (f *Folder) Trail() access.Trail { return access.Trail{Clock: f.Clock, Zone: f.Zone} }
+
+// Guard runs a use case with its permission check and its audit line.
+func (f *Folder) Guard() domain.Guard {
+	return domain.Guard{Store: f.DB, Gate: f.Gate(), Trail: f.Trail()}
+}
+
+// Base is what every room needs.
+func (f *Folder) Base() feature.Base {
+	return feature.Base{
+		Guard: f.Guard(), Balai: f.ID.Balai(), Zone: f.Zone, Clock: f.Clock, NewID: NewID, Shred: f.DB.Shred, Log: f.Log, Facts: f.Facts,
+		Changes: f.Changes, News: f.News,
+	}
+}
+
+// Record writes an audit line in a transaction of its own.
+func (f *Folder) Record(ctx context.Context, line domain.Line) error {
+	return f.Guard().RecordApart(ctx, line)
+}
+
+// Allow decides about an act that concerns no case, and records a denial before it
+// answers.
+func (f *Folder) Allow(ctx context.Context, by domain.Actor, act domain.Action) error {
+	if by.Via == domain.ViaFolder && (act == domain.ReadStatus || act == domain.ManageNode || act == access.Watch) {
+		return nil // REST takes the status token only for calls that change nothing
+	}
+	return f.Guard().Ask(ctx, by, act, "", nil)
+}
+
+// tokenFile holds the status token. Whoever may read the data folder may ask how the
+// node is, even before anybody has an account. The token is valid until the node
+// stops, and only for the questions about machine and federation that REST marks.
+const tokenFile = "status.token"
+
+// WriteToken writes a new status token. If that fails the node runs all the same,
+// and people sign in first.
+func (f *Folder) WriteToken() {
+	raw := make([]byte, 32)
+	_, _ = rand.Read(raw) // never fails
+	token := "srs_" + base64.RawURLEncoding.EncodeToString(raw)
+	if err := ReplaceFile(filepath.Join(f.Config.Dir, tokenFile), token+"\n"); err != nil {
+		f.Log.Warn("commands on this machine must sign in to hear how the node is", "err", err)
+		return
+	}
+	f.token = sha256.Sum256([]byte(token))
+}
+
+// RemoveToken removes the token of a node that stops.
+func (f *Folder) RemoveToken() error {
+	if f.token == ([sha256.Size]byte{}) {
+		return nil
+	}
+	if err := os.Remove(filepath.Join(f.Config.Dir, tokenFile)); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// IsToken reports whether a bearer is the token in the data folder.
+func (f *Folder) IsToken(bearer string) bool {
+	got := sha256.Sum256([]byte(bearer))
+	return f.token != ([sha256.Size]byte{}) && subtle.ConstantTimeCompare(got[:], f.token[:]) == 1
+}
+
+// ReplaceFile writes a file that only its owner can read. No reader sees half of it.
+func ReplaceFile(path, text string) error {
+	return durable.WriteFile(path, []byte(text), 0o600)
+}

@@ -1,0 +1,31 @@
+package datadir
+
+import (
+	"context"
+
+	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/table"
+)
+
+// ChangeBehind changes what the node remembers of later work at its backup peers. If that gives the work up, its
+// time is recorded as a gap.
+func (f *Folder) ChangeBehind(ctx context.Context, change func(*restorestate.Behind)) error {
+	return f.DB.Update(ctx, func(tx domain.Tx) error {
+		b, err := restorestate.BehindOf(tx)
+		if err != nil {
+			return err
+		}
+		wasOpen := b.IsOpen()
+		change(&b)
+		if b.IsOpen() && !wasOpen {
+			b.From = f.Trail().LastBefore(tx, b.Gap().To)
+		}
+		if wasOpen && b.GivenUp {
+			if err := restorestate.AddGap(tx, b.Gap()); err != nil {
+				return err
+			}
+		}
+		return tx.Put(table.Settings, domain.NodeOwner, restorestate.BehindRow, b)
+	})
+}

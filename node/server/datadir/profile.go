@@ -1,0 +1,19 @@
+package datadir
+
+import (
+	"context"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/referrals/directory"
+)
+
+// CreateProfile writes the first profile of a new node. If which is nil, the balai is asked for its name later.
+func (f *Folder) CreateProfile(ctx context.Context, id Identity, which *directory.BalaiIdentity) (err error) {
+	p := directory.NewProfile(id.Balai(), id.Zone)
+	if which != nil {
+		if p, err = p.WithIdentity(*which); err != nil {
+			return err
+		}
+	}
+	return f.SaveSetting(ctx, caseload.ProfileRow, p)
+}

@@ -1,0 +1,199 @@
+package member
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"time"
+
+	"serasi/federation"
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/referrals/handoff"
+	"serasi/replication"
+	"serasi/replication/ledger"
+	"serasi/replication/participation"
+)
+
+// AddFacts adds the node's part in the ledger, and what it knows of the others.
+func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
+	st := c.ledger.Status()
+	f.Disk.AppendP99, f.Disk.Hanging = st.Fsync.P99, max(f.Disk.Hanging, st.Hanging)
+	ahead, known := c.ClockSkew()
+	f.Clock.Ahead, f.Clock.Known, f.Clock.Refuses = ahead, known, st.Skewed
+	f.Time = c.timeFacts(st)
+	g := &health.Group{
+		Reason:     st.Reason,
+		Halted:     st.Halted,
+		Superseded: st.Reason == participation.Superseded,
+		Newer:      st.Newer,
+		Diverged:   st.Diverge,
+		Leader:     domain.BalaiCode(st.Leader),
+		Term:       st.Term,
+		Votes:      st.Voter,
+		Event:      st.Event,
+		Applied:    -1,
+		Restoring:  handoffs.Restoring,
+		Foreign:    handoffs.Diverged,
+		Unanswered: st.Unanswered,
+		Abstains:   health.Abstention(st.Abstains),
+		Repaired:   st.Repaired,
+	}
+	if st.Time != 0 {
+		g.Applied = domain.Since(f.Now, st.Time.Time())
+	}
+	if st.Commit > st.Applied {
+		g.Lag = st.Commit - st.Applied
+	}
+	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, max(time.Since(c.since), 1), c.address.facts(c.port.Advertised())
+	c.addCarrying(f.Address)
+	f.Address.PeersFile = cmp.Or(c.cfg.Peers, extraAddressesFile(c.cfg))
+	f.Address.Fixed = c.cfg.FixedAddress && cmp.Or(c.cfg.Advertise, f.Address.At) == f.Address.At
+	said := c.healthOfOthers()
+	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
+	if self, _ := c.port.Registry().Find(string(c.id.Code)); isNew {
+		g.ReplacesVoter = self.Voter
+	}
+	reporter, report := leadersReport(said, st, f.Now)
+	raft := map[ledger.NodeID]replication.Peer{}
+	for _, p := range st.Peers {
+		raft[p.Code] = p
+	}
+	for _, p := range c.peers() {
+		isEmpty := p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0
+		x := health.Peer{
+			Code:      domain.BalaiCode(p.ID),
+			Ledger:    -1,
+			Gossip:    -1,
+			Leads:     string(st.Leader) == p.ID,
+			Alive:     p.State != federation.Away,
+			RoundTrip: p.RoundTrip,
+			Clock:     p.Clock,
+			Event:     p.Position.Event,
+			Degraded:  p.Position.Flags&federation.Degraded != 0,
+			Abstains:  isEmpty || c.rollCall.abstains(p.ID),
+			Address:   p.Addr,
+			Odd:       slices.Contains(st.Odd, p.ID),
+			Forgot:    slices.Contains(st.Regress, p.ID),
+			Refuses:   c.port.Refuses(p.ID),
+			Deserted:  c.port.Deserted(p.ID),
+			Version:   c.versionOf(ledger.NodeID(p.ID)),
+			Unreached: c.port.Unreached(p.ID, f.Lately()),
+			Closed:    p.Closed,
+			Carriers:  balaiCodes(p.Carriers),
+			Carries:   p.Carries,
+			Older:     p.Older,
+		}
+		if s, has := said[p.ID]; has && s.holds(p.Signed) {
+			x.Said = s.Statement
+		}
+		if !p.LastHeard.IsZero() {
+			x.Gossip = p.Quiet
+		}
+		x.Attempts = dialAttempts(c.port.LastAttempts(p.ID))
+		x.Incarnation = p.Incarnation
+		x.Budget = c.budgetOf(x.Code, f.Now)
+		x.MissedBy, x.Missed = missedBy(p, st)
+		if heard, isMissed := report.Missed[x.Code]; isMissed && x.Missed == 0 {
+			x.MissedBy, x.Missed = reporter, domain.Since(report.At, heard)+max(time.Second, domain.Since(f.Now, report.At))
+		}
+		if r, in := raft[ledger.NodeID(p.ID)]; in {
+			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
+		}
+		if isNew {
+			introduced, _ := c.port.Registry().Find(p.ID)
+			x.Voter = introduced.Voter
+		}
+		if x.Missed == 0 && c.rollCall.misses(p.ID) {
+			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, f.Up)
+		}
+		if x.Leads && st.LastContact >= 0 {
+			x.Ledger = st.LastContact
+		}
+		g.Newest = max(g.Newest, x.Event)
+		f.Peers = append(f.Peers, x)
+	}
+	g.Keyless = c.hasStaleKey()
+	c.countVoters(st, f)
+	f.Voting = c.voting.facts()
+	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
+	if c.id.Renew && !g.Keyless && g.Halted == "" && !c.ledger.IsCurrent(c.id.Code, c.id.Raft) {
+		g.Restoring = true
+	}
+}
+
+// hasStaleKey reports whether the ledger lists another signing key than the node has.
+// That happens when somebody sets the disk back to a day before a rotation.
+func (c *Connection) hasStaleKey() (stale bool) {
+	var self ledger.Member
+	c.ledger.Present(func(v ledger.View) {
+		self, _ = v.Member(c.id.Code)
+		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), c.public)
+	})
+	if !stale {
+		return false
+	}
+	// During a rotation the node has the listed key, and has yet to open again with it.
+	id, err := c.folder.Identity()
+	if err != nil {
+		return true
+	}
+	promoteKeys(&id, self, c.clock())
+	return !bytes.Equal(self.SignKey(), id.PublicKey())
+}
+
+// countVoters counts the voters and the reachable ones by the rule of the health
+// checks. It adds the telephone number of each balai that people may have to call.
+func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
+	if st.RaftVoter {
+		f.Group.Voters, f.Group.Reachable = 1, 1
+	} else if f.Group.ReplacesVoter {
+		f.Group.Voters = 1
+	}
+	for i := range f.Peers {
+		p := &f.Peers[i]
+		cannotElect := p.Abstains && st.Leader == ""
+		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
+		if p.MayBeCalled(*f) {
+			p.Phone = c.rooms.Directory.Phone(p.Code)
+		}
+		if p.Voter {
+			f.Group.Voters++
+			if !lost {
+				f.Group.Reachable++
+			}
+		}
+	}
+}
+
+// missedBy says who misses a voter, and for how long: the leader, which hears all
+// voters, or without one the voter that heard it last.
+func missedBy(p federation.Peer, st replication.Status) (by domain.BalaiCode, silent time.Duration) {
+	if st.Leader != "" {
+		return domain.BalaiCode(st.Leader), p.Missed[string(st.Leader)]
+	}
+	for who, age := range p.Missed {
+		if by == "" || age < silent {
+			by, silent = domain.BalaiCode(who), age
+		}
+	}
+	return by, silent
+}
+
+// leadersReport returns the statement that names the members whom the leader misses. That of a former leader counts
+// for two minutes more, until its successor or the gossip has noticed the same.
+func leadersReport(said map[string]heardHealth, st replication.Status, now time.Time) (by domain.BalaiCode, report health.Statement) {
+	for code, s := range said {
+		if s.Statement == nil || s.Term <= report.Term || s.Term > st.Term {
+			continue
+		}
+		leads := code == string(st.Leader) && s.Term == st.Term
+		if leads || domain.Elapsed(now, s.At) < 2*time.Minute {
+			by, report = domain.BalaiCode(code), *s.Statement
+		}
+	}
+	if by == domain.BalaiCode(st.Leader) && st.Role == replication.Leader { // it knows better than what it said
+		return "", health.Statement{}
+	}
+	return by, report
+}

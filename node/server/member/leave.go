@@ -1,0 +1,166 @@
+package member
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/domain/data/table"
+	"serasi/node/server/datadir"
+	"serasi/replication/ledger"
+)
+
+// Membership describes this balai in the federation, and what keeps it from leaving.
+func (m *Member) Membership(ctx context.Context, by domain.Actor) (membership.Membership, error) {
+	c, err := m.authorize(ctx, by, domain.ManageNode)
+	if err != nil {
+		return membership.Membership{}, err
+	}
+	return c.membership()
+}
+
+func (c *Connection) membership() (out membership.Membership, err error) {
+	id, err := c.folder.Identity()
+	if err != nil {
+		return out, err
+	}
+	out = membership.Membership{Code: id.Balai(), Advertise: id.Advertise}
+	states, err := c.rooms.CaseStates()
+	if err != nil {
+		return out, err
+	}
+	for state, n := range states {
+		if state != domain.Closed && state != domain.HandedOver {
+			out.Files += n
+		}
+	}
+	handoffs, err := c.rooms.Handoffs.Status()
+	if err != nil {
+		return out, err
+	}
+	out.Waiting = handoffs.Pending
+	unfinished, err := c.rooms.Courier.Unfinished()
+	if err != nil {
+		return out, err
+	}
+	work, err := c.rooms.Unfinished()
+	if err != nil {
+		return out, err
+	}
+	for _, kind := range work {
+		unfinished = append(unfinished, string(kind))
+	}
+	err = c.ledger.View(func(v ledger.View) error {
+		realm, _ := v.Realm()
+		m, known := v.Member(id.Code)
+		if !known {
+			return domain.Unavailable.Because("this node has not caught up with its own admission yet")
+		}
+		out.Standing, out.Voter, out.Address = m.Standing.String(), m.Voter, m.Addr
+		out.Cases, out.Handoffs = countHeld(v, id.Code)
+		out.Keys = keysOf(v, m, id)
+		for _, why := range []struct {
+			is   bool
+			word string
+		}{
+			{out.Cases > 0, "cases"},
+			{out.Files > 0, "files"},
+			{m.Successor != "" && states[domain.Closed] > 0, "archive"},
+			{out.Handoffs > 0, "handoffs"},
+			{out.Waiting > 0, "outbox"},
+			{soleVoter(v, m), "voter"},
+			{realm.Version < ledger.Least(ledger.Leave, ledger.OfMember), "version"},
+		} {
+			if why.is {
+				out.Stays = append(out.Stays, why.word)
+			}
+		}
+		return nil
+	})
+	out.Stays = append(out.Stays, unfinished...)
+	return out, err
+}
+
+// keysOf lists the keys that are in force.
+func keysOf(v ledger.View, m ledger.Member, id datadir.Identity) []membership.MemberKey {
+	sign := membership.MemberKey{Use: "sign"}
+	if key := m.SignKey(); key != nil {
+		sign.Fingerprint = ledger.KeyIDOf(key).String()
+	}
+	if len(m.Sign) > 0 {
+		if e, ok := v.Event(m.Sign[len(m.Sign)-1].From); ok {
+			sign.Since = e.Time.Time()
+		}
+	}
+	tls := membership.MemberKey{Use: "tls", Since: tlsSince(id)}
+	if len(m.TLS) > 0 {
+		tls.Fingerprint = ledger.KeyIDOf(m.TLS[0]).String()
+	}
+	if previous := previousTLSKey(m); previous != nil {
+		tls.Before = ledger.KeyIDOf(previous).String()
+	} else if inUse := certificateOf(id.Code, id.TLS); len(m.TLS) > 1 && bytes.Equal(m.TLS[1], inUse) {
+		tls.Fingerprint = ledger.KeyIDOf(inUse).String() // its second certificate comes first for a moment
+	}
+	return []membership.MemberKey{sign, tls, {
+		Use:         "seal",
+		Fingerprint: m.SealKey().String(),
+		Since:       m.SealSince.Time(),
+	}}
+}
+
+// Leave ends the membership for good. The error is Conflict while this balai answers
+// for something, and Invalid unless code is its own.
+func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCode) (membership.Membership, error) {
+	var out membership.Membership
+	if err := m.folder.Allow(ctx, by, domain.LeaveGroup); err != nil {
+		return out, err
+	}
+	if ledger.NodeID(code) != m.id.Code {
+		return out, domain.Faulty(domain.Fault{Field: "code", Words: "is not that of this node"})
+	}
+	c, err := m.connected()
+	if err == nil {
+		out, err = c.membership()
+	}
+	if err != nil {
+		return out, err
+	}
+	if err := checkMayLeave(out); err != nil {
+		return out, err
+	}
+	if err := m.record(ctx, by, "leave"); err != nil {
+		return out, err
+	}
+	leader := string(c.ledger.Status().Leader)
+	welcome := leader != "" && !c.port.Refuses(leader)
+	err = c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{})
+	// The leader cuts off whoever has left, sometimes before its answer is on the line.
+	cutOff := errors.Is(err, domain.Unavailable) && welcome && c.port.Refuses(leader)
+	if err != nil && !cutOff {
+		return out, err
+	}
+	out, err = c.membership()
+	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
+	return out, err
+}
+
+func checkMayLeave(out membership.Membership) error {
+	switch {
+	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
+		return domain.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
+	case len(out.Stays) > 0 && out.Stays[0] == "archive":
+		return domain.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
+	case len(out.Stays) > 0 && out.Stays[0] == "voter":
+		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
+	case len(out.Stays) > 0 && out.Stays[0] == "version":
+		return refusal(ledger.NotInForce)
+	case len(out.Stays) > 0 && slices.Contains(table.Works, table.Work(out.Stays[0])):
+		return domain.Conflict.Because("work that only this server has is still open; serasi leave --dry-run lists it")
+	case len(out.Stays) > 0:
+		return domain.Conflict.Because("orders, requests, lists or messages with other balai are still open; end them first")
+	}
+	return nil
+}

@@ -1,0 +1,261 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"serasi/federation"
+	"serasi/federation/link"
+	"serasi/federation/rpc"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/platform/loop"
+	"serasi/node/server/datadir"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// A Recovery describes what Recover would do when most voters are lost: how far the
+// ledger reaches here, who else answers, and which open handoffs may have gone further
+// at the lost balai.
+type Recovery struct {
+	membership.Motion
+	Term     uint64     `json:"term"`  // of the last entry of the log here
+	Last     uint64     `json:"last"`  // the last entry; of all survivors the highest term, then the highest entry, goes first
+	Event    uint64     `json:"event"` // the last event here
+	Unheard  uint64     `json:"unheard,omitempty"`
+	Future   uint64     `json:"future,omitempty"` // entries that are left out, because this clock says that their time has not come
+	Time     time.Time  `json:"time"`             // of that event
+	Members  []Survivor `json:"members"`
+	Handoffs []Affected `json:"handoffs"`
+}
+
+// A Survivor is another member, and whether its node answers.
+type Survivor struct {
+	Code    string `json:"code"`
+	Voter   bool   `json:"voter"`
+	Answers bool   `json:"answers"`
+	Event   uint64 `json:"event,omitempty"` // the last it has
+	Term    uint64 `json:"term,omitempty"`  // of the last entry in its log
+	Entry   uint64 `json:"entry,omitempty"` // that entry
+	Address string `json:"address"`
+
+	// Abstains says that it answers, and gives no vote: it was restored, or may have forgotten.
+	Abstains bool `json:"abstains,omitempty"`
+}
+
+// Affected is a handoff that is not over.
+type Affected struct {
+	ID    string `json:"id"`
+	Kind  string `json:"kind"`
+	From  string `json:"from"`
+	To    string `json:"to"`
+	Stage string `json:"stage"`
+}
+
+func affected(h ledger.Handoff) Affected {
+	return Affected{
+		ID:    h.ID.String(),
+		Kind:  h.Kind.String(),
+		From:  string(h.From),
+		To:    string(h.To),
+		Stage: h.Stage.String(),
+	}
+}
+
+// Recover begins a new group of voters with this node alone. Without signatures it
+// only describes that, and changes nothing.
+func Recover(ctx context.Context, cfg datadir.Config, signatures []membership.Signature) (Recovery, error) {
+	var all []ledger.Approval
+	for _, s := range signatures {
+		a, err := approvalOf(s)
+		if err != nil {
+			return Recovery{}, err
+		}
+		all = append(all, a)
+	}
+	slices.SortFunc(all, func(a, b ledger.Approval) int { return slices.Compare(a.Officer[:], b.Officer[:]) })
+	return datadir.Use(cfg, func(f *datadir.Folder) (Recovery, error) { return recoverLedger(ctx, f, all) })
+}
+
+func recoverLedger(ctx context.Context, f *datadir.Folder, approvals []ledger.Approval) (r Recovery, err error) {
+	err = replication.Recover(ledgerConfig(f, f.ID), func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
+		var body *ledger.RecoverBody
+		if r, body, err = survey(ctx, f, at, v); err != nil || approvals == nil {
+			return nil, err
+		}
+		body.Approvals = approvals
+		subject := ledger.Federation()
+		signed, err := f.ID.SignCommand(ledger.Command{
+			Act:     ledger.Recover,
+			Subject: subject,
+			Prev:    v.HeadFor(ledger.Recover, subject),
+			Body:    body,
+			Minute:  f.Clock().Unix() / 60,
+		})
+		return &signed, err
+	})
+	if err != nil && approvals != nil && len(r.Members) > 0 && errors.Is(err, replication.ErrRefused) {
+		err = errors.Join(domain.Forbidden.Because("the signatures are not those of %d officers on this recovery", r.Need), err)
+	}
+	if err == nil && approvals != nil {
+		err = recordOffline(ctx, f, "recover")
+	}
+	return r, err
+}
+
+// survey describes what is left, and refuses what must not be recovered.
+func survey(
+	ctx context.Context, f *datadir.Folder, at replication.Remains, v ledger.View,
+) (r Recovery, body *ledger.RecoverBody, err error) {
+	realm, founded := v.Realm()
+	self, member := v.Member(f.ID.Code)
+	if !founded || !member || self.Raft != f.ID.Raft || self.Standing != ledger.Active {
+		return r, nil, domain.Conflict.Because("this node is no member in its present instance: recover at another one")
+	}
+	body = &ledger.RecoverBody{Survivor: f.ID.Code, Base: at.Event, BaseHash: at.Head}
+	motion := v.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
+	r = Recovery{
+		Motion: membership.Motion{
+			Act:     ledger.Recover.String(),
+			Code:    f.ID.Balai(),
+			Content: motion.Content.String(),
+			Hash:    motion.Hash().String(),
+			Bytes:   motion.Bytes(),
+			Need:    int(realm.K),
+			Terms:   &membership.MotionTerms{Event: at.Event, EventHash: at.Head.String()},
+		},
+		Term:     at.Term,
+		Last:     at.Last,
+		Event:    at.Event,
+		Unheard:  at.Tail,
+		Future:   at.Future,
+		Time:     at.Time.Time(),
+		Handoffs: []Affected{},
+	}
+	v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
+		if !h.Stage.Ended() {
+			r.Handoffs = append(r.Handoffs, affected(h))
+		}
+		return true
+	})
+	if r.Members, err = pingMembers(ctx, f, v.Members()); err != nil {
+		return r, nil, err
+	}
+	return r, body, checkRecovery(r, self.Voter, at.Abstains)
+}
+
+// checkRecovery refuses a recovery that is not needed, or not here.
+func checkRecovery(r Recovery, votes, abstains bool) error {
+	voters, there := 0, 0
+	count := func(voter, answers bool) {
+		if voter {
+			voters++
+			if answers {
+				there++
+			}
+		}
+	}
+	count(votes, !abstains)
+	var others []string
+	for _, m := range r.Members {
+		count(m.Voter, m.Answers && !m.Abstains)
+		if m.Voter && m.Answers {
+			others = append(others, m.Code)
+		}
+		if m.Answers && m.aheadOf(r) {
+			return domain.Conflict.Because("%s has event %d, entry %d of term %d, and this node %d, %d of %d: recover there, with serasi restore",
+				m.Code, m.Event, m.Entry, m.Term, r.Event, r.Last, r.Term)
+		}
+	}
+	// Raft refuses a candidate that a voter's own configuration lacks, so one that has missed a change of voters may
+	// complete a majority on paper only. Stopping the others loses nothing, because none of them is ahead.
+	if 2*there > voters && len(others) > 0 {
+		return domain.Conflict.Because("%d of %d voters are there, which is a majority: start this node, nothing needs to be recovered. If it has run and they still elect no leader, have the nodes of %s stopped, run serasi restore here, and treat them as lost",
+			there, voters, strings.Join(others, ", "))
+	}
+	if 2*there > voters {
+		return domain.Conflict.Because("%d of %d voters are there, which is a majority: start this node, nothing needs to be recovered", there, voters)
+	}
+	return nil
+}
+
+// aheadOf reports whether a survivor may know a decision that this node lacks. The
+// raft log counts: one more event may be one that nobody ever decided.
+func (m Survivor) aheadOf(r Recovery) bool {
+	if m.Term == 0 { // an older program does not say
+		return m.Event > r.Event
+	}
+	return m.Term > r.Term || m.Term == r.Term && m.Entry > r.Last
+}
+
+// pingMembers asks every other member where it stands, all at once.
+func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member) (all []Survivor, err error) {
+	registry := link.NewRegistry()
+	var peers []link.Peer
+	for _, m := range members {
+		if p, known := peerOf(m); known {
+			peers = append(peers, p)
+		}
+		if m.Code != f.ID.Code && (m.Standing == ledger.Active || m.Standing == ledger.Suspended) {
+			all = append(all, Survivor{Code: string(m.Code), Voter: m.Voter, Address: m.Addr})
+		}
+	}
+	if err := registry.Set(peers); err != nil {
+		return nil, fmt.Errorf("the members: %w", err)
+	}
+	port, err := listen(f, f.ID, registry)
+	if err != nil {
+		return nil, err
+	}
+	ways := survivorsGuide{closed: map[string]bool{}, registry: registry}
+	for _, e := range keptStatements(f)[federation.WayTopic] {
+		way, _ := federation.ParseWay(e.Body)
+		ways.closed[e.Owner] = way.Closed
+	}
+	port.SetGuide(ways)
+	port.SetOffer(offerOf(f.Config)) // this may be the only survivor that they can dial
+	client := rpc.NewClient(port, "")
+	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
+	defer cancel()
+	var asking sync.WaitGroup
+	for i := range all {
+		asking.Go(func() {
+			at, err := client.Ping(ctx, all[i].Code)
+			for err != nil && ways.closed[all[i].Code] && loop.Pause(ctx, time.Second/2, nil) { // it may be looking for a carrier
+				at, err = client.Ping(ctx, all[i].Code)
+			}
+			if err == nil {
+				all[i].Answers, all[i].Event, all[i].Term, all[i].Entry = true, at.Event, at.Term, at.Entry
+				all[i].Abstains = at.Abstains || at.Event == 0 // an older program with an empty ledger
+			}
+		})
+	}
+	asking.Wait()
+	return all, errors.Join(client.Close(), port.Close())
+}
+
+// survivorsGuide leads a stopped node to members that nobody can dial. Their carriers may be
+// among the lost, so any other member is asked.
+type survivorsGuide struct {
+	closed   map[string]bool
+	registry *link.Registry
+}
+
+func (g survivorsGuide) WayTo(id string) (way link.Way) {
+	way.Closed = g.closed[id]
+	for _, p := range g.registry.Peers() {
+		if way.Closed && !g.closed[p.ID] {
+			way.Carriers = append(way.Carriers, p.ID)
+		}
+	}
+	return way
+}
+
+func (survivorsGuide) Carriers() []string { return nil }
+func (survivorsGuide) Missed(string)      {}

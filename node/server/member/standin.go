@@ -1,0 +1,102 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/federation/link"
+	"serasi/federation/rpc"
+	"serasi/node/domain"
+	"serasi/node/server/datadir"
+	"serasi/replication/ledger"
+)
+
+// The inviter's side of restoring the only balai that can be dialled. Without that balai the voters do not
+// reach each other, so the invitation cannot enter the ledger when it is made. The inviter saves it, and
+// proposes it once the new machine relays between them.
+
+// deferredRow, followed by the code of the invited balai, is the row of Settings that holds []deferredInvitation.
+const deferredRow = datadir.NotKeptRow + "deferred invitations "
+
+// A deferredInvitation holds no secret, only what the ledger will.
+type deferredInvitation struct {
+	Key     [32]byte  `json:"key"`
+	Expires time.Time `json:"expires"`
+}
+
+// standInFor returns what the replacement of a member needs if nobody else could relay for this node, or else nil.
+func (c *Connection) standInFor(code string, self link.Key) *rpc.StandIn {
+	lost, member := c.port.Registry().Find(code)
+	otherRelay := slices.ContainsFunc(c.port.Carriers(), func(relay string) bool { return relay != code })
+	if !member || !c.closed() || otherRelay || c.isClosed(ledger.NodeID(code)) {
+		return nil
+	}
+	var voters, others []link.Host
+	for _, p := range c.port.Registry().Peers() {
+		if p.ID == code || p.ID == c.port.Self() || len(p.Certs) == 0 {
+			continue
+		}
+		pin, _ := link.CheckCertificate(p.ID, p.Certs[0]) // the registry has checked it
+		if p.Voter {
+			voters = append(voters, link.Host{ID: p.ID, Pin: pin})
+		} else {
+			others = append(others, link.Host{ID: p.ID, Pin: pin})
+		}
+	}
+	all := slices.Concat([]link.Host{{ID: c.port.Self(), Pin: self}}, voters, others)
+	return &rpc.StandIn{Addr: lost.Addr, Members: all[:min(len(all), rpc.MaxStandInMembers)]}
+}
+
+// checkMajorityWithout says what to do first if the other voters cannot decide without a balai.
+func (c *Connection) checkMajorityWithout(code domain.BalaiCode) error {
+	return c.ledger.View(func(v ledger.View) error {
+		voters := votersOf(v)
+		if !slices.Contains(voters, code) || 2*(len(voters)-1) > len(voters) {
+			return nil
+		}
+		if missing := missingVoters(c); missing != "" {
+			return missing.refusal()
+		}
+		return noMajority(code).refusal()
+	})
+}
+
+// deferInvitation saves an invitation for proposeDeferred.
+func (c *Connection) deferInvitation(ctx context.Context, inv rpc.Invitation) error {
+	c.deferring.Lock()
+	defer c.deferring.Unlock()
+	var all []deferredInvitation
+	if err := c.folder.Setting(deferredRow+inv.Code, &all); err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(d deferredInvitation) bool { return d.Expires.Before(c.clock()) })
+	return c.folder.SaveSetting(ctx, deferredRow+inv.Code, append(all, deferredInvitation{inv.Key(), inv.Expires}))
+}
+
+func findDeferred(f *datadir.Folder, r rpc.JoinRequest) (saved deferredInvitation, found bool, err error) {
+	var all []deferredInvitation
+	if err := f.Setting(deferredRow+r.Code, &all); err != nil {
+		return saved, false, err
+	}
+	saved, found = domain.First(all, func(d deferredInvitation) bool { return d.Key == r.Invitation })
+	return saved, found, nil
+}
+
+// proposeDeferred brings the invitation of a request into the ledger, if this node has deferred it.
+func (c *Connection) proposeDeferred(ctx context.Context, r rpc.JoinRequest) error {
+	saved, found, err := findDeferred(c.folder, r)
+	if !found {
+		return err
+	}
+	if !saved.Expires.After(c.clock()) {
+		return rpc.Forbidden.Because("the invitation has expired")
+	}
+	expires := min(ledger.At(saved.Expires), ledger.At(c.clock().Add(24*time.Hour))) // the ledger takes no longer term
+	err = c.announce(ctx, ledger.NodeID(r.Code), ledger.Invite, &ledger.InviteBody{Key: saved.Key, Expires: expires})
+	if errors.Is(err, domain.Invalid) { // the ledger has it from an earlier try, and judges the request by that
+		return nil
+	}
+	return toPeer(err)
+}

@@ -1,0 +1,146 @@
+package monitor
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/platform/store"
+	"serasi/node/platform/vault"
+	"serasi/node/referrals/handoff"
+	"serasi/node/server/datadir"
+	"serasi/node/server/httpserver"
+	"serasi/replication"
+	"serasi/replication/ledger"
+)
+
+// gather asks the rooms for the facts. It leaves out what it cannot read: the room
+// that failed reports that.
+func (m *Monitor) gather() health.Facts {
+	f := health.Facts{
+		Balai:   m.Folder.ID.Balai(),
+		Version: m.Folder.Config.Version,
+		Now:     m.Folder.Clock(),
+		Local:   m.Folder.Config.Profile == replication.LAN,
+		Silence: m.Folder.Config.Tuning.Silence,
+		Behind:  m.Folder.Config.Tuning.Behind,
+		NoCases: m.Folder.Config.NoCases,
+		Clock:   &health.Clock{},
+		Store:   &health.Store{},
+	}
+	st := m.Folder.DB.Stats()
+	f.Disk = diskFacts(m.Folder.Config, st.MinFree)
+	f.Disk.WriteP99, f.Disk.Hanging = st.CommitP99, st.Hanging
+	f.Store.Stopped = st.Stopped
+	m.damage.addFacts(m.Folder, st.Unsalvaged, f.Store)
+	if m.Damage != nil {
+		f.Store.Damaged = max(f.Store.Damaged, int(m.Damage()))
+	}
+	f.Store.FailedRevocations = m.failedRevocations()
+	f.Clock.Moved = datadir.ClockOffset(m.Folder.Config)
+	handoffs, err := m.Handoffs.Status()
+	if err == nil {
+		f.Work = m.workFacts(handoffs, f.Now)
+	}
+	f.Replaced = m.Member.IsReplaced()
+	if conn := m.Member.Connection(); conn != nil && !f.Replaced {
+		conn.AddFacts(handoffs, &f)
+	}
+	if r := m.Release(); r != (health.Release{}) {
+		f.Release = &r
+	}
+	f.Machine = m.machineFacts(f.Peers)
+	f.Backup = m.Keeper.Facts(f.Now)
+	recipient, _ := m.Keeper.Recipient() // an unreadable store has a check of its own
+	f.Backup.Keyed = recipient != ""
+	m.Kept(f.Backup, f.Now)
+	f.Backup.LostDocuments = int(m.Lost())
+	f.FailingJobs = m.Folder.Jobs.Failing()
+	f.Rehearsal = m.Folder.Config.IsRehearsal()
+	f.Plan, f.Incarnation = m.readPlan(), m.Folder.ID.Incarnation
+	f.Setup = m.setupFacts(f)
+	return f
+}
+
+// diskFacts is the room on the disk of the data folder, of which reserve bytes
+// are kept free.
+func diskFacts(cfg datadir.Config, reserve uint64) *health.Disk {
+	d := &health.Disk{Reserve: reserve}
+	if free, total, err := datadir.SystemOf(cfg).Room(cfg.Dir); err == nil {
+		d.Free, d.Total, d.Full = free, total, free < d.Reserve // as the store decides at each write
+	}
+	return d
+}
+
+// machineFacts describes the computer and this process.
+func (m *Monitor) machineFacts(peers []health.Peer) *health.Machine {
+	system := datadir.SystemOf(m.Folder.Config)
+	out := &health.Machine{
+		Goroutines: system.Goroutines(),
+		Starts:     m.Folder.StartsSince(m.Folder.Clock().Add(-time.Hour)),
+		LoosePlain: m.Folder.Vault.Source() == vault.KindFile && !m.Folder.Config.Tuning.LetAnybodyKey,
+	}
+	httpserver.AddFacts(out, m.Staff, m.Public, m.Folder.Clock())
+	out.Available, out.Memory = system.Memory()
+	far := slices.ContainsFunc(peers, func(p health.Peer) bool { return p.Address != "" && !datadir.IsLoopback(p.Address) })
+	out.NoNetwork = far && !system.Networked()
+	return out
+}
+
+// workFacts describes the work that waits, here and in the ledger.
+func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work {
+	w := &health.Work{
+		Oldest:    map[domain.BalaiCode]time.Duration{},
+		Undecided: handoffs.Undecided,
+		Untraced:  m.Tracer.Failure(),
+		Unread:    -1,
+		Fetching:  -1,
+		SealKey:   handoffs.KeyAge,
+		Suspended: errors.Is(m.Folder.DB.View(access.NotSuspended), domain.Forbidden),
+	}
+	for to, at := range handoffs.Waiting {
+		w.Oldest[to] = domain.Since(now, at)
+	}
+	w.Messages, _ = m.Courier.Waiting() // the courier logs a queue that cannot be read
+	for _, sender := range m.Alerts {
+		w.Alerts = append(w.Alerts, health.AlertWay{Setting: sender.Setting, Delivered: sender.LastDelivery(), Failing: sender.Failure() != ""})
+		if cause := sender.Failure(); cause != "" {
+			w.Unsent = append(w.Unsent, health.UnsentAlert{Setting: sender.Setting, Cause: cause})
+		}
+	}
+	c := m.countLedger(now)
+	w.Overdue, w.Stuck, w.Approvals, w.Holidays = c.overdue, c.stuck, c.approvals, c.holidays
+	conn := m.Member.Connection()
+	if conn == nil {
+		return w
+	}
+	_ = conn.Ledger().View(func(v ledger.View) error { // nothing in it fails
+		if e, there := v.Event(handoffs.Cursor + 1); there && handoffs.Cursor < handoffs.Head {
+			w.Unread = domain.Since(now, e.Time.Time())
+		}
+		for _, id := range handoffs.Awaited {
+			lid, err := ledger.ParseID(string(id))
+			if h, there := v.Handoff(lid); err == nil && there && h.Answered != 0 {
+				w.Fetching = max(w.Fetching, domain.Since(now, h.Answered.Time()))
+			}
+		}
+		return nil
+	})
+	return w
+}
+
+// dataVersions are those that this node works with.
+func (m *Monitor) dataVersions() *health.DataVersions {
+	v := &health.DataVersions{Knows: int(ledger.Version), Store: store.Format}
+	if conn := m.Member.Connection(); conn != nil {
+		_ = conn.Ledger().View(func(view ledger.View) error { // nothing in it fails
+			realm, _ := view.Realm()
+			v.Ledger = int(realm.Version)
+			return nil
+		})
+	}
+	return v
+}

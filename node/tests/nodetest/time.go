@@ -1,0 +1,33 @@
+package nodetest
+
+import (
+	"net/http"
+
+	"serasi/node/cluster/membership"
+)
+
+// LedgerTime is the ledger's time beside the clocks, as the node tells it.
+func (b *Balai) LedgerTime() (t membership.LedgerTime) {
+	b.c.T.Helper()
+	b.Must("admin", http.MethodGet, "/ledger/time", nil, &t)
+	return t
+}
+
+// ConfirmTime answers the question of the only voter with what its clock shows. Where
+// nobody is asked it changes nothing.
+func (b *Balai) ConfirmTime() {
+	b.c.T.Helper()
+	b.Must("admin", http.MethodPost, "/ledger/time/confirm", map[string]any{"now": b.LedgerTime().Clock}, nil)
+}
+
+// DecideMatter has the officer decide a matter of the federation, such as a switch of the
+// version or setting the time back.
+func (c *Cluster) DecideMatter(through *Balai, m membership.Matter) {
+	c.T.Helper()
+	c.harms("decide a matter")
+	var motion membership.Motion
+	through.Must("admin", http.MethodPost, "/motions", m, &motion)
+	c.ordered(m.Act, func() error {
+		return through.Do("admin", http.MethodPost, "/motions/signatures", through.merge(m, map[string]any{"signature": c.signature(motion)}), nil)
+	})
+}

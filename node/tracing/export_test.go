@@ -1,6 +1,0 @@
-package tracing
-
-import "serasi/node/casework"
-
-// KeyTexts are what a question blinds. If search.Fold changed them, balai of two releases would miss each other.
-func KeyTexts(k Keys) []string { return casework.StringsOf(k.all()...) }

@@ -1,0 +1,23 @@
+package accountui
+
+import (
+	"serasi/node/domain"
+	"serasi/node/web/ui"
+)
+
+func unitRoutes(r router) {
+	r.Page("GET /unit-kerja", (*visit).unitsPage, "getUnitRule", domain.ReadStatus)
+	r.Page("POST /unit-kerja", (*visit).confirmOneUnit, "confirmOneUnit", domain.GrantSecrecy)
+}
+
+// unitsPage says whose access widens, before the head confirms it.
+func (v *visit) unitsPage() error {
+	rule, err := v.people.UnitRule(v.Ctx, v.By)
+	f := v.Form()
+	return v.Present(err, ui.PageProps{Title: v.T("units.title"), Form: f}, unitsBody(v, f, rule))
+}
+
+func (v *visit) confirmOneUnit() error {
+	_, err := v.people.ConfirmOneUnit(v.Ctx, v.By)
+	return v.Pressed(err, "/", v.T("units.done"))
+}

@@ -1,0 +1,174 @@
+package clusterui
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/ui"
+)
+
+func consoleRoutes(r router) {
+	watchRoutes(r)
+	r.Page("GET /anggota", (*visit).membersPage, "listMembers", domain.ManageNode)
+	r.Page("POST /anggota", (*visit).invite, "invite", domain.ManageNode)
+	r.Page("GET /anggota/{balai}", web.Unfilled((*visit).showVerdict), "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /anggota/{balai}/berkas", (*visit).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("POST /anggota/{balai}", (*visit).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /konsensus/waktu", web.Unfilled((*visit).showTime), "ledgerTime", domain.ManageNode)
+	r.Page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", domain.ManageNode)
+	r.Page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /jejak", (*visit).trailPage, "audit health", domain.ManageNode, domain.ReadAudit)
+	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", domain.ManageNode, domain.ReadAudit)
+	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups watch", domain.ManageNode)
+	r.Page("POST /cadangan", (*visit).backUp, "backUp", domain.ManageNode)
+	r.Setting("/akun/kabar", (*visit).alertsState)
+	r.Setting("/cadangan", (*visit).backupsState)
+}
+
+func (v *visit) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
+
+func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
+	list, err := v.console.Members(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(list, func(a, b membership.Member) int { return memberRank(w, a) - memberRank(w, b) })
+	p := ui.PageProps{Title: v.T("console.fellows"), Lead: v.majorityWords(w.Group), Form: f}
+	return v.Show(p, membersBody(v, f, list, w, invitation))
+}
+
+// memberRank puts the members first whose servers do not answer.
+func memberRank(w health.Watch, x membership.Member) int {
+	if b, _ := w.Of(x.Code); b.IsMissing() {
+		return 0
+	}
+	return 1
+}
+
+// memberTag is empty for an ordinary member whose server answers.
+func (v *visit) memberTag(x membership.Member, b health.Watched) (kind, text string) {
+	switch x.Standing {
+	case "active":
+		return v.absenceTag(b)
+	case "requested":
+		return ui.Wait, v.Code("fellow", x.Standing)
+	case "suspended":
+		return ui.Bad, v.Code("fellow", x.Standing)
+	}
+	return ui.Plain, v.Code("fellow", x.Standing)
+}
+
+func (v *visit) lastSigned(x membership.Member) string {
+	if x.Heard.IsZero() {
+		return ""
+	}
+	return v.T("console.signed", "time", i18n.Time(v.Ctx, x.Heard))
+}
+
+// invite shows the invitation on the page itself: it is shown once and kept
+// nowhere.
+func (v *visit) invite() error {
+	f := v.Form()
+	invitation, err := v.console.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))))
+	if err != nil && !v.MarkFaults(f, err) {
+		return err
+	}
+	v.ShownOnce = err == nil
+	return v.showMembers(f, invitation)
+}
+
+func (v *visit) majorityWords(g *health.Following) string {
+	if g == nil {
+		return ""
+	}
+	return v.T("console.majority", "need", g.Voters/2+1, "all", g.Voters)
+}
+
+func (v *visit) trailPage() error {
+	if !v.May(domain.ManageNode) && v.May(domain.ReadAudit) { // their button is on that page
+		return v.Redirect("/privasi")
+	}
+	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("console.trail"), Head: v.T("network.trail")}, trailBody(v))
+}
+
+func (v *visit) verifyTrail() error {
+	lines, head, err := v.console.VerifyTrail(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	back := "/privasi"
+	if v.May(domain.ManageNode) {
+		back = "/jejak"
+	}
+	return v.Done(back, v.N("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
+}
+
+func (v *visit) showBackups(f *ui.Form) error {
+	b, err := v.console.Backups(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	peers, err := v.ownBackupPeers()
+	if err != nil {
+		return err
+	}
+	p := ui.PageProps{Title: v.T("console.backups"), Head: v.T("console.backup.none"), Form: f}
+	if !b.Made.IsZero() {
+		p.Head, p.Lead = v.T("console.backup.last")+": "+i18n.Time(v.Ctx, b.Made), v.T("console.backup.never")
+	}
+	if !b.Proven.IsZero() {
+		p.Lead = v.T("console.backup.proven") + ": " + i18n.Time(v.Ctx, b.Proven)
+	}
+	return v.Show(p, backupsBody(v, b, peers))
+}
+
+func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
+	if !v.May(access.Watch) {
+		return nil, nil
+	}
+	w, err := v.watch()
+	own, _ := w.Of(w.Balai)
+	return v.backupPeerFacts(w, own), err
+}
+
+func (v *visit) backUp() error {
+	f := v.Form()
+	err := v.console.BackUp(v.Ctx, v.By)
+	return v.Finish(f, err, v.showBackups, "/cadangan", v.T("console.backup.made"))
+}
+
+func (v *visit) backupsState() (ui.Setting, error) {
+	b, err := v.console.Backups(v.Ctx, v.By)
+	if b.Made.IsZero() {
+		return ui.Setting{State: v.T("settings.none"), Kind: ui.Bad}, err
+	}
+	return ui.Setting{State: v.T("settings.backups.made", "when", i18n.Time(v.Ctx, b.Made))}, err
+}
+
+func (v *visit) alertsState() (ui.Setting, error) {
+	c, err := v.console.Checkup(v.Ctx, v.By)
+	if len(c.Alerts) == 0 {
+		return ui.Setting{State: v.T("settings.none")}, err
+	}
+	switch last := slices.MaxFunc(c.Alerts, func(a, b health.AlertWay) int { return a.Delivered.Compare(b.Delivered) }).Delivered; {
+	case slices.ContainsFunc(c.Alerts, func(w health.AlertWay) bool { return w.Failing }):
+		return ui.Setting{State: v.T("alerts.failing"), Kind: ui.Bad}, err
+	case !last.IsZero():
+		return ui.Setting{State: v.T("alerts.last", "when", v.DayAndTime(last)), Kind: ui.Good}, err
+	}
+	return ui.Setting{State: v.T("alerts.untried")}, err
+}

@@ -1,0 +1,132 @@
+package clusterui
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"serasi/node/cluster/health"
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/healthparts"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+const watchingPath = paths.ClusterHealth + "/kabar"
+
+func watchRoutes(r router) {
+	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch listHealthEvents listOpenHandoffs", access.Watch)
+	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch listOpenHandoffs", access.Watch)
+	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
+	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
+	r.Page("GET "+historyPath, (*visit).historyPage, "listHealthEvents", access.Watch)
+	r.Page("GET "+hoursPath, web.Unfilled((*visit).showHours), web.OnlyForm, domain.ManageNode)
+	r.Page("POST "+hoursPath, (*visit).saveHours, "setServerHours", domain.ManageNode)
+	r.Page("GET "+maintenancePath, web.Unfilled((*visit).showMaintenance), web.OnlyForm, domain.ManageNode)
+	r.Page("POST "+maintenancePath, (*visit).saveMaintenance, "setMaintenance", domain.ManageNode)
+	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}"} {
+		r.Page("GET "+old, func(v *visit) error {
+			if _, err := v.watch(); err != nil {
+				return err
+			}
+			below := strings.Replace(place, "{own}", string(v.Balai), 1)
+			return v.Redirect(paths.ClusterHealth + below + url.PathEscape(v.Part("balai")))
+		}, "watch", access.Watch)
+	}
+}
+
+// watch is how all balai are, in the visitor's language.
+func (v *visit) watch() (health.Watch, error) {
+	w, err := v.console.Watch(v.Ctx, v.By)
+	return healthparts.WatchFor(v.Visit, w), err
+}
+
+// watchProps are those of a page that follows the federation. With ?tiap=30 it also loads itself anew, which keeps
+// the session of a screen on the wall alive.
+func (v *visit) watchProps(w health.Watch) ui.PageProps {
+	p := ui.PageProps{Title: v.T("watch.title"), State: stateOf(w), OwnHead: true}
+	if v.Query("tiap") == "30" {
+		p.Again = 30
+	}
+	return p
+}
+
+func (v *visit) watchPage() error {
+	stamper := web.NewStamper(v.Visit)
+	w, err := v.watch()
+	if err != nil {
+		return err
+	}
+	timeline, err := v.timeline(w, "", 1)
+	if err != nil {
+		return err
+	}
+	return v.Show(v.watchProps(w), v.keptCurrent(stamper, w, watchBody(v, v.overviewOf(w), timeline)))
+}
+
+// watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
+func (v *visit) watchedPage() error {
+	stamper := web.NewStamper(v.Visit)
+	w, err := v.watch()
+	b, found := w.Of(domain.BalaiCode(v.Part("balai")))
+	if err == nil && !found {
+		err = domain.NotFound.Because("there is no such balai")
+	}
+	var own *ownNode
+	if err == nil && b.Balai == w.Balai && v.May(domain.ManageNode) {
+		own = &ownNode{}
+		if own.Checkup, err = v.console.Checkup(v.Ctx, v.By); err == nil {
+			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.Visit, own.Checkup)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	p := v.watchProps(w)
+	p.Title += ": " + b.Name
+	return v.Show(p, v.keptCurrent(stamper, w, watchedBody(v, v.overviewOf(w), b, own)))
+}
+
+type ownNode struct {
+	health.Checkup
+	report string // to send to whoever helps
+}
+
+func (v *visit) showWatching(f *ui.Form) error {
+	w, err := v.watch()
+	chosen, also := v.console.Watching(v.Ctx, v.By)
+	alerts, too := v.people.Alerts(v.Ctx, v.By)
+	if err = cmp.Or(err, also, too); err != nil {
+		return err
+	}
+	all := sliceutil.Map(w.Balais, func(b health.Watched) ui.Option {
+		return ui.Option{Value: string(b.Balai), Label: i18n.Dotted(b.Name, b.Town)}
+	})
+	if !f.Bad() {
+		ui.Fill(f, chosen, "balai")
+		f.Set("all", strconv.FormatBool(chosen.All))
+	}
+	slices.SortFunc(all, func(a, b ui.Option) int { return cmp.Compare(a.Label, b.Label) })
+	return v.Show(ui.PageProps{Title: v.T("watch.tell"), Lead: v.T("watch.tell.lead"), Form: f}, watchingBody(v, f, all, alerts))
+}
+
+func (v *visit) saveWatching() error {
+	f := v.Form()
+	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[domain.BalaiCode](f, "balai")}
+	_, err := v.console.SetWatching(v.Ctx, v.By, chosen)
+	return v.Finish(f, err, v.showWatching, paths.ClusterHealth, v.T("watch.tell.saved"))
+}
+
+// conditionHeading calls a balai well only if its readiness list holds.
+func (v *visit) conditionHeading(b health.Watched) string {
+	if b.Condition == health.Well && !b.IsReady() {
+		return v.T("readiness.unproven", "balai", b.Name)
+	}
+	return v.T("watch.is."+string(b.Condition), "balai", b.Name)
+}

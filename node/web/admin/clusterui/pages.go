@@ -1,0 +1,37 @@
+// Package clusterui serves the IT admin's pages: cluster health, members, the ledger's time, the
+// audit trail, backups and the certificate.
+package clusterui
+
+import (
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/parts/healthparts"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	people   *access.Privacy
+	console  healthparts.Console
+	handoffs referral.OpenLister // may be nil
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages without the count of waiting referrals.
+//
+// Deprecated: use PagesWith.
+func Pages(people *access.Privacy, console healthparts.Console) web.Section {
+	return PagesWith(people, console, nil)
+}
+
+// PagesWith returns the pages of this package.
+func PagesWith(people *access.Privacy, console healthparts.Console, handoffs referral.OpenLister) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, people, console, handoffs}
+	})
+	certificateRoutes(r)
+	consoleRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,50 @@
+package clusterui
+
+import (
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/cluster/health"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// serverMap draws the members that have a known place, and names the others below.
+func (v *visit) serverMap(o overview) templ.Component {
+	var servers []ui.Server
+	var unplaced []string
+	for _, b := range o.Balais {
+		at, isKnown := web.MapPoint(b.Region)
+		if isKnown {
+			servers = append(servers, ui.Server{At: at, Label: mapLabel(o.Watch, b), State: serverState(o, b)})
+		} else {
+			unplaced = append(unplaced, b.Name)
+		}
+	}
+	caption := v.TOf("watch.map.unplaced", "balai", strings.Join(unplaced, ", "))
+	return ui.ServerMap(v.T("watch.map"), i18n.Sentences(caption), web.MapOutline, servers)
+}
+
+func serverState(o overview, b health.Watched) ui.ServerState {
+	switch {
+	case b.IsMissing():
+		return ui.ServerMissing
+	case !b.Answers():
+		return ui.ServerResting
+	case b.Balai == o.leader():
+		return ui.ServerLeading
+	}
+	return ui.ServerAnswering
+}
+
+// mapLabel is the town of a balai, unless another member stands in the same town.
+func mapLabel(w health.Watch, b health.Watched) string {
+	inTown := sliceutil.Count(w.Balais, func(other health.Watched) bool { return other.Town == b.Town })
+	if b.Town == "" || inTown > 1 {
+		return b.Name
+	}
+	return b.Town
+}

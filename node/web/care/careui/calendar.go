@@ -1,0 +1,28 @@
+package careui
+
+import (
+	"serasi/node/domain/care"
+	"serasi/node/web/parts/careparts"
+	"serasi/node/web/ui"
+)
+
+// askBeforeClosingDays shows who is booked on the days that a calendar closes, unless the reader has seen just these.
+func (v *visit) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool, err error) {
+	was, err := v.care.Calendar(v.Ctx, v.By)
+	if err != nil || was.Version != v.Version() {
+		return false, err
+	}
+	booked, err := v.waits.BookedIfClosed(v.Ctx, v.By, was, next)
+	if err != nil {
+		return false, err
+	}
+	return careparts.AskAboutBooked(v.Visit, f, booked, "/kalender")
+}
+
+func (v *visit) calendarState() (ui.Setting, error) {
+	c, err := v.care.Calendar(v.Ctx, v.By)
+	if year := c.Missing(v.Today()); year != 0 {
+		return ui.Setting{State: v.T("settings.calendar.missing", "year", year), Kind: ui.Bad}, err
+	}
+	return ui.Setting{State: v.T("settings.calendar.known")}, err
+}

@@ -1,0 +1,8 @@
+package fieldworkui
+
+import "serasi/node/care/fieldwork"
+
+func (v *visit) packChanges() error {
+	has := fieldwork.PhoneCopy{Pack: v.Query("paket"), Have: v.Query("ada"), Entries: v.Query("isian")}
+	return v.answerScript(v.field.Changes(v.Ctx, v.By, has, v.Lang))
+}

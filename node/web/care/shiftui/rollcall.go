@@ -1,0 +1,73 @@
+package shiftui
+
+import (
+	"net/http"
+	"strings"
+
+	"serasi/node/care/shift"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// fieldShown holds each case with the state that the page showed. Only changes are saved, so that an old page does not
+// undo a colleague's roll call.
+const fieldShown = "semula"
+
+func stateField(id domain.CaseID) string { return "hadir-" + string(id) }
+
+func (v *visit) stateOptions() []ui.Option {
+	return v.Options("house.state", append([]string{shift.Present}, care.AbsenceKinds...)...)
+}
+
+func changesIn(f *ui.Form) (changes []shift.RollCallChange) {
+	for _, shown := range f.Values[fieldShown] {
+		id, was, _ := strings.Cut(shown, " ")
+		change := shift.RollCallChange{Case: domain.CaseID(id)}
+		change.State = f.Value(stateField(change.Case))
+		if change.State != was {
+			changes = append(changes, change)
+		}
+	}
+	return changes
+}
+
+func (v *visit) showRollCall(f *ui.Form) error {
+	h, err := v.readHouse(shift.Query{})
+	if err != nil {
+		return err
+	}
+	changes := changesIn(f)
+	for _, r := range h.Residents {
+		f.Values.Set(stateField(r.Person.Case), shift.StateOf(r.Person.Away))
+	}
+	for _, change := range changes {
+		f.Values.Set(stateField(change.Case), change.State)
+	}
+	return v.showHouse(http.StatusOK, h, partRollCall, f, rollCallForm(v, f, h))
+}
+
+func (v *visit) rollCallLead(h shift.HouseShift) string {
+	present := sliceutil.Filter(h.Residents, func(r shift.Resident) bool { return r.Person.Away == nil })
+	last := v.T("house.rollcall.never")
+	if !h.RollCall.At.IsZero() {
+		last = v.T("house.rollcall.last", "when", v.DayAndTime(h.RollCall.At), "who", v.colleague(h.RollCall.By))
+	}
+	return i18n.Sentences(v.T("house.present", "n", len(present), "all", len(h.Residents)), last)
+}
+
+func (v *visit) takeRollCall() error {
+	f, told := v.Form(), v.T("house.rollcall.saved")
+	in := shift.RollCall{Day: v.paperDay(), Changes: changesIn(f)}
+	var fields []string
+	for _, change := range in.Changes {
+		fields = append(fields, stateField(change.Case))
+		if change.State == shift.Missing {
+			told = v.T("house.rollcall.missing")
+		}
+	}
+	err := v.shifts.TakeRollCall(v.Ctx, v.By, v.placeID(), in)
+	return v.Finish(f, atRows(err, "changes", fields), v.showRollCall, v.housePath(partRollCall), told)
+}

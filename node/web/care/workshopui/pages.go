@@ -1,0 +1,35 @@
+// Package workshopui serves the pages of assistive devices and courses.
+package workshopui
+
+import (
+	"serasi/node/care/workshop"
+	"serasi/node/cases/caseload"
+	"serasi/node/referrals/directory"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases     *caseload.Cases
+	care      *caseload.Care
+	directory *directory.Directory
+	workshop  *workshop.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	care *caseload.Care,
+	directory *directory.Directory,
+	workshop *workshop.Service,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, care, directory, workshop}
+	})
+	courseRoutes(r)
+	workshopRoutes(r)
+	return r.Section()
+}

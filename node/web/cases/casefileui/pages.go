@@ -1,0 +1,56 @@
+// Package casefileui serves the summary and documents tabs of a case: stages, notes, identity, danger,
+// death and duplicates. It also has the duty roster and the confidential groups.
+package casefileui
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/office/report"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/directory"
+	"serasi/node/referrals/partner"
+	"serasi/node/referrals/programme"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases     *caseload.Cases
+	forms     *caseload.Forms
+	care      *caseload.Care
+	people    *access.Privacy
+	waits     *tasklist.Index
+	directory *directory.Directory
+	partners  *partner.Register
+	letters   *letter.Service
+	proposals *programme.Service
+	reports   *report.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	forms *caseload.Forms,
+	care *caseload.Care,
+	people *access.Privacy,
+	waits *tasklist.Index,
+	directory *directory.Directory,
+	partners *partner.Register,
+	letters *letter.Service,
+	proposals *programme.Service,
+	reports *report.Service,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, forms, care, people, waits, directory, partners, letters, proposals, reports}
+	})
+	caseRoutes(r)
+	dangerRoutes(r)
+	doubleRoutes(r)
+	dutyRoutes(r)
+	retractionRoutes(r)
+	return r.Section()
+}

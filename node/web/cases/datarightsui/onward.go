@@ -1,0 +1,105 @@
+// Package datarightsui serves the pages for forwarded data subject requests and correction notices: the recipients of
+// a person's data, what each was told, the person's summary, and letters to recipients without an API client.
+package datarightsui
+
+import (
+	"serasi/node/cases/datarights"
+	"serasi/node/domain"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+)
+
+// listPath is the privacy desk, narrowed to the notices.
+const listPath = "/privasi?jenis=terusan"
+
+// Pages returns the pages of the wishes of room.
+func Pages(room *datarights.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
+	r.Page("GET /privasi/terusan", (*visit).listPage, "listWishes", domain.Oversee)
+	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", domain.Oversee)
+	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", domain.KeepPrivacy)
+	r.Page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", domain.Oversee)
+	r.Page("GET /privasi/terusan/{wish}/surat/{holder}", (*visit).letterPage, "getWishLetter", domain.KeepPrivacy)
+	r.Page("POST /privasi/terusan/{wish}/surat/{holder}", (*visit).noteReply, "noteWishReply", domain.KeepPrivacy)
+	return r.Section()
+}
+
+// visit is a request, and the one room that these pages reach.
+type visit struct {
+	*web.Visit
+	room *datarights.Service
+}
+
+func wishPath(id string) string { return "/privasi/terusan/" + id }
+
+func (v *visit) holdersPage() error {
+	all, err := v.room.Holders(v.Ctx, v.By, domain.CaseID(v.Part("id")))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about", "number", all.Number)}, holdersBody(v, all))
+}
+
+// listPage keeps the address of the list that the privacy desk has replaced.
+func (v *visit) listPage() error { return v.Redirect(listPath) }
+
+func (v *visit) wishPage() error { return v.showWish(v.Form()) }
+
+func (v *visit) showWish(f *ui.Form) error {
+	w, err := v.room.Get(v.Ctx, v.By, v.Part("wish"))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.one"), Head: v.kind(w.Kind), Lead: v.origin(w.Wish), Form: f}, wishBody(v, f, w))
+}
+
+func (v *visit) decide() error {
+	f := v.Form()
+	var in datarights.WishDecision
+	if f.Values.Has("tolak") {
+		if in.Refuse = f.Value("refuse"); in.Refuse == "" { // without a ground the use case would carry it out
+			return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "refuse", Words: "is missing"}), v.showWish)
+		}
+	}
+	w, err := v.room.Decide(v.Ctx, v.By, v.Part("wish"), in)
+	if err != nil {
+		return v.ShowFaults(f, err, v.showWish)
+	}
+	return v.Done(wishPath(w.ID), v.T("care.saved"))
+}
+
+func (v *visit) sheetPage() error {
+	sheet, err := v.room.Sheet(v.Ctx, v.By, v.Part("wish"))
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.sheet"), OwnHead: true, Print: true}, sheetBody(v, sheet))
+}
+
+func (v *visit) holder() domain.BalaiCode { return domain.BalaiCode(v.Part("holder")) }
+
+func (v *visit) letterPath() string { return wishPath(v.Part("wish")) + "/surat/" + v.Part("holder") }
+
+func (v *visit) letterPage() error { return v.showLetter(v.Form()) }
+
+func (v *visit) showLetter(f *ui.Form) error {
+	paper, err := v.room.Letter(v.Ctx, v.By, v.Part("wish"), v.holder())
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("wish.letter"), OwnHead: true, Form: f}, letterBody(v, f, paper))
+}
+
+func (v *visit) noteReply() error {
+	f := v.Form()
+	in := ui.Read[datarights.WishReply](f)
+	w, err := v.room.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), in)
+	switch {
+	case err != nil:
+		return v.ShowFaults(f, err, v.showLetter)
+	case in.State == datarights.Numbered:
+		return v.Done(v.letterPath(), v.T("wish.numbered"))
+	}
+	return v.Done(wishPath(w.ID), v.T("care.saved"))
+}

@@ -1,0 +1,37 @@
+// Package familyui serves the people tab of a case: relatives, household, team and the family's codes.
+package familyui
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/office/publicrequest"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases    *caseload.Cases
+	care     *caseload.Care
+	people   *access.Privacy
+	partners *partner.Register
+	requests *publicrequest.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	care *caseload.Care,
+	people *access.Privacy,
+	partners *partner.Register,
+	requests *publicrequest.Service,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, care, people, partners, requests}
+	})
+	familyRoutes(r)
+	return r.Section()
+}

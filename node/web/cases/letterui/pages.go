@@ -1,0 +1,47 @@
+// Package letterui serves the pages that draft, sign and verify letters, and proposals for programmes.
+package letterui
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+	"serasi/node/referrals/programme"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases     *caseload.Cases
+	care      *caseload.Care
+	people    *access.Privacy
+	waits     *tasklist.Index
+	handoffs  referral.Service
+	partners  *partner.Register
+	letters   *letter.Service
+	proposals *programme.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	care *caseload.Care,
+	people *access.Privacy,
+	waits *tasklist.Index,
+	handoffs referral.Service,
+	partners *partner.Register,
+	letters *letter.Service,
+	proposals *programme.Service,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, care, people, waits, handoffs, partners, letters, proposals}
+	})
+	letterRoutes(r)
+	proposalRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,35 @@
+// Package privacyui serves the pages of data protection: consent, access to a case, data subject
+// requests, erasure and breaches.
+package privacyui
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/datarights"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases    *caseload.Cases
+	people   *access.Privacy
+	partners *partner.Register
+	notices  *datarights.Service // nil: the site has no other balai or partner to notify
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(cases *caseload.Cases, people *access.Privacy, partners *partner.Register, notices *datarights.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, people, partners, notices}
+	})
+	caseAccessRoutes(r)
+	consentRoutes(r)
+	privacyRoutes(r)
+	requestRoutes(r)
+	basisRoutes(r)
+	return r.Section()
+}

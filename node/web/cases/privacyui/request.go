@@ -1,0 +1,159 @@
+package privacyui
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/office/importexport"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+const newRequestPath = "/privasi/permohonan"
+
+// restrictedOnRequest is the reason of a restriction that answers a request. The file is Indonesian.
+const restrictedOnRequest = "Atas permohonan subjek data."
+
+func requestRoutes(r router) {
+	r.Page("GET /privasi/permohonan", web.Unfilled((*visit).showFind), web.OnlyForm, domain.KeepPrivacy)
+	r.Page("POST /privasi/permohonan", (*visit).findSubject, "findDataSubject", domain.KeepPrivacy)
+	r.Page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", domain.KeepPrivacy)
+	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*visit).showRequest),
+		"listRequests listRequestChanges", domain.Oversee)
+	r.Page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", domain.KeepPrivacy)
+	r.Page("POST /privasi/permintaan/{case}/{request}/batasi", (*visit).restrictOnRequest, "restrictCase", domain.KeepPrivacy)
+	r.Page("POST /privasi/permintaan/{case}/{request}/hapus", (*visit).eraseOnRequest, "askErasure", domain.Erase)
+}
+
+func requestPath(r access.SubjectRequest) string {
+	return "/privasi/permintaan/" + string(r.Case) + "/" + r.ID
+}
+
+func (v *visit) showFind(f *ui.Form) error {
+	if !v.May(domain.KeepPrivacy) {
+		return domain.Forbidden.Because("your role may not do this")
+	}
+	return v.Show(ui.PageProps{Title: v.T("request.start"), Lead: v.T("request.start.what"), Form: f}, findBody(v, f))
+}
+
+func (v *visit) findSubject() error {
+	f := v.Form()
+	s, err := v.people.FindSubject(v.Ctx, v.By, access.SubjectQuery{Number: f.Trim("number")})
+	if errors.Is(err, domain.NotFound) {
+		f.Words = v.ErrorText(err)
+		return v.showFind(f)
+	}
+	if err != nil {
+		return v.ShowFaults(f, err, v.showFind)
+	}
+	return v.Redirect(paths.Case(s.Case, "privasi") + "?permohonan=1")
+}
+
+// whose names a case by its number and the initials, which let the reader notice a mistyped number.
+func (v *visit) whose(id domain.CaseID, number string) (string, error) {
+	subjects, err := v.people.Subjects(v.Ctx, v.By, id)
+	return i18n.Dotted(cmp.Or(number, subjects[id].Number), subjects[id].Initials), err
+}
+
+func (v *visit) openRequests() ([]deskItem, error) {
+	all, err := v.people.Requests(v.Ctx, v.By)
+	open := sliceutil.Filter(all, func(r access.SubjectRequest) bool { return r.Case == v.CaseID() && r.Done.IsZero() })
+	return sliceutil.Map(open, v.requestItem), err
+}
+
+func (v *visit) askRequest() error {
+	f := v.Form()
+	r, err := v.people.AskRequest(v.Ctx, v.By, v.CaseID(), access.NewSubjectRequest{
+		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.Visit, f, "at"),
+	})
+	return v.Finish(f, err, v.showCasePrivacy, requestPath(r), v.T("request.made"))
+}
+
+func (v *visit) request() (access.SubjectRequest, error) {
+	all, err := v.people.Requests(v.Ctx, v.By)
+	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
+		return string(r.Case) == v.Part("case") && r.ID == v.Part("request")
+	})
+}
+
+func (v *visit) showRequest(f *ui.Form) error {
+	r, err := v.request()
+	if err != nil {
+		return err
+	}
+	whose, errWhose := v.whose(r.Case, r.Number)
+	act, errAct := v.requestAct(r)
+	changes, errChanges := v.changesSince(r)
+	page := ui.PageProps{Title: v.T("request.title"), Lead: whose, Form: f}
+	return v.Present(cmp.Or(errWhose, errAct, errChanges), page, requestBody(v, f, r, act, changes))
+}
+
+// changesSince returns nil unless r waits for a correction here, and the user may see what has changed.
+func (v *visit) changesSince(r access.SubjectRequest) (*caseload.CaseChanges, error) {
+	if r.Next != access.StepCorrect || !v.May(domain.KeepPrivacy) {
+		return nil, nil
+	}
+	changes, err := v.cases.ChangesSince(v.Ctx, v.By, r.Case, r.ID)
+	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
+		return nil, nil
+	}
+	return &changes, err
+}
+
+// requestAct is the button of the next step, unless that needs a form or somebody else.
+func (v *visit) requestAct(r access.SubjectRequest) (ui.Act, error) {
+	switch {
+	case !r.Done.IsZero() || !v.May(domain.KeepPrivacy):
+	case r.Kind == access.AskLooks:
+		return ui.GoTo(paths.Case(r.Case, "akses/cetak"), v.T("looks.paper")), nil
+	case r.Kind == access.AskCopy && (v.May(domain.Export) || slices.Contains(v.By.Roles, domain.DPO)):
+		return ui.PostTo(paths.Case(r.Case, "arsip"), v.T("request.copy"), "kind", importexport.SubjectCopy), nil
+	case r.Next == access.StepRestrict:
+		return ui.PostTo(requestPath(r)+"/batasi", v.T("request.restrict")).Filled(), nil
+	case r.Next == access.StepConfirm:
+		all, err := v.people.Erasures(v.Ctx, v.By)
+		e, _ := domain.First(all, func(e access.Erasure) bool { return e.Open() && slices.Contains(e.Cases, r.Case) })
+		return ui.GoTo("/privasi/hapus/"+e.ID, v.T("wish.second.open")), err
+	}
+	return ui.Act{}, nil
+}
+
+// sentTo is f with another address.
+func sentTo(f *ui.Form, action string) *ui.Form {
+	f.Action = action
+	return f
+}
+
+func (v *visit) answerRequest() error {
+	f := v.Form()
+	in := access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: cmp.Or(f.Trim("refusal"), f.Trim("answer"))}
+	_, err := v.people.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
+	if errors.Is(err, domain.Conflict) { // the page has the step that is missing, and keeps what was typed
+		f.Words = v.ErrorText(err)
+		return v.showRequest(f)
+	}
+	if in.Refused {
+		err = web.FaultsAt(err, "refusal", "answer")
+	}
+	return v.Finish(f, err, v.showRequest, "/privasi", v.T("request.answered"))
+}
+
+func (v *visit) restrictOnRequest() error {
+	_, err := v.people.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), access.NewRestriction{Why: restrictedOnRequest})
+	return v.Pressed(err, "/privasi", v.T("restrict.made"))
+}
+
+func (v *visit) eraseOnRequest() error {
+	f := v.Form()
+	in := access.NewErasure{Reason: access.ErasedOnRequest, Letter: f.Trim("letter")}
+	e, err := v.people.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
+	return v.Finish(f, err, v.showRequest, "/privasi/hapus/"+e.ID, v.T("erase.asked"))
+}

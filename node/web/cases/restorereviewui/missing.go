@@ -1,0 +1,113 @@
+package restorereviewui
+
+import (
+	"context"
+	"slices"
+
+	"serasi/node/cases/restorereview"
+	"serasi/node/domain"
+	"serasi/node/domain/danger"
+	"serasi/node/domain/data/restorestate"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/ui"
+)
+
+// MissingWork lists what a restore or a repair has left for staff. Its methods ask for permission themselves.
+type MissingWork interface {
+	List(ctx context.Context, by domain.Actor) (restorereview.MissingWork, error)
+	Finish(ctx context.Context, by domain.Actor, id string) error
+	ConfirmCheck(ctx context.Context, by domain.Actor, id domain.CaseID) error
+}
+
+// PagesWith returns the page, and its forms.
+func PagesWith(work Lister, missing MissingWork, goOn func(context.Context, domain.Actor) error) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, work, missing} })
+	r.Page("GET "+path, (*visit).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
+	r.Page("POST "+path+"/lanjut", func(v *visit) error {
+		return v.Pressed(goOn(v.Ctx, v.By), path, v.T("missing.wenton"))
+	}, "goOnWhileBehind", access.ChooseKeepers)
+	r.Page("POST "+path+"/selesai", func(v *visit) error {
+		return v.Pressed(missing.Finish(v.Ctx, v.By, v.Form().Value("butir")), path, v.T("missing.finished"))
+	}, "finishSetAside", domain.WriteCase, domain.Assign)
+	r.Page("POST "+path+"/periksa", (*visit).confirmCheck, "confirmRepairCheck", domain.WriteCase, domain.Assign)
+	return r.Section()
+}
+
+func (v *visit) confirmCheck() error {
+	id := v.Form().Value("kasus")
+	switch {
+	case domain.IsID(id):
+		return v.Pressed(v.missing.ConfirmCheck(v.Ctx, v.By, domain.CaseID(id)), path, v.T("missing.checked"))
+	case v.May(domain.FollowUp):
+		return domain.NotFound.Because("there is no such record")
+	}
+	return domain.Forbidden.Because("your role may not do this")
+}
+
+func (v *visit) showMissing() error {
+	if v.By.Replaced {
+		return v.show()
+	}
+	m, err := v.missing.List(v.Ctx, v.By)
+	p := ui.PageProps{Title: v.T("missing.title")}
+	if m.Behind == nil && len(m.Gaps)+len(m.SetAside)+len(m.Unchecked) == 0 {
+		p.Lead = v.T("replaced.not")
+	}
+	if only := v.Query("butir"); only != "" { // a task leads to its own item
+		m.SetAside = slices.DeleteFunc(m.SetAside, func(item restorereview.SetAsideItem) bool { return item.ID != only })
+		m.Unchecked = slices.DeleteFunc(m.Unchecked, func(u restorereview.UncheckedCase) bool { return string(u.Case) != only })
+	}
+	return v.Present(err, p, missingBody(v, m))
+}
+
+func (v *visit) span(gap restorestate.Gap) string {
+	if gap.From.IsZero() {
+		return v.T("missing.span.open", "to", i18n.Time(v.Ctx, gap.To))
+	}
+	return v.T("missing.span", "from", i18n.Time(v.Ctx, gap.From), "to", i18n.Time(v.Ctx, gap.To))
+}
+
+func (v *visit) entryTitle(item restorereview.SetAsideItem, e restorestate.SetAsideEntry) string {
+	switch {
+	case item.Case == "":
+		return v.Code("act", e.Kind)
+	case v.HasText("retract.kind." + e.Kind):
+		return v.Code("retract.kind", e.Kind)
+	case v.HasText("missing.kind." + e.Kind):
+		return v.Code("missing.kind", e.Kind)
+	}
+	return v.T("missing.kind.other")
+}
+
+func (v *visit) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
+	p := ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.At), WhenNote: v.NameOf(e.By), TagKind: ui.Wait}
+	switch {
+	case e.Code == "":
+	case e.Kind == "rounds":
+		p.Tag = v.Code("dose.state", e.Code)
+	case e.Kind == "dangers":
+		p.Tag = v.DangerWords([]danger.Kind{danger.Kind(e.Code)})
+	default:
+		p.Tag = v.Code("missing.code", e.Code)
+	}
+	return p
+}
+
+func (v *visit) folderAdvice(f restorereview.FormerFolder) string {
+	switch {
+	case f.Incomplete:
+		return v.T("missing.folder.unread")
+	case f.Open > 0:
+		return v.T("missing.folder.keep")
+	}
+	return v.T("missing.folder.done")
+}
+
+func casePath(item restorereview.SetAsideItem) string {
+	if item.OnlyCare {
+		return "/dampingan/" + string(item.Case)
+	}
+	return "/kasus/" + string(item.Case)
+}

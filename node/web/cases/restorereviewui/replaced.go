@@ -1,0 +1,67 @@
+// Package restorereviewui serves the page that lists the work which a restore has left behind, on the old server or the restored one.
+package restorereviewui
+
+import (
+	"context"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/ui"
+)
+
+const path = "/server-lama"
+
+// Lister lists that work. It asks for permission itself.
+type Lister interface {
+	LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (access.LeftBehind, error)
+}
+
+// Pages returns the page of a replaced server alone.
+//
+// Deprecated: use [PagesWith].
+func Pages(work Lister) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, work: work} })
+	r.Page("GET "+path, (*visit).show, "getLeftBehind", domain.Oversee)
+	return r.Section()
+}
+
+// visit is a request, with the service that the page uses.
+type visit struct {
+	*web.Visit
+	work    Lister
+	missing MissingWork
+}
+
+func (v *visit) show() error {
+	left, err := v.work.LeftBehind(v.Ctx, v.By, domain.Day(v.Query("sejak")))
+	p := ui.PageProps{Title: v.T("replaced.title"), Lead: v.T("replaced.not")}
+	if left.Replaced {
+		p.Lead = v.T("replaced.lead")
+	}
+	return v.Present(err, p, body(v, left))
+}
+
+func (v *visit) period(since domain.Day) string {
+	if since == "" {
+		return v.T("replaced.all")
+	}
+	return v.T("replaced.since", "day", v.Day(since))
+}
+
+func (v *visit) line(work access.LeftWork) ui.LineProps {
+	var acts []string
+	for _, act := range work.Acts {
+		acts = append(acts, i18n.Code(v.Ctx, "act", act))
+	}
+	p := ui.LineProps{What: strings.Join(acts, ", "), When: i18n.Time(v.Ctx, work.Last)}
+	if work.Case != "" {
+		p.Href = "/kasus/" + string(work.Case)
+	}
+	if work.Case != "" && v.May(domain.Export) {
+		p.Act = ui.GoTo(p.Href+"/arsip", v.T("replaced.archive"))
+	}
+	return p
+}

@@ -1,0 +1,156 @@
+// Package circularui serves the pages for the reference data that federation officers publish for all balai. An
+// officer's key never comes near a browser: the pages give out what is to be signed, and take it back signed.
+package circularui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/office/circular"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/ui"
+)
+
+const path = "/edaran"
+
+// Pages returns the pages of the circulars of room.
+func Pages(room *circular.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+	r.Page("GET "+path, func(v *visit) error {
+		all, err := v.room.List(v.Ctx, v.By)
+		if err != nil {
+			return err
+		}
+		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v.Visit, all))
+	}, "listCirculars", domain.ReadStatus)
+	r.Page("GET "+path+"/{edaran}", func(v *visit) error {
+		c, err := v.room.Get(v.Ctx, v.By, v.Part("edaran"))
+		switch {
+		case err != nil:
+			return err
+		case v.Query("unduh") != "":
+			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
+		case v.Query("tarik") != "":
+			paper, err := v.room.ProposeWithdrawal(v.Ctx, v.By, c.ID)
+			if err != nil {
+				return err
+			}
+			return sendPaper(v.Visit, paper)
+		case v.Query("petugas") != "":
+			all, err := v.room.ToSign(v.Ctx, v.By)
+			if err != nil {
+				return err
+			}
+			return sendPaper(v.Visit, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
+		}
+		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v.Visit, c.Circular)}, oneBody(v.Visit, c))
+	}, "getCircular", domain.ReadStatus)
+	signingPages(r)
+	r.Setting(path, func(v *visit) (ui.Setting, error) {
+		all, err := v.room.List(v.Ctx, v.By)
+		switch n := len(inState(all, circular.Published)); {
+		case len(inState(all, circular.Unreadable)) > 0:
+			return ui.Setting{State: v.T("circular.state.unreadable"), Kind: ui.Bad}, err
+		case n > 0:
+			return ui.Setting{State: v.T("circular.count", "n", n)}, err
+		}
+		return ui.Setting{State: v.T("settings.none")}, err
+	})
+	return r.Section()
+}
+
+// visit is a request, with the service that these pages use.
+type visit struct {
+	*web.Visit
+	room *circular.Service
+}
+
+func inState(all circular.Circulars, states ...string) []circular.Circular {
+	return slices.DeleteFunc(slices.Clone(all.Items), func(c circular.Circular) bool { return !slices.Contains(states, c.State) })
+}
+
+func fileName(c circular.Circular) string {
+	ending := "csv"
+	switch c.Kind {
+	case circular.Withdrawal:
+		ending = "txt"
+	case circular.Form:
+		ending = "json"
+	}
+	return fmt.Sprintf("edaran-%s-%d.%s", c.Name, c.Version, ending)
+}
+
+// subject says what a circular is about.
+func subject(v *web.Visit, c circular.Circular) string {
+	if c.Kind == circular.Withdrawal {
+		return v.T("circular.kind.withdrawal")
+	}
+	if !slices.Contains(circular.Kinds, c.Kind) {
+		return v.T("circular.kind.other", "version", c.Version)
+	}
+	return v.T("circular.kind."+c.Kind, "name", c.Name, "version", c.Version)
+}
+
+func line(v *web.Visit, c circular.Circular) ui.LineProps {
+	p := ui.LineProps{Href: path + "/" + c.ID, What: subject(v, c), When: v.T("circular.state." + c.State), Late: c.State == circular.Unreadable}
+	if c.State == circular.Gathering {
+		p.WhenNote = signatures(v, c)
+	} else {
+		p.WhenNote = i18n.Date(v.Ctx, c.Arrived)
+	}
+	return p
+}
+
+func signatures(v *web.Visit, c circular.Circular) string {
+	return v.T("circular.signed", "n", c.Signatures, "needed", c.Needed)
+}
+
+func spoken(v *web.Visit, codes []domain.BalaiCode) string {
+	var names []string
+	for _, code := range codes {
+		names = append(names, v.SpokenBalai(code))
+	}
+	return strings.Join(names, ", ")
+}
+
+func facts(v *web.Visit, c circular.CircularView) []ui.Fact {
+	all := []ui.Fact{{Label: v.T("circular.signatures"), Value: signatures(v, c.Circular)}}
+	if !c.Arrived.IsZero() {
+		all = append(all, ui.Fact{Label: v.T("circular.arrived"), Value: i18n.Time(v.Ctx, c.Arrived)})
+	}
+	if c.Form != nil {
+		all = append(all, ui.Fact{Label: v.T("circular.form.from"), Value: lawDay(v, c.Form.From)})
+	}
+	if c.InUse != "" {
+		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: whoseVersion(v, c.InUse), Href: "/formulir"})
+	}
+	return all
+}
+
+func whoseVersion(v *web.Visit, ref forms.Ref) string {
+	switch _, version, balai, _ := ref.Split(); balai {
+	case "":
+		return v.T("circular.form.builtin")
+	case forms.National:
+		return v.T("circular.form.national", "version", version)
+	default:
+		return v.T("circular.form.own", "version", version)
+	}
+}
+
+// lacksSignatures reports whether a balai that does not have c yet would not get it.
+func lacksSignatures(c circular.Circular) bool {
+	return c.Signatures < c.Needed && c.State != circular.Replaced && c.State != circular.Withdrawn
+}
+
+// lawDay writes a day. If only its year is known, that stands alone.
+func lawDay(v *web.Visit, day string) string {
+	if d := domain.Day(day); d.Valid() {
+		return v.Day(d)
+	}
+	return day
+}

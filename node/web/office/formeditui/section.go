@@ -1,0 +1,107 @@
+package formeditui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/forms"
+	"serasi/node/office/formedit"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) showNewSection(form *ui.Form) error {
+	return v.page(v.T("editor.section.add"), form, v.pasteStep(form, v.T("editor.section.title")))
+}
+
+func (v *visit) addSection(form *ui.Form) error {
+	paste := formedit.Read(pasted(form))
+	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
+		return v.showNewSection(form)
+	}
+	return v.save(form, v.showNewSection, v.formPath(), paste.AddSection)
+}
+
+func (v *visit) showSection(form *ui.Form) error {
+	if isUnsent(form) {
+		fillWording(form, v.section.Title, v.section.Hint)
+		form.Set("class", string(cmp.Or(v.section.Class, domain.Common))+"/"+string(v.section.Secrecy))
+		if i := v.sectionIndex(); i > 0 {
+			form.Set("after", v.draft.Form.Sections[i-1].Key)
+		}
+	}
+	return v.page(v.T("editor.section"), form, sectionBody(v, form))
+}
+
+func (v *visit) sectionIndex() int {
+	return slices.IndexFunc(v.draft.Form.Sections, func(s forms.Section) bool { return s.Key == v.section.Key })
+}
+
+func (v *visit) classOptions() []ui.Option {
+	list := []ui.Option{
+		{Value: string(domain.Common) + "/", Label: v.T("editor.class.common")},
+		{Value: string(domain.Specific) + "/", Label: v.T("form.specific")},
+	}
+	for _, group := range domain.Secrecies {
+		label := i18n.Dotted(v.T("form.secret"), v.Code("secrecy", string(group)))
+		list = append(list, ui.Option{Value: string(domain.Secret) + "/" + string(group), Label: label})
+	}
+	return list
+}
+
+func (v *visit) sectionPositions() []ui.Option {
+	list := []ui.Option{{Label: v.T("editor.first")}}
+	for _, s := range v.draft.Form.Sections {
+		if s.Key != v.section.Key {
+			list = append(list, ui.Option{Value: s.Key, Label: v.T("editor.after", "name", s.Title.In(v.Lang))})
+		}
+	}
+	return list
+}
+
+func (v *visit) saveSection(form *ui.Form) error {
+	class, secrecy, _ := strings.Cut(form.Value("class"), "/")
+	return v.save(form, v.showSection, v.formPath(), func(f *forms.Form) error {
+		if form.Value("retire") != "" {
+			formedit.RetireSection(f, v.section.Key)
+			return nil
+		}
+		return formedit.EditSection(f, v.section.Key, formedit.SectionEdit{
+			Wording: wording(form), Class: domain.Class(class), Secrecy: domain.Secrecy(secrecy), After: form.Value("after"),
+		})
+	})
+}
+
+func (v *visit) score() (forms.Score, bool) {
+	return domain.First(v.draft.Form.Scores, func(s forms.Score) bool { return s.Key == v.Part("score") })
+}
+
+func (v *visit) showScore(form *ui.Form) error {
+	score, found := v.score()
+	if !found {
+		return web.ErrNoPage
+	}
+	if isUnsent(form) {
+		form.Set("text", score.Title.ID)
+		form.Set("how", string(score.How))
+		form.Set("bands", strings.Join(sliceutil.Map(score.Bands, func(b forms.Band) string { return b.ID + " = " + numberText(&b.From) }), "\n"))
+		fillThresholds(form, score.Danger)
+	}
+	return v.page(v.T("editor.score"), form, scoreBody(v, form, score))
+}
+
+func (v *visit) saveScore(form *ui.Form) error {
+	score, _ := v.score()
+	var faults domain.Checker
+	in := formedit.ScoreEdit{
+		Title: form.Trim("text"), How: forms.ScoreHow(form.Value("how")), Bands: form.Value("bands"),
+		Thresholds: readThresholds(&faults, form, score.Danger),
+	}
+	return v.save(form, v.showScore, v.formPath(), func(f *forms.Form) error {
+		return cmp.Or(domain.Faulty(faults...), formedit.EditScore(f, score.Key, in))
+	})
+}

@@ -1,0 +1,305 @@
+package publicrequestui
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"serasi/node/domain"
+	"serasi/node/office/inbox"
+	"serasi/node/office/publicrequest"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partnerintake"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/requestparts"
+	"serasi/node/web/ui"
+)
+
+func inboxRoutes(r router) {
+	calls := "listInbox searchInbox listPublicRequestsCSV listInboundCSV"
+	r.Page("GET /kotak", (*visit).inboxPage, calls, access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
+	r.Page("POST /kotak", (*visit).inboxPage, "searchInbox", access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
+	r.Page("GET /direktori/keluar", (*visit).inboxPage, "listSent", domain.PrepareAnswer, domain.Find, domain.SetUp)
+	r.Page("GET /pertanyaan", (*visit).inboxPage, "listHeard", domain.PrepareAnswer)
+
+	r.Page("GET /permintaan", (*visit).formerList, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests)
+	r.Page("POST /permintaan", (*visit).formerList, "listPublicRequests", access.AnswerRequests)
+	r.Page("GET /kiriman", (*visit).formerList, "listInbound listInboundCSV", access.AnswerRequests)
+	r.Page("GET /pengaduan", (*visit).formerList, "listComplaints", domain.ReadReport)
+	r.Page("GET /rujukan", (*visit).formerList, "listHandoffs", domain.PrepareAnswer)
+	r.Page("GET /rujukan/luar", (*visit).formerList, "listOutside", domain.Find, domain.SetUp)
+}
+
+// formerList leads from the address of a list that was joined with others to its chip, with its filters.
+// A file, a search and a refusal are answered in place.
+func (v *visit) formerList() error {
+	route, _ := v.RouteOf(v.Request.URL.Path)
+	q, path := v.Request.URL.Query(), paths.Inbox
+	door, view, status := "", "", ""
+	switch v.Request.URL.Path {
+	case paths.Requests:
+		door, status = inbox.Home, q.Get("lihat")
+	case "/kiriman":
+		if door, status = inbox.Partner, q.Get("saring"); v.WantsTable() || q.Has("mitra") {
+			view = inbox.All
+		}
+	case "/pengaduan":
+		door, view = inbox.Complaints, map[string]string{"semua": inbox.All}[q.Get("keadaan")]
+	case "/rujukan":
+		if door, status = inbox.Balai, q.Get("keadaan"); q.Get("bagian") == "tunggu" || q.Get("bagian") == "selesai" {
+			path, view = paths.SentList, map[string]string{"selesai": inbox.Ended}[q.Get("bagian")]
+		}
+	default:
+		if path, door, status = paths.SentList, inbox.Partner, q.Get("keadaan"); status == "all" {
+			view, status = inbox.All, ""
+		}
+	}
+	for name, value := range map[string]string{"pintu": door, "lihat": view, "keadaan": status, "saring": "", "bagian": "", "dari": ""} {
+		if q.Del(name); value != "" {
+			q.Set(name, value)
+		}
+	}
+	if v.Request.Method == http.MethodGet && !v.WantsTable() && slices.ContainsFunc(route.Rights, v.May) {
+		return v.Redirect(paths.WithQuery(path, q))
+	}
+	v.Request.URL.Path, v.Request.URL.RawQuery = path, q.Encode()
+	return v.inboxPage()
+}
+
+// pastDue is the word in the address for what is past its deadline.
+const pastDue = "lewat"
+
+func (v *visit) inboxQuery() inbox.Query {
+	q := inbox.Query{
+		Box:  map[string]string{paths.SentList: inbox.Out, paths.Questions: inbox.Questions}[v.Request.URL.Path],
+		Door: v.Query("pintu"), View: v.Query("lihat"), Status: v.Query("keadaan"), Network: v.Query("jaringan"),
+		Partner: domain.BalaiCode(v.Query("mitra")), Other: domain.BalaiCode(v.Query("balai")), Staff: domain.UserID(v.Query("oleh")),
+		Text: cmp.Or(v.Form().Trim("nomor"), v.Query("nomor")), Group: v.Query("kelompok"), Cursor: v.Query("dari"), Limit: web.PerPage,
+	}
+	if posted := v.Form().Value("dari"); posted != "" { // a search is posted, so that no name stands in an address
+		q.Cursor = posted
+	}
+	if due := v.Query("tenggat"); due == pastDue {
+		q.Late = true
+	} else if days, err := strconv.Atoi(cmp.Or(due, "0")); err == nil {
+		q.Within = days
+	} else {
+		q.Within = -1 // refused with the words for a wrong number
+	}
+	if q.Text != "" {
+		q.Door = ""
+	}
+	return q.Filled()
+}
+
+// A boxView is a page of the inbox, or of what was sent.
+type boxView struct {
+	inbox.Query
+	inbox.Items
+	cases []domain.Card // that the request with the number searched for has become
+	staff []domain.Colleague
+}
+
+func (v *visit) inboxPage() (err error) {
+	b := boxView{Query: v.inboxQuery()}
+	switch {
+	case b.Box == inbox.Out && !v.WantsTable() && v.May(access.Watch) && !v.May(domain.PrepareAnswer):
+		return v.Redirect(paths.OpenHandoffs) // this list would be empty for an IT admin, whatever is open
+	case v.WantsTable() && b.Door == inbox.Home:
+		state := cmp.Or(b.Status, map[string]string{inbox.Waiting: publicrequest.Waiting, inbox.Ended: publicrequest.Answered}[b.View])
+		return v.TakeAway(v.requests.Table(v.Ctx, v.By, publicrequest.Query{State: state, Network: b.Network}, v.Lang))
+	case v.WantsTable() && v.Query("pintu") == inbox.Partner:
+		filter := cmp.Or(b.Status, map[string]string{inbox.Waiting: "owed"}[b.View])
+		return v.TakeAway(v.district.Table(v.Ctx, v.By, partnerintake.Query{Filter: filter, Partner: b.Partner, Number: b.Text}, v.Lang))
+	}
+	rooms := inbox.Rooms{
+		Requests: v.requests, District: v.district, Reports: v.reports, Directory: v.directory,
+		Partners: v.partners, Handoffs: v.handoffs, Waits: v.waits,
+	}
+	if b.Items, err = rooms.List(v.Ctx, v.By, b.Query); err != nil {
+		return err
+	}
+	if b.cases, err = v.casesWithRequestNumber(b.Text); err != nil {
+		return err
+	}
+	if _, open := b.Counts[inbox.Balai]; open {
+		b.staff = v.Colleagues()
+	}
+	page := ui.PageProps{Title: v.T("inbox.title." + b.Box), OwnHead: true}
+	if b.Box != inbox.In {
+		return v.ShowAmongOthers(page, inboxBody(v, b))
+	}
+	return v.Show(page, inboxBody(v, b))
+}
+
+// boxURL is another door or view of this box, without the filters.
+func (v *visit) boxURL(door, view string) string {
+	q := url.Values{}
+	if door != "" {
+		q.Set("pintu", door)
+	}
+	if view != inbox.Waiting {
+		q.Set("lihat", view)
+	}
+	return paths.WithQuery(v.Request.URL.Path, q)
+}
+
+func (b boxView) count() (n int) {
+	for door, count := range b.Counts {
+		if b.Door == "" || door == b.Door {
+			n += count
+		}
+	}
+	return n
+}
+
+func (b boxView) isFiltered() bool {
+	return b.Status+b.Network+b.Group+string(b.Partner)+string(b.Other)+string(b.Staff) != "" || b.Late || b.Within != 0
+}
+
+func (v *visit) boxHeading(b boxView) string {
+	switch n := b.count(); {
+	case b.Text != "":
+		return v.N("inbox.found", n)
+	case b.Group != "":
+		return v.N("inbox.collective", n)
+	case b.View != inbox.Waiting || n == 0:
+		return v.T("inbox.title." + b.Box)
+	case b.Box == inbox.In && b.Emergency > 0:
+		return v.N("inbox.waiting.emergency", n, "emergency", b.Emergency)
+	default:
+		return v.N("inbox.waiting."+b.Box, n)
+	}
+}
+
+func (v *visit) doorChips(b boxView) []ui.NavItem {
+	if len(b.Counts) < 2 || b.Text+b.Group != "" {
+		return nil
+	}
+	chips := []ui.NavItem{{Href: v.boxURL("", b.View), Label: v.T("handoff.all"), Current: b.Door == ""}}
+	for _, door := range inbox.Doors[b.Box] {
+		if n, open := b.Counts[door]; open {
+			chips[0].Count += n
+			chips = append(chips, ui.NavItem{Href: v.boxURL(door, b.View), Label: v.Code("inbox.door", door), Count: n, Current: door == b.Door})
+		}
+	}
+	return chips
+}
+
+// otherViews lead from what waits to what does not, and back.
+func (v *visit) otherViews(b boxView) (links []ui.Act) {
+	for _, view := range map[string][]string{inbox.In: {inbox.Waiting, inbox.Ongoing, inbox.Ended}, inbox.Out: {inbox.Waiting, inbox.Ended}}[b.Box] {
+		if view != b.View || b.isFiltered() {
+			links = append(links, ui.Leave(v.boxURL(b.Door, view), v.T("inbox.view."+b.Box+"."+view)))
+		}
+	}
+	return links
+}
+
+// waysToEnter are the forms for what comes by telephone or on paper, or for several people at once.
+func (v *visit) waysToEnter(b boxView) (acts []ui.Act) {
+	for _, way := range []struct{ box, door, href, label string }{
+		{inbox.In, inbox.Home, "/permintaan/baru", "requests.new"},
+		{inbox.In, inbox.Partner, "/kiriman/baru", "inbound.paper"},
+		{inbox.In, inbox.Complaints, "/pengaduan/baru", "complaint.new"},
+		{inbox.Out, inbox.Balai, "/rujukan/kolektif", "collective.title"},
+	} {
+		if way.box == b.Box && (b.Door == "" || b.Door == way.door) && v.Opens(way.href) {
+			acts = append(acts, ui.GoTo(way.href, v.T(way.label)))
+		}
+	}
+	return acts
+}
+
+// An itemGroup is the rows under one heading.
+type itemGroup struct {
+	title, kind string
+	items       []inbox.Item
+}
+
+func (v *visit) itemGroups(b boxView) (groups []itemGroup) {
+	for _, it := range b.Items.Items {
+		g := itemGroup{title: v.T("inbox.group." + it.State)}
+		if it.State == inbox.Waiting && it.Urgency == domain.Within24h {
+			g = itemGroup{title: v.T("inbox.group.emergency"), kind: ui.Urgent}
+		} else if it.State == inbox.Waiting && it.Urgency != "" {
+			g = itemGroup{title: v.T("inbox.group.urgent"), kind: ui.Wait}
+		}
+		if len(groups) == 0 || groups[len(groups)-1].title != g.title {
+			groups = append(groups, g)
+		}
+		groups[len(groups)-1].items = append(groups[len(groups)-1].items, it)
+	}
+	return groups
+}
+
+// itemStatus says how far something is, unless it just waits for its first answer.
+func (v *visit) itemStatus(it inbox.Item) string {
+	switch it.Kind {
+	case tasklist.RequestWaits, tasklist.RequestComplains, tasklist.OwedToPartner + partnerintake.OwesAnswer:
+		return ""
+	case tasklist.ToAnswer:
+		if it.Status == "offered" {
+			return ""
+		}
+	}
+	switch {
+	case it.Undelivered:
+		return v.T("handoff.stage.queued")
+	case it.Kind != "" && (it.Type == "request" || it.Type == "referral"):
+		return v.Code("errand", it.Kind)
+	case it.Type == "request" && it.Balai != "" && it.Status == publicrequest.Passed:
+		return v.T("requests.at", "balai", v.SpokenBalai(it.Balai))
+	case it.Type == "request" && slices.Contains(publicrequest.States, it.Status):
+		return v.Code("requests.state", it.Status)
+	}
+	lists := map[string]string{
+		"request": "requests.outcome", "referral": "inbound.stage", "handoff": "handoff.stage",
+		"question": "around.answer", "letter": "outside.state", "prepared": "prepared.state",
+	}
+	return v.Code(lists[it.Type], it.Status)
+}
+
+// stageOfOptions are the stages that a list may be narrowed to.
+func (v *visit) stageOfOptions() []ui.Option {
+	all := []string{
+		"queued", "offered", "asked", "waitlisted", "accepted", "planned", "departed", "arrived", "cancelling",
+		"in-service", "on-hold", "reported", "unreconciled",
+		"declined", "redirected", "withdrawn", "expired", "cancelled", "lapsed", "received", "closed", "rejected",
+	}
+	return web.WithBlank(v.T("handoff.all"), v.Options("handoff.stage", all...))
+}
+
+func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
+	for _, it := range list {
+		if it.Type == "handoff" {
+			label := i18n.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, v.SpokenBalai(it.Balai))
+			options = append(options, ui.Option{Value: it.ID, Label: label})
+		}
+	}
+	return options
+}
+
+// dueWithinOptions are the deadlines that the list may be narrowed to.
+func (v *visit) dueWithinOptions() []ui.Option {
+	out := []ui.Option{{Label: v.T("handoff.all")}, {Value: pastDue, Label: v.T("handoff.deadline.over")}}
+	for _, days := range []int{1, 3, 7} {
+		out = append(out, ui.Option{Value: strconv.Itoa(days), Label: v.N("handoff.deadline.within", days)})
+	}
+	return out
+}
+
+// casesWithRequestNumber finds the case that a request has become, also after the request was deleted.
+func (v *visit) casesWithRequestNumber(text string) ([]domain.Card, error) {
+	number, whole := publicrequest.WholeNumber(text)
+	if !whole || !v.May(domain.Find) {
+		return nil, nil
+	}
+	page, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: number})
+	return page.Items, err
+}

@@ -1,0 +1,127 @@
+package publicrequestui_test
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"serasi/node/domain"
+	"serasi/node/office/publicrequest"
+	"serasi/node/office/report"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+	"serasi/node/referrals/partnerintake"
+	"serasi/node/tests/webtest"
+)
+
+// newFullInbox has a request, three referrals of which one is secret, and a complaint.
+func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.Register) {
+	var asks *publicrequest.Service
+	w = webtest.NewStrict(t, webtest.Head, func(c *webtest.Config) { asks, register = c.Requests, c.District })
+	_, err := w.Partners.Add(t.Context(), webtest.Head, partner.Details{Name: "Puskesos Contoh", Kind: "puskesos"})
+	w.OK(err)
+	for _, text := range []partnerintake.ReferralText{
+		{Number: "7/PKS", Name: "Kasmuri", Need: "kursi roda"},
+		{Number: "8/PKS", Name: "Ngatiyem", Need: "dua hari tidak makan", Urgency: domain.Within24h},
+		{Number: "9/PKS", Name: "Yuni", Need: "obat ARV", Urgency: domain.Within3d, Secrecy: []domain.Secrecy{domain.SecretHIV}},
+	} {
+		_, err := register.Enter(t.Context(), webtest.Head, partnerintake.PaperReferral{Partner: "M00001", ReferralText: text})
+		w.OK(err)
+	}
+	_, err = asks.TakeDown(t.Context(), webtest.Head, publicrequest.Submission{Name: "Suparno", Need: "ingin ikut kursus"})
+	w.OK(err)
+	_, err = w.Reports.Complain(t.Context(), webtest.Head, report.NewComplaint{At: webtest.Noon, Way: "surat", Topic: "petugas", Words: "dibentak"})
+	w.OK(err)
+	return w, register
+}
+
+func TestEachRoleSeesAndCountsItsOwnInbox(t *testing.T) {
+	w, _ := newFullInbox(t)
+	staff := []string{"Ngatiyem", "Suparno", "Kasmuri"}
+	for role, want := range map[domain.Role][]string{
+		domain.Head:       {"Ngatiyem", "Rahasia: perlu izin", "Suparno", "Kasmuri", "Pengaduan tentang petugas"},
+		domain.Supervisor: append(slices.Clone(staff), "Pengaduan tentang petugas"),
+		domain.Worker:     staff,
+		domain.FrontDesk:  staff,
+		domain.Auditor:    {"Pengaduan tentang petugas"},
+		access.Nurse:      nil,
+	} {
+		who := webtest.Actor(0xb1, "Orang", role)
+		w.Become(who)
+		a := w.Get("/kotak")
+		if got := a.Rows(); !slices.Equal(got, want) || (want == nil) != (a.StatusCode == http.StatusForbidden) {
+			t.Errorf("%s sees %q (%d), want %q", role, got, a.StatusCode, want)
+		}
+		if n, err := w.Waits.Inbox(t.Context(), who); n != len(want) {
+			t.Errorf("the menu of %s counts %d, the list %d: %v", role, n, len(want), err)
+		}
+		for _, page := range []webtest.Answer{a, w.Post("/kotak", "nomor", "9/PKS"), w.Get("/kotak?lihat=all")} {
+			if page.Has("Yuni") || page.Has("ARV") || page.Has("dibentak") {
+				t.Errorf("%s reads too much:\n%s", role, webtest.Between(page.HTML, "<main", "</main>"))
+			}
+		}
+	}
+}
+
+func TestTheInboxIsSearchedAndWhatWasAnsweredLeavesIt(t *testing.T) {
+	w, _ := newFullInbox(t)
+	w.See(w.Get("/kotak"), "5 menunggu jawaban, 1 darurat", "Mitra <b>3</b>", "dua hari tidak makan", `href="/kiriman/baru"`)
+	for text, want := range map[string]string{"kasm": "Kasmuri", "8/pks": "Ngatiyem", "suparno": "Suparno", "2026-": "Pengaduan tentang petugas"} {
+		if got := w.Post("/kotak", "nomor", text).Rows(); !slices.Equal(got, []string{want}) {
+			t.Errorf("%q finds %q", text, got)
+		}
+	}
+	w.See(w.Post("/kotak", "nomor", "Zainal"), "Tidak ada yang cocok")
+	w.See(w.Get("/kotak?lihat=ended"), "Daftar ini kosong")
+	complaint := regexp.MustCompile(`/pengaduan/\d[\d-]+`).FindString(w.Get("/kotak").HTML)
+	w.See(w.Post(complaint, "_versi", "1", "answer", "Kami minta maaf"), "4 menunggu jawaban")
+	w.See(w.Get("/kotak?lihat=ended"), complaint)
+	if a := w.Get("/kotak?pintu=atap"); a.StatusCode != http.StatusUnprocessableEntity {
+		t.Errorf("a door that is none: %d", a.StatusCode)
+	}
+}
+
+func TestALongInboxHasPages(t *testing.T) {
+	w, register := newFullInbox(t)
+	for i := range 25 {
+		text := partnerintake.ReferralText{Number: fmt.Sprint(i), Name: fmt.Sprint("Orang ", i), Need: "tongkat"}
+		_, err := register.Enter(t.Context(), webtest.Head, partnerintake.PaperReferral{Partner: "M00001", ReferralText: text})
+		w.OK(err)
+	}
+	first := w.Get("/kotak")
+	all := append(first.Rows(), w.Next(first).Rows()...)
+	if len(first.Rows()) != 25 || all[0] != "Ngatiyem" || len(slices.Compact(slices.Sorted(slices.Values(all)))) != 30 {
+		t.Errorf("two pages hold %q", all)
+	}
+	first = w.Post("/kotak", "nomor", "puskesos")
+	cursor := regexp.MustCompile(`name="dari" value="([^"]+)"`).FindStringSubmatch(first.HTML)
+	if cursor == nil || strings.Contains(first.HTML, "nomor=") {
+		t.Fatalf("a long search does not go on by a form:\n%s", webtest.Between(first.HTML, "<main", "</main>"))
+	}
+	last := w.Post("/kotak", "nomor", "puskesos", "dari", cursor[1])
+	if all = append(first.Rows(), last.Rows()...); len(slices.Compact(slices.Sorted(slices.Values(all)))) != 27 || last.Has(`name="dari"`) {
+		t.Errorf("the search finds %q", all)
+	}
+}
+
+func TestFormerListsLeadToTheirChips(t *testing.T) {
+	w, _ := newFullInbox(t)
+	for old, place := range map[string]string{
+		"/permintaan":                    "/kotak?pintu=home",
+		"/permintaan?lihat=appointments": "/kotak?keadaan=appointments&pintu=home",
+		"/kiriman?saring=declined":       "/kotak?keadaan=declined&pintu=partner",
+		"/kiriman?mitra=M00001":          "/kotak?lihat=all&mitra=M00001&pintu=partner",
+		"/pengaduan?keadaan=semua":       "/kotak?lihat=all&pintu=complaint",
+		"/rujukan?tenggat=3":             "/kotak?pintu=balai&tenggat=3",
+		"/rujukan?bagian=selesai":        "/direktori/keluar?lihat=ended&pintu=balai",
+		"/rujukan/luar?keadaan=overdue":  "/direktori/keluar?keadaan=overdue&pintu=partner",
+	} {
+		if a := w.Get(old); a.Request.URL.RequestURI() != place || a.StatusCode != http.StatusOK {
+			t.Errorf("%s leads to %s (%d), want %s", old, a.Request.URL.RequestURI(), a.StatusCode, place)
+		}
+	}
+	w.See(w.Get("/kiriman?nomor=7/PKS"), "Kasmuri")
+}

@@ -1,0 +1,26 @@
+// Package reportui serves the monthly report, and the registers of staff and complaints.
+package reportui
+
+import (
+	"serasi/node/office/report"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	people  *access.Privacy
+	reports *report.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(people *access.Privacy, reports *report.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, people, reports}
+	})
+	reportRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,48 @@
+// Package tasklistui serves each user's task list (Hari ini) and the forms for field visits.
+package tasklistui
+
+import (
+	"serasi/node/care/fieldwork"
+	"serasi/node/cases/caseload"
+	"serasi/node/cases/letter"
+	"serasi/node/office/report"
+	"serasi/node/office/tasklist"
+	"serasi/node/referrals/directory"
+	"serasi/node/web"
+	"serasi/node/web/parts/healthparts"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases     *caseload.Cases
+	care      *caseload.Care
+	waits     *tasklist.Index
+	directory *directory.Directory
+	letters   *letter.Service
+	reports   *report.Service
+	field     *fieldwork.Service // nil on a site without field work
+	console   healthparts.Console
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	care *caseload.Care,
+	waits *tasklist.Index,
+	directory *directory.Directory,
+	letters *letter.Service,
+	reports *report.Service,
+	field *fieldwork.Service,
+	console healthparts.Console,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, care, waits, directory, letters, reports, field, console}
+	})
+	fieldVisitRoutes(r)
+	todayRoutes(r)
+	expiryRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,231 @@
+// Package nextstep works out the next step of a case, and renders its form on the case's page.
+package nextstep
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/forms"
+	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/directory"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts"
+	"serasi/node/web/parts/careparts"
+	"serasi/node/web/parts/format"
+	"serasi/node/web/parts/formparts"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/parts/taskparts"
+	"serasi/node/web/ui"
+)
+
+func AgreementInPlace(v *web.Visit) (templ.Component, error) {
+	form := v.Form()
+	form.Action = v.CasePath("kesepakatan")
+	return AgreementForm(v, form), nil
+}
+
+// A Todo is one thing to do in a case.
+type Todo struct {
+	What, Detail string
+	Day          string
+	TagKind, Tag string // how the deadline stands
+	Href, Button string // no href if the reader cannot do it
+	Needs        []domain.Need
+
+	// form, if set, draws what href leads to, so that it unfolds in place. It gives nil for a form
+	// that is too long for that.
+	Form      func() (templ.Component, error)
+	Press     ui.Act       // does it at once, in place of href
+	OtherWays []ui.NavItem // for when it cannot be done
+	Besides   []ui.NavItem // what else may be due
+}
+
+func (t Todo) Act(unfolds bool) ui.Act {
+	switch {
+	case t.Href == "" || unfolds:
+		return ui.Act{}
+	case !t.Press.IsZero():
+		return t.Press.Filled()
+	}
+	return ui.GoTo(t.Href, t.Button).Filled()
+}
+
+func IsWaitedFor(v *web.Visit, e tasklist.Errand) bool {
+	hasRole := func(r domain.Role) bool { return slices.Contains(v.By.Roles, r) }
+	return slices.Contains(e.Users, v.By.User) || slices.ContainsFunc(e.Roles, hasRole)
+}
+
+func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Directory, f web.CaseFile, e tasklist.Errand) Todo {
+	names := sliceutil.Map(e.Users, func(u domain.UserID) string { return f.Names[u] })
+	names = append(names, parts.Codes(v, "role", sliceutil.Strings(e.Roles))...)
+	todo := Todo{What: taskparts.ErrandWhat(v, e), Detail: taskparts.ErrandDetail(v, dir, e), Button: v.T("front.open"), TagKind: ui.Wait}
+	todo.Detail = i18n.Dotted(todo.Detail, v.TOf("front.waitsfor", "who", format.JoinNonEmpty(names...)))
+	if IsWaitedFor(v, e) {
+		todo.Button = taskparts.ErrandAct(v, e)
+	}
+	if todo.Tag, _ = taskparts.ErrandWhen(v, e); taskparts.IsLate(v, e) {
+		todo.TagKind = ui.Bad
+		if e.IsDanger() {
+			todo.TagKind = ui.Urgent
+		}
+	}
+	if path := e.Page(); v.OpensUnder(f, path) && path != v.CasePath() {
+		todo.Href = path
+	}
+	if e.Kind == tasklist.ToFillSection && !IsWaitedFor(v, e) { // its page is hers alone
+		todo.What, todo.Href = v.T("ask.waiting", "name", format.JoinNonEmpty(names...)), v.CasePath("asesmen")
+		todo.Detail = ""
+	}
+	if sheet, isForm := strings.CutPrefix(todo.Href, v.CasePath("formulir")+"/"); isForm && f.MayAdd() && !strings.ContainsAny(sheet, "/?#") {
+		todo.Form = func() (templ.Component, error) { return formparts.ShortSheet(v, formService, f, sheet) }
+	}
+	if todo.Href != "" && IsWaitedFor(v, e) {
+		todo.Href = taskparts.Link(v, e)
+		if e.Acknowledge {
+			todo.Press, todo.Besides = taskparts.Button(v, e), []ui.NavItem{{Href: e.Form, Label: v.T("front.open")}}
+		}
+	}
+	return todo
+}
+
+// StageTodo is the work that takes the case on.
+func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy, f web.CaseFile) Todo {
+	if f.RefersNext() {
+		return referTodo(v, f)
+	}
+	todo := workTodo(v, careService, accounts, f)
+	todo.What = taskparts.StageWork(v, f)
+	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
+	assumed := func(m domain.Milestone) bool { return m == domain.ToBeServed && f.Reached[m] }
+	if !f.Reached[f.Next] && f.NextOf == f.Case.Stage {
+		todo.Needs = domain.Missing(f.Case, min(f.Case.Stage+1, domain.Termination), assumed)
+	}
+	if i := slices.IndexFunc(f.Dues, func(d care.Due) bool { return d.Kind == care.DueStage }); i >= 0 {
+		todo.Day = v.T("front.deadline", "day", i18n.ShortDate(v.Ctx, f.Dues[i].Due.In(v.Zone)))
+		todo.TagKind, todo.Tag = taskparts.Lateness(v, f.Dues[i])
+	}
+	if !f.MayEdit() {
+		todo.Href, todo.OtherWays, todo.Besides = "", nil, nil
+	}
+	return todo
+}
+
+func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy, f web.CaseFile) Todo {
+	switch {
+	case f.Case.Stage == domain.Termination:
+		return Todo{Href: v.CasePath("tahap"), Button: v.T("casefile.stage")}
+	case f.NextOf >= domain.Implementation && f.Next != domain.Agreed:
+		return serviceTodo(v, careService, f)
+	}
+	todo := Todo{Button: v.T("next.open." + string(f.Next))}
+	withReason := []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.impossible")}}
+	switch f.Next {
+	case domain.RapidAssessed:
+		leadToForm(v, f, &todo, forms.Rapid)
+	case domain.Assessed, domain.FourDomains:
+		leadToForm(v, f, &todo, forms.Assessment)
+		askBeforeSigning(v, f, &todo)
+	case domain.ToBeServed:
+		todo.Href = v.CasePath("rujuk")
+		todo.OtherWays = []ui.NavItem{
+			{Href: v.CasePath("selesai"), Label: v.T("care.settle")}, {Href: v.CasePath("rencana") + "#formulir", Label: v.T("next.decide")},
+		}
+	case domain.Agreed:
+		todo.Href, todo.OtherWays = v.CasePath("persetujuan")+"?hal="+domain.ForProcessing, withReason
+		todo.Form = func() (templ.Component, error) { return AgreementInPlace(v) }
+	case domain.Conferred:
+		todo.Href, todo.OtherWays = v.CasePath("konferensi", "baru"), withReason
+		todo.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v, accounts, f) }
+	case domain.TeamHeard:
+		todo.OtherWays = withReason
+		colleagueTodo(v, f, &todo)
+	default:
+		todo.Href = v.CasePath("rencana", "tujuan")
+		todo.Form = func() (templ.Component, error) { return careparts.PlanInPlace(v, careService) }
+	}
+	if f.Reached[f.Next] { // the case was taken back, and the work is to be done anew
+		todo.Detail, todo.OtherWays = v.T("next.anew"), []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.asitis")}}
+	}
+	return todo
+}
+
+// leadToForm has todo open the questions of a form. One that is signed already is begun again.
+func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
+	todo.Href = v.CasePath("formulir", code)
+	if f.Reached[f.Next] || f.Next == domain.FourDomains {
+		todo.Press = ui.PostTo(v.CasePath("formulir"), todo.Button, "form", code)
+	}
+}
+
+// askBeforeSigning puts the request to a psychologist before the assessment. Her section cannot be added to
+// a signed sheet, which would have to be begun and signed again.
+func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
+	isPsychologist := func(c domain.Colleague) bool {
+		return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist)
+	}
+	asked := slices.ContainsFunc(taskparts.InCase(f), func(e tasklist.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
+	if asked || f.Reached[domain.Assessed] || f.Reached[domain.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
+		return
+	}
+	*todo = Todo{
+		Detail: v.T("next.askfirst"),
+		Href:   v.CasePath("asesmen") + "?minta=1#rekan", Button: v.T("next.open.team"),
+		OtherWays: []ui.NavItem{{Href: todo.Href, Label: v.T("next.withoutasking")}},
+	}
+}
+
+// serviceTodo is the next service, as long as a goal of the plan is open, and then the end.
+func serviceTodo(v *web.Visit, careService *caseload.Care, f web.CaseFile) Todo {
+	if f.Reached[domain.PlanApproved] && len(f.OpenGoals) == 0 {
+		return Todo{Href: v.CasePath("terminasi"), Button: v.T("next.open.end")}
+	}
+	if !f.Reached[domain.PlanApproved] { // an imported client, whose services began long ago
+		return Todo{Href: v.CasePath("layanan", "baru"), Button: v.T("next.open.service")}
+	}
+	todo := Todo{Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
+	if todo.Form = func() (templ.Component, error) { return servicesInPlace(v, careService) }; !f.Days[domain.Served].IsZero() {
+		todo.Besides = []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
+	}
+	if f.Case.Stage == domain.Monitoring {
+		todo.Besides = append(todo.Besides, ui.NavItem{Href: v.CasePath("terminasi"), Label: v.T("front.end")})
+	}
+	return todo
+}
+
+// servicesInPlace are the open goals, each with the one click that records its service.
+func servicesInPlace(v *web.Visit, careService *caseload.Care) (templ.Component, error) {
+	file, err := careparts.ReadPart(v, careService, care.PartServices)
+	if err != nil || file.Write != nil || file.Plan.Current == nil || !v.May(access.Assist) {
+		return nil, err
+	}
+	work := careparts.SessionWork{Records: true, ThenToCase: true}
+	for _, g := range careparts.OpenGoals(file) {
+		work.Goals = append(work.Goals, caseload.BriefGoalOf(g, file.Care.Services, file.Today))
+	}
+	return nextServices(v, work), nil
+}
+
+// colleagueTodo is the step of hearing another profession: to ask, or to wait for whoever was asked.
+func colleagueTodo(v *web.Visit, f web.CaseFile, todo *Todo) {
+	todo.Href = v.CasePath("asesmen") + "?minta=1"
+	isSection := func(e tasklist.Errand) bool { return e.Kind == tasklist.ToFillSection }
+	if e, asked := domain.First(taskparts.InCase(f), isSection); asked && len(e.Users) > 0 {
+		todo.Detail = v.T("ask.waiting", "name", f.Names[e.Users[0]])
+		todo.Href, todo.Button = v.CasePath("asesmen"), v.T("today.act.section")
+	}
+}
+
+func referTodo(v *web.Visit, f web.CaseFile) Todo {
+	todo := Todo{What: taskparts.StageWork(v, f), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
+	if f.MayEdit() {
+		todo.Href = v.CasePath("selesai")
+	}
+	return todo
+}

@@ -1,0 +1,37 @@
+package parts
+
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/copyrules"
+	"serasi/node/web"
+	"serasi/node/web/ui"
+)
+
+// PrefillField names the hidden field that holds what another field was prefilled with. It is saved
+// with an unfinished form, so that form can follow the case when it is opened days later.
+func PrefillField(name string) string { return "awal." + name }
+
+// FollowPrefill brings a prefilled field up to date, and keeps what the user typed. If the field has changed or cannot
+// be merged, it gets a fault, so that the user reads it before sending the form.
+func FollowPrefill(v *web.Visit, f *ui.Form, name, current string) {
+	f.Set(name, current)
+	f.Set(PrefillField(name), current)
+	text := LongText(f, name)
+	base := LongText(f, PrefillField(name))
+	f.Values.Set(PrefillField(name), current)
+	switch merged, conflict := copyrules.Merge(base, text, LongText(f, PrefillField(name))); {
+	case conflict:
+		f.Faults = append(f.Faults, PrefillConflict(v, name, current))
+	case merged != text:
+		f.Values.Set(name, merged)
+		f.Faults = append(f.Faults, domain.Fault{Field: name, Words: v.T("prefill.updated")})
+	}
+}
+
+// PrefillConflict asks the user to compare a field with what the case says now.
+func PrefillConflict(v *web.Visit, name, current string) domain.Fault {
+	if current == "" {
+		return domain.Fault{Field: name, Words: v.T("prefill.gone")}
+	}
+	return domain.Fault{Field: name, Words: v.T("prefill.conflict", "text", current)}
+}

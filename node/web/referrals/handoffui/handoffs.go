@@ -1,0 +1,121 @@
+package handoffui
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/office/inbox"
+	"serasi/node/web"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+// Handoffs can also say what would be sent before it is sent.
+type Handoffs interface {
+	referral.Service
+	// Onward is the offer that sends on somebody who was received here.
+	Onward(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
+}
+
+func handoffRoutes(r router) {
+	groupRoutes(r)
+	r.Page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", domain.PrepareAnswer)
+	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory advice", domain.Find)
+	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", domain.PrepareOffer, domain.Offer)
+	r.Page("GET /rujukan/cetak", (*visit).handoffsPrint, "getHandoff", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
+	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", domain.PrepareAnswer)
+	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage,
+		"getHandoff getCase directory", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
+	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers getMedicines", domain.ReadCase, domain.PrepareAnswer)
+	r.Page("POST /rujukan/{id}", (*visit).step,
+		"actOnHandoff layAside", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
+	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage,
+		"getHandoff listCarers", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
+	r.Page("POST /rujukan/{id}/{langkah}", (*visit).step,
+		"actOnHandoff addHandoffNote sendOn prepare", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer, domain.PrepareAnswer)
+	r.Page("GET /rujukan/disiapkan/{siapan}", (*visit).preparedPage, "getPrepared", domain.PrepareOffer, domain.PrepareAnswer)
+	r.Page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct,
+		"changePrepared signPrepared returnPrepared dropPrepared", domain.PrepareOffer, domain.PrepareAnswer, domain.Offer, domain.Answer, domain.Arrive)
+	r.Page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
+	r.LeadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", web.OnlyForm, domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk/tinjau", (*visit).referReview, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
+	r.Page("GET /antrean", (*visit).queuePage, "outbox", domain.ReadStatus)
+	r.Page("POST /antrean", (*visit).queueDecide, "decide", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
+	r.Page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", domain.ReadStatus)
+	r.Page("GET /rujukan/luar/{id}", web.Unfilled((*visit).showOutside), "getOutside", domain.ReadCase, domain.FollowUp)
+	r.Page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", domain.PrepareOffer)
+	r.Page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, web.OnlyForm, domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", domain.PrepareOffer, domain.Offer)
+}
+
+// handoffsBulk does one thing to all handoffs that were ticked. Only a group is answered at once.
+func (v *visit) handoffsBulk() error {
+	f := v.Form()
+	ids := ui.Chosen[domain.HandoffID](f, "h")
+	back := paths.Local(cmp.Or(f.Value("kembali"), "/rujukan?"+f.Value("asal")))
+	if len(ids) == 0 {
+		return v.Done(back, v.T("handoff.bulk.none"))
+	}
+	switch f.Value("buat") {
+	case "tugaskan":
+		err := v.handoffs.Assign(v.Ctx, v.By, ids, domain.UserID(f.Value("petugas")))
+		return v.Pressed(err, back, v.N("handoff.bulk.assigned", len(ids)))
+	case "dibaca":
+		for _, id := range ids {
+			if _, err := v.handoffs.Read(v.Ctx, v.By, id); err != nil {
+				return err
+			}
+		}
+		return v.Done(back, v.N("handoff.bulk.read", len(ids)))
+	}
+	return v.Redirect(paths.WithQuery("/rujukan/cetak", url.Values{"h": sliceutil.Strings(ids)}))
+}
+
+// handoffsPrint shows what was ticked, to be printed. Each is read with its
+// line in the trail.
+func (v *visit) handoffsPrint() error {
+	if !v.May(domain.PrepareAnswer) {
+		return domain.Forbidden.Because("your role may not do this")
+	}
+	var list, separate []referral.Handoff
+	ids := sliceutil.Take(v.Request.URL.Query()["h"], web.PerPage)
+	for _, id := range ids {
+		h, err := v.handoffs.Get(v.Ctx, v.By, domain.HandoffID(id))
+		if err != nil {
+			return err
+		}
+		if h.OwnSheet && len(ids) > 1 {
+			separate = append(separate, h)
+		} else {
+			list = append(list, h)
+		}
+	}
+	return v.Show(ui.PageProps{Title: v.T("handoff.print.title"), Print: true}, handoffsPrintBody(v, list, separate))
+}
+
+// groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
+func (v *visit) groupPage() error {
+	page, err := v.handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Group: v.Part("group"), Limit: 1})
+	if err != nil || len(page.Items) == 0 {
+		return cmp.Or(err, domain.NotFound.Because("there is no such handoff"))
+	}
+	return v.Redirect(paths.WithQuery(listOf(page.Items[0]), url.Values{"pintu": {inbox.Balai}, "lihat": {inbox.All}, "kelompok": {v.Part("group")}}))
+}
+
+// listOf is the address of the list in which h stands.
+func listOf(h referral.Handoff) string {
+	return map[referral.Box]string{referral.In: paths.Inbox, referral.Out: paths.SentList}[h.Box]
+}
+
+// otherBalai is the balai at the other end.
+func otherBalai(h referral.Handoff) domain.BalaiCode {
+	if h.Box == referral.In {
+		return h.From
+	}
+	return h.To
+}

@@ -1,0 +1,63 @@
+package handoffui
+
+import (
+	"time"
+
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/referralparts"
+	"serasi/node/web/ui"
+)
+
+// adminVisit is a request of somebody who runs the node, and may read no case.
+type adminVisit struct {
+	*web.Visit
+	handoffs referral.OpenLister
+}
+
+// AdminPages returns the IT admin's list of open handoffs.
+func AdminPages(handoffs referral.OpenLister) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{v, handoffs} })
+	r.Page("GET /antrean/rujukan", (*adminVisit).openHandoffsPage, "listOpenHandoffs", access.Watch)
+	return r.Section()
+}
+
+func (v *adminVisit) openHandoffsPage() error {
+	page, err := v.handoffs.OpenHandoffs(v.Ctx, v.By, v.Query("dari"), web.PerPage)
+	if err != nil {
+		return err
+	}
+	return v.ShowAmongOthers(ui.PageProps{Title: v.T("delay.list"), Lead: v.T("delay.list.about")}, openHandoffsBody(v, page))
+}
+
+func (v *adminVisit) openLine(h referral.OpenHandoff) ui.LineProps {
+	const shortID = 8 // as commands take it
+	line := ui.LineProps{
+		Note:     i18n.Dotted(v.T("handoff.kind."+string(h.Kind)), string(h.ID[:shortID])),
+		Tag:      v.Code("handoff.stage", h.Stage),
+		TagKind:  ui.Plain,
+		What:     i18n.Cause(v.Ctx, h.Cause, v.SpokenBalai(h.Balai), ""),
+		When:     v.ageWords(time.Duration(h.Age) * time.Second),
+		WhenNote: v.DayAndTime(h.Created),
+	}
+	if h.Outage.Cause != "" {
+		line.TagKind = ui.Wait
+		line.What = i18n.Sentences(referralparts.OutageWords(v.Visit, h.Balai, h.Outage), referralparts.PhoneWords(v.Visit, h.Outage.Phone))
+		line.Href = paths.ClusterHealth + "/" + string(h.Balai)
+	}
+	return line
+}
+
+func (v *adminVisit) ageWords(age time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case age < time.Hour:
+		return v.N("delay.age.minutes", int(age/time.Minute))
+	case age < 2*day:
+		return v.N("delay.age.hours", int(age/time.Hour))
+	}
+	return v.N("delay.age.days", int(age/day))
+}

@@ -1,0 +1,196 @@
+package handoffui
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts"
+	"serasi/node/web/parts/consentparts"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/taskparts"
+	"serasi/node/web/ui"
+)
+
+func (v *visit) preparedPage() error { return v.showPrepared(nil) }
+
+// showPrepared shows what waits for the head, with the form that was sent, or else its draft.
+func (v *visit) showPrepared(f *ui.Form) error {
+	p, err := v.handoffs.Prepared(v.Ctx, v.By, v.Part("siapan"))
+	if err != nil {
+		return err
+	}
+	h, isOfHandoff := v.handoffOf(p)
+	if isOfHandoff && h.Proposal != nil && h.Proposal.ID == p.ID {
+		return v.showProposal(f, h)
+	}
+	if f == nil {
+		f = v.DraftForm("siapan-"+p.ID, p.Case)
+	}
+	f.Case = p.Case
+	lacks := p.LacksConsent && len(p.Obstacles) <= 1 && len(p.What.About()) == 1 && v.May(domain.Offer)
+	if isOfHandoff {
+		v.Subject = v.NamedHandoffSubject(h)
+	} else if p.Case != "" {
+		v.AboutCase(p.Case)
+	}
+	var people []domain.Card
+	if about := p.What.About(); len(about) > 0 && p.Open() {
+		if people, err = v.cases.Cards(v.Ctx, v.By, about); err != nil {
+			return err
+		}
+	}
+	page := ui.PageProps{Title: v.T("prepared.title"), Head: preparedName(v, p), Form: f}
+	return v.Show(page, preparedBody(v, f, p, people, lacks))
+}
+
+// handoffOf returns the handoff of a prepared step. found is false for an offer, and if the handoff cannot be read.
+func (v *visit) handoffOf(p referral.Prepared) (h referral.Handoff, found bool) {
+	if p.What.Handoff == "" {
+		return h, false
+	}
+	h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff)
+	return h, err == nil
+}
+
+// isBlocked reports whether p cannot be signed on its page, which can record one missing consent.
+func isBlocked(p referral.Prepared, asksConsent bool) bool {
+	return len(p.Obstacles) > 0 && !asksConsent
+}
+
+// peopleFacts show the signer whom the letter will name.
+func (v *visit) peopleFacts(people []domain.Card) []ui.Fact {
+	var f parts.Facts
+	for _, c := range people {
+		f.Link(c.Number, cmp.Or(c.Name, c.Number), paths.Case(c.ID, ""))
+	}
+	return f
+}
+
+// leaveOutActs let the rest of a group go without a person who cannot.
+func (v *visit) leaveOutActs(p referral.Prepared) []ui.Act {
+	rest := len(sendableCases(p))
+	if rest == 0 || rest == len(p.What.About()) || len(p.Outdated) > 0 {
+		return nil
+	}
+	return []ui.Act{ui.Press("buat", "tanpa", v.T("obstacle.leaveout"))}
+}
+
+// leaveOutBlocked takes the people with an obstacle out of a prepared group.
+func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, error) {
+	p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
+	if err != nil || p.What.Offer == nil {
+		return p, err
+	}
+	o := p.What.Offer
+	o.Cases = sendableCases(p)
+	maps.DeleteFunc(o.Healths, func(id domain.CaseID, _ string) bool { return !slices.Contains(o.Cases, id) })
+	maps.DeleteFunc(o.Grounds, func(id domain.CaseID, _ referral.Ground) bool { return !slices.Contains(o.Cases, id) })
+	return v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
+}
+
+func sendableCases(p referral.Prepared) []domain.CaseID {
+	return slices.DeleteFunc(slices.Clone(p.What.About()), func(id domain.CaseID) bool {
+		return slices.ContainsFunc(p.Obstacles, func(o referral.Obstacle) bool { return o.Case == id })
+	})
+}
+
+// signPrepared sends what was prepared, once what it rests on is recorded: the
+// consent that was given just now, or another basis.
+func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.Prepared, err error) {
+	if consentparts.GivesConsent(f) || f.Value("basis") != "" {
+		if p, err = v.handoffs.Prepared(v.Ctx, v.By, id); err != nil || len(p.What.About()) == 0 {
+			return p, err
+		}
+		if !consentparts.GivesConsent(f) {
+			p, err = v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, withBasis(p.What, domain.Basis(f.Value("basis")), f.Trim("basisWhy")))
+			version = p.Version
+		} else if p.Version == version { // another version may name somebody else than the page did
+			err = consentparts.Record(v.Visit, v.cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
+		}
+	}
+	if err != nil {
+		return p, err
+	}
+	return v.handoffs.SignPrepared(v.Ctx, v.By, id, version)
+}
+
+func withBasis(what referral.NewPrepared, basis domain.Basis, why string) referral.NewPrepared {
+	if what.Offer != nil {
+		o := *what.Offer
+		o.Basis, o.BasisWhy, what.Offer = basis, why, &o
+	} else {
+		o := *what.Outside
+		o.Basis, o.BasisWhy, what.Outside = basis, why, &o
+	}
+	return what
+}
+
+// preparedAct signs, sends back or drops it.
+func (v *visit) preparedAct() (err error) {
+	id, version := v.Part("siapan"), v.Version()
+	f := v.DraftForm("siapan-"+id, "")
+	var p referral.Prepared
+	switch f.Value("buat") {
+	case "kirim":
+		p, err = v.signPrepared(f, id, version)
+		if errors.Is(err, domain.Conflict) || errors.Is(err, domain.Frozen) {
+			f.Words = i18n.Sentences(v.ErrorText(err), v.T("prefill.unsigned"))
+			return v.showPrepared(f)
+		}
+	case "tanpa":
+		p, err = v.leaveOutBlocked(id, version)
+	case "kembalikan":
+		p, err = v.handoffs.ReturnPrepared(v.Ctx, v.By, id, version, f.Trim("text"))
+	case "batal":
+		p, err = v.handoffs.DropPrepared(v.Ctx, v.By, id, version)
+	default:
+		return domain.Invalid.Because("there is no such step of a handoff")
+	}
+	f.Case = p.Case // the draft lies under the case, so that it is erased with it
+	if err != nil {
+		return v.ShowFaults(f, v.withNamesOfRefused(err), v.showPrepared)
+	}
+	return v.donePrepared(f, p)
+}
+
+// donePrepared leads on to what has become of a preparation.
+func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
+	switch {
+	case len(p.Sent) > 0 && p.What.Outside != nil:
+		return v.FormDone(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
+	case len(p.Sent) > 0:
+		return v.FormDone(f, sentPath(p, p.Sent[0]), v.signedNotice(p))
+	case p.State != referral.PreparedReturned && p.State != referral.PreparedDropped:
+		return v.FormDone(f, taskPath(p), v.preparedNotice(p))
+	case p.What.Handoff != "":
+		return v.FormDone(f, taskPath(p), v.T("prepared.done."+p.State))
+	}
+	return v.FormDone(f, paths.SentList, v.T("prepared.done."+p.State))
+}
+
+// sentPath is the page of what became of a preparation.
+func sentPath(p referral.Prepared, id domain.HandoffID) string {
+	if p.What.Outside != nil {
+		return "/rujukan/luar/" + string(id)
+	}
+	return "/rujukan/" + string(id)
+}
+
+// No page says by itself who is waited for. It asks package waits, which also makes the page of the day.
+
+func (v *visit) awaitedWords(kind, page string) string {
+	sentence, _ := taskparts.Awaited(v.Visit, v.waits, kind, page)
+	return sentence
+}
+
+func preparedPath(p referral.Prepared) string { return "/rujukan/disiapkan/" + p.ID }
+
+func (v *visit) preparedNotice(p referral.Prepared) string {
+	return taskparts.SavedFor(v.Visit, v.waits, v.T("prepared.asked"), tasklist.ToSign, taskPath(p))
+}

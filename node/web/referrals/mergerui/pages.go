@@ -1,0 +1,77 @@
+// Package mergerui serves the page on which heads approve the merger of a balai and follow its progress.
+package mergerui
+
+import (
+	"serasi/node/domain"
+	"serasi/node/referrals/merger"
+	"serasi/node/web"
+	"serasi/node/web/i18n"
+	"serasi/node/web/ui"
+)
+
+const path = "/penggabungan"
+
+// visit is a request, with the service that this page uses.
+type visit struct {
+	*web.Visit
+	mergers *merger.Service
+}
+
+// Pages returns the page of this package.
+func Pages(mergers *merger.Service) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, mergers} })
+	r.Page("GET "+path, (*visit).show, "listMergers", domain.SetUp)
+	r.Page("POST "+path, (*visit).approve, "approveMerger", domain.Offer)
+	r.Setting(path, (*visit).setting)
+	return r.Section()
+}
+
+func (v *visit) show() error {
+	list, err := v.mergers.List(v.Ctx, v.By)
+	return v.Present(err, ui.PageProps{Title: v.T("merger.title")}, body(v, list))
+}
+
+func (v *visit) approve() error {
+	_, err := v.mergers.Approve(v.Ctx, v.By, domain.BalaiCode(v.Form().Value("from")))
+	return v.Pressed(err, path, v.T("merger.approved"))
+}
+
+func (v *visit) setting() (ui.Setting, error) {
+	list, err := v.mergers.List(v.Ctx, v.By)
+	for _, m := range list {
+		if m.Stage != merger.Done {
+			return ui.Setting{State: v.T("merger.stage." + string(m.Stage)), Kind: ui.Wait}, nil
+		}
+	}
+	return ui.Setting{State: v.T("merger.none")}, err
+}
+
+func (v *visit) advice(m merger.Merger) string {
+	if m.From == v.Balai {
+		return v.T("merger.here." + string(m.Stage))
+	}
+	return v.T("merger.there." + string(m.Stage))
+}
+
+func (v *visit) acts(m merger.Merger) []ui.Act {
+	switch {
+	case m.Stage == merger.Done:
+		return nil
+	case m.Stage == merger.NeedsApproval && v.May(domain.Offer):
+		return []ui.Act{ui.PostTo(path, v.T("merger.approve"), "from", string(m.From))}
+	case m.Blocked > 0 && v.May(domain.Offer):
+		return []ui.Act{ui.PostTo(path, v.T("merger.retry"), "from", string(m.From))}
+	}
+	return []ui.Act{ui.GoTo(path, v.T("merger.reload"))}
+}
+
+func (v *visit) counts(m merger.Merger) []ui.Fact {
+	count := func(label string, n int) ui.Fact {
+		return ui.Fact{Label: label, Value: i18n.Of(v.Ctx).Number(float64(n), 0)}
+	}
+	facts := []ui.Fact{count(v.T("merger.moved"), m.Moved), count(v.T("merger.underway"), m.UnderWay)}
+	if m.From == v.Balai {
+		facts = append(facts, count(v.T("merger.open"), m.Open), count(v.T("merger.closed"), m.Closed))
+	}
+	return facts
+}

@@ -1,0 +1,41 @@
+// Package partnerui serves the register of partners, what they send, and their own pages at the public port.
+package partnerui
+
+import (
+	"serasi/node/cases/caseload"
+	"serasi/node/office/importexport"
+	"serasi/node/office/publicrequest"
+	"serasi/node/referrals/directory"
+	"serasi/node/referrals/partner"
+	"serasi/node/referrals/partnerintake"
+	"serasi/node/web"
+)
+
+// visit is a request, with the services that these pages use.
+type visit struct {
+	*web.Visit
+	cases     *caseload.Cases
+	directory *directory.Directory
+	partners  *partner.Register
+	district  *partnerintake.Register
+	requests  *publicrequest.Service
+	exchange  *importexport.Service
+}
+
+type router = web.Router[*visit]
+
+// Pages returns the pages of this package.
+func Pages(
+	cases *caseload.Cases,
+	directory *directory.Directory,
+	partners *partner.Register,
+	district *partnerintake.Register,
+	requests *publicrequest.Service,
+	exchange *importexport.Service,
+) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{v, cases, directory, partners, district, requests, exchange}
+	})
+	partnerRoutes(r)
+	return r.Section()
+}

@@ -1,0 +1,123 @@
+package partnerui
+
+import (
+	"slices"
+	"strings"
+
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
+	"serasi/node/web"
+	"serasi/node/web/parts"
+	"serasi/node/web/parts/referralparts"
+	"serasi/node/web/parts/sliceutil"
+	"serasi/node/web/ui"
+)
+
+func partnerRoutes(r router) {
+	r.Page("GET /mitra", (*visit).partnersPage, "listPartners listPartnersCSV", domain.Find, domain.SetUp)
+	r.Page("GET /mitra/baru", (*visit).newPartnerPage, web.OnlyForm, domain.SetUp)
+	r.Page("POST /mitra/baru", (*visit).addPartner, "addPartner", domain.SetUp)
+	r.Page("GET /mitra/{mitra}", web.Unfilled((*visit).showPartner), "getPartner", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/berkas", (*visit).toPartner, "getPartner", domain.Find, domain.SetUp)
+	r.Upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan, "getPartnerScan", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan, "dropPartnerScan", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/tempat", (*visit).toPartner, "getPartner", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces, "setPartnerPlaces", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
+	r.Page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount,
+		"addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
+	inboundRoutes(r)
+	r.Open("GET /balas", (*visit).replyPage, "lookUpReply")
+	r.Open("POST /balas", (*visit).reply, "lookUpReply reply")
+	r.Public().Open("GET /balas", (*visit).replyPage, "lookUpReply")
+	r.Public().Open("POST /balas", (*visit).reply, "lookUpReply reply")
+	agentRoutes(r.Public())
+	r.Setting("/mitra", (*visit).partnersState)
+}
+
+func (v *visit) partnersPage() error {
+	f := v.FilterForm("q")
+	if v.WantsTable() {
+		return v.TakeAway(v.partners.Table(v.Ctx, v.By, f.Value("q"), v.Lang))
+	}
+	all, err := v.partners.Partners(v.Ctx, v.By, f.Value("q"))
+	if err != nil {
+		return err
+	}
+	page, rest := parts.PageOf(v.Visit, all, func(p partner.Partner) string { return string(p.Code) })
+	return v.ShowAmongOthers(ui.PageProps{Title: v.T("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), rest))
+}
+
+// toPartner leads from the former page of a partner's scans or places to the partner's own.
+func (v *visit) toPartner() error { return v.Redirect("/mitra/" + v.Part("mitra")) }
+
+func (v *visit) newPartnerPage() error { return v.showPartner(v.DraftForm("mitra", "")) }
+
+// showPartner shows a partner, or the form for a new one. What was typed into one of its forms stays.
+func (v *visit) showPartner(f *ui.Form) error {
+	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	if err != nil {
+		return err
+	}
+	others := slices.DeleteFunc(sliceutil.Map(all, partnerOption), func(o ui.Option) bool { return o.Value == v.Part("mitra") })
+	if v.partnerCode() == "" {
+		return v.Show(ui.PageProps{Title: v.T("partner.new"), Form: f}, partnerForm(v, f, partner.Partner{}, others))
+	}
+	p, warnings, err := v.partners.Partner(v.Ctx, v.By, v.partnerCode())
+	if err != nil {
+		return err
+	}
+	if f.Action = "/mitra/" + string(p.Code); !f.Values.Has("_versi") {
+		f.SetVersion(p.Version)
+		f.Set("region", domain.Place(p.Region))
+		if p.Village == "" && strings.Count(p.Region, ".") == 3 { // the name of the place would lose the village
+			p.Village = p.Region
+		}
+		ui.Fill(f, p)
+	}
+	return v.Show(ui.PageProps{Title: v.T("partner.one"), Head: p.Name, Form: f}, partnerBody(v, f, p, others, warnings))
+}
+
+func (v *visit) addPartner() error {
+	f := v.DraftForm("mitra", "")
+	p, err := v.partners.Add(v.Ctx, v.By, ui.Read[partner.Details](f))
+	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
+}
+
+func (v *visit) changePartner() error {
+	f := v.Form()
+	p, err := v.partners.Change(v.Ctx, v.By, v.partnerCode(), v.Version(), ui.Read[partner.Details](f))
+	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
+}
+
+// replyPage is for whoever has a letter with a reply code. It shows nothing of
+// the person the letter is about.
+func (v *visit) replyPage() error {
+	return v.Show(ui.PageProps{Title: v.T("reply.title")}, replyBody(v, v.Form(), referral.OutsideNote{}, false))
+}
+
+func (v *visit) reply() error {
+	f := v.Form()
+	note, err := v.partners.Note(v.Ctx, v.RemoteHost(), f.Value("code"))
+	if err == nil && f.Value("buat") == "jawab" {
+		err = v.partners.ReplyTo(v.Ctx, v.RemoteHost(), f.Value("code"), referralparts.ReplyOf(v.Visit, f))
+		v.ShownOnce = err == nil
+	}
+	if err != nil && !v.MarkFaults(f, err) {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("reply.title"), Form: f}, replyBody(v, f, note, v.ShownOnce))
+}
+
+func partnerOption(p partner.Partner) ui.Option {
+	return ui.Option{Value: string(p.Code), Label: p.Name}
+}
+
+func (v *visit) partnersState() (ui.Setting, error) {
+	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	return v.CountedSetting("settings.partners.known", len(all), ""), err
+}
