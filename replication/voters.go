@@ -14,9 +14,9 @@ type Week [7 * 24 * 4]bool
 
 // A Site is what counts about a member as a voter, besides its hours and whether it can be dialled.
 type Site struct {
-	IsRelay bool   // it can be dialled, and relays for members that cannot
-	Island  string // any name for members that may fail together
-	IsOlder bool   // its release chooses voters by other rules
+	IsRelay   bool   // it can be dialled, and relays for members that cannot
+	Island    string // any name for members that may fail together
+	IsUnknown bool   // its current statement has not arrived, so its hours are a guess
 }
 
 // VoterHistory returns the history of the voters as it is on disk here. Callers share its slices.
@@ -58,7 +58,7 @@ func (l *Log) situation(r *fsm.Roster, history ledger.VoterHistory, candidates [
 			s.Failed = append(s.Failed, code)
 		}
 	}
-	s.HasOlder = slices.ContainsFunc(slices.Concat(others, candidates), func(code ledger.NodeID) bool { return sites[code].IsOlder })
+	s.HasUnknown = slices.ContainsFunc(slices.Concat(others, candidates), func(code ledger.NodeID) bool { return sites[code].IsUnknown })
 	s.IsUnsettled = slices.ContainsFunc(s.Voters, func(code ledger.NodeID) bool {
 		return servers[code].NeedsRelay && l.reachability.closedFor(code) <= l.conf.Timing.AwayAfter
 	})

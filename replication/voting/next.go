@@ -16,9 +16,9 @@ type Situation[Code ~string] struct {
 	MayExchange bool // the ledger allows an exchange now
 	IsUnsettled bool // a router has just changed, and may change back
 
-	// HasOlder says that a voter or a candidate runs a release with other rules. As leader, it
-	// would undo what those rules do not ask for.
-	HasOlder bool
+	// HasUnknown says that the statement of a voter or a candidate is missing. A score would then rest
+	// on a guess, so changes that can wait are not made.
+	HasUnknown bool
 }
 
 // Next returns the voters after one change, or nil if they stay. They never become fewer.
@@ -35,7 +35,7 @@ func (s Situation[Code]) Next() []Code {
 		return s.exchanged(s.Failed, returning)
 	case len(s.Failed) > 0:
 		return s.exchanged(s.Failed, s.Candidates)
-	case s.HasOlder:
+	case s.HasUnknown:
 		return nil
 	case len(returning) > 0:
 		return s.exchanged(without(s.Voters, s.Chosen), returning)
@@ -72,7 +72,7 @@ func (s Situation[Code]) nextLarger(voters []Code) []Code {
 		return nil
 	case isVacancy, size <= Fewest:
 		return s.filled(voters, free, missing)
-	case s.HasOlder:
+	case s.HasUnknown:
 		free = slices.DeleteFunc(free, func(code Code) bool { return s.servers[code].Off != Times{} })
 	}
 	next := s.filled(voters, free, missing)

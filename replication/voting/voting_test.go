@@ -65,7 +65,7 @@ func TestAMajorityNeedsItsRelays(t *testing.T) {
 
 func TestTheNextChange(t *testing.T) {
 	limit := func(s *situation) { s.ChosenIsLimit = true }
-	older := func(s *situation) { s.HasOlder = true }
+	unknown := func(s *situation) { s.HasUnknown = true }
 	failed := func(s *situation) { s.Failed = codes("C") }
 	for _, tt := range []struct {
 		name, servers              string
@@ -102,9 +102,9 @@ func TestTheNextChange(t *testing.T) {
 		{"their restored voter fills its vacancy", "- - o -", 5, "AB", "DC", "ABC", limit, "ABC"},
 		{"or takes its seat back", "- - o -", 5, "ABD", "C", "ABC", limit, "ABC"},
 
-		{"an older release would shrink again", "n n or or or", 5, "ABC", "DE", "", older, ""},
-		{"or exchange again", "r1 1 2 n3", 3, "ABC", "D", "", older, ""},
-		{"but grows too with members that stay on", "- - - - -", 5, "ABC", "DE", "", older, "ABCDE"},
+		{"an unknown member holds back growth with hours", "n n or or or", 5, "ABC", "DE", "", unknown, ""},
+		{"and an exchange", "r1 1 2 n3", 3, "ABC", "D", "", unknown, ""},
+		{"but not growth with members that stay on", "- - - - -", 5, "ABC", "DE", "", unknown, "ABCDE"},
 	} {
 		s := situation{
 			Federation: federation(tt.servers), Seats: tt.seats, MayExchange: true,

@@ -16,7 +16,7 @@ func (c *Connection) TellHealth(s health.Statement) error {
 	if gossip == nil {
 		return errors.New("gossip has not started")
 	}
-	s.ScoresVoters = true
+	s.ScoresVoters = true // without it, a leader of release 1.0 makes no exchange of voters
 	body, err := json.Marshal(s)
 	if err != nil {
 		return fmt.Errorf("write the statement of health: %w", err)

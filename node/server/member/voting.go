@@ -22,7 +22,7 @@ type islandsRead struct {
 	all map[domain.BalaiCode]string
 }
 
-// sites counts a member whose statement is unknown as an older release, so that nothing is decided on a guess.
+// sites marks each member whose statement is unknown, so that nothing is decided on a guess.
 func (v *votingView) sites() map[ledger.NodeID]replication.Site {
 	c, islands := v.conn, v.islands()
 	var statements map[string]heardHealth
@@ -33,9 +33,9 @@ func (v *votingView) sites() map[ledger.NodeID]replication.Site {
 	for _, p := range c.peers() {
 		said := statements[p.ID]
 		all[ledger.NodeID(p.ID)] = replication.Site{
-			IsRelay: p.Carries,
-			Island:  islands[domain.BalaiCode(p.ID)],
-			IsOlder: !said.holds(p.Signed) || !said.ScoresVoters,
+			IsRelay:   p.Carries,
+			Island:    islands[domain.BalaiCode(p.ID)],
+			IsUnknown: !said.holds(p.Signed),
 		}
 	}
 	return all

@@ -2,7 +2,6 @@ package transport
 
 import (
 	"encoding/binary"
-	"strings"
 
 	"github.com/hashicorp/raft"
 
@@ -12,8 +11,7 @@ import (
 // Raft repeats the name of every field in every entry, and commands have much in common:
 // together a fifth of what a member fetches after a day away. So on a slow connection a backlog
 // travels compressed, as one entry of a type that raft does not have. The receiver expands
-// it before the guard checks the call. An older program refuses it with notUsed and gets
-// plain entries.
+// it before the guard checks the call.
 const batchEntry raft.LogType = 227 // the number is on the wire
 
 // slowLoad is the load up to which compression saves more time than it takes.
@@ -26,19 +24,14 @@ func (t *Transport) sendEntries(
 ) error {
 	load, waiting := t.loads.get(string(to)), len(req.Entries)
 	req.Entries = portion(req.Entries, load)
-	_, older := t.noBatches.Load(to)
-	if n := len(req.Entries); n > 1 && n < waiting && load <= slowLoad && !older {
+	if n := len(req.Entries); n > 1 && n < waiting && load <= slowLoad {
 		data, err := pack(encodeBatch(req.Entries))
 		if err != nil {
 			return err
 		}
 		batch := *req
 		batch.Entries = []*raft.Log{{Type: batchEntry, Data: data}}
-		err = t.NetworkTransport.AppendEntries(id, to, &batch, resp)
-		if err == nil || !strings.Contains(err.Error(), notUsed) {
-			return err
-		}
-		t.noBatches.Store(to, true)
+		return t.NetworkTransport.AppendEntries(id, to, &batch, resp)
 	}
 	return t.NetworkTransport.AppendEntries(id, to, req, resp)
 }

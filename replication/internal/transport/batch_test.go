@@ -2,7 +2,8 @@ package transport
 
 import (
 	"bytes"
-	"errors"
+	"context"
+	"net"
 	"reflect"
 	"sync/atomic"
 	"testing"
@@ -21,47 +22,55 @@ func backlog(n, size int) (entries []*raft.Log) {
 	return entries
 }
 
-// A backlog travels compressed. An older program is asked once, and gets the same entries plain.
+// acceptingPeer accepts every connection, and hands it to conns.
+type acceptingPeer struct {
+	deadLine
+	conns *peerListener
+}
+
+func (p *acceptingPeer) Dial(context.Context, string) (net.Conn, error) {
+	near, far := net.Pipe()
+	go func() { // ends with the connection, or hands it on
+		if _, err := readPreamble(far); err == nil {
+			_, _ = far.Write([]byte{byte(Accepted)})
+			p.conns.hand(far)
+		}
+	}()
+	return near, nil
+}
+
 func TestABacklogTravelsInBatches(t *testing.T) {
-	for name, older := range map[string]bool{"this program": false, "an older program": true} {
-		t.Run(name, func(t *testing.T) {
-			peer := &oldPeer{deadLine{ln: quietListener{}}, newPeerListener("BBB")}
-			far := raft.NewNetworkTransportWithLogger(&outbound{peer.conns, nil}, 1, time.Minute, hclog.NewNullLogger())
-			defer func() { far.CloseStreams(); _ = far.Close() }()
-			const calls = 2
-			var batches atomic.Int64
-			got := make(chan []*raft.Log, calls)
-			go func() { // ends with the last call
-				for taken := 0; taken < calls; {
-					call := <-far.Consumer()
-					req := call.Command.(*raft.AppendEntriesRequest)
-					if req.Entries[0].Type == batchEntry {
-						if batches.Add(1); older {
-							call.Respond(nil, errors.New("refused: entry 0: type 227 is not used here"))
-							continue
-						}
-					}
-					call.Respond(&raft.AppendEntriesResponse{Success: true}, expandBatch(req))
-					got <- req.Entries
-					taken++
-				}
-			}()
-			tr := bareTransport(peer, Config{Timeout: time.Minute})
-			defer func() { _ = tr.Close() }()
-			for range calls {
-				req := &raft.AppendEntriesRequest{PrevLogEntry: 7, Entries: backlog(100, 1000)}
-				var resp raft.AppendEntriesResponse
-				if err := tr.sendEntries("b", "BBB", req, &resp); err != nil || !resp.Success {
-					t.Fatalf("%v, %+v", err, resp)
-				}
-				if !reflect.DeepEqual(<-got, req.Entries) {
-					t.Error("other entries came than raft believes")
-				}
+	peer := &acceptingPeer{deadLine{ln: quietListener{}}, newPeerListener("BBB")}
+	far := raft.NewNetworkTransportWithLogger(&outbound{peer.conns, nil}, 1, time.Minute, hclog.NewNullLogger())
+	defer func() { far.CloseStreams(); _ = far.Close() }()
+	const calls = 2
+	var batches atomic.Int64
+	got := make(chan []*raft.Log, calls)
+	go func() { // ends with the last call
+		for range calls {
+			call := <-far.Consumer()
+			req := call.Command.(*raft.AppendEntriesRequest)
+			if req.Entries[0].Type == batchEntry {
+				batches.Add(1)
 			}
-			if n := batches.Load(); older && n != 1 || !older && n != calls {
-				t.Errorf("%d batches were sent", n)
-			}
-		})
+			call.Respond(&raft.AppendEntriesResponse{Success: true}, expandBatch(req))
+			got <- req.Entries
+		}
+	}()
+	tr := bareTransport(peer, Config{Timeout: time.Minute})
+	defer func() { _ = tr.Close() }()
+	for range calls {
+		req := &raft.AppendEntriesRequest{PrevLogEntry: 7, Entries: backlog(100, 1000)}
+		var resp raft.AppendEntriesResponse
+		if err := tr.sendEntries("b", "BBB", req, &resp); err != nil || !resp.Success {
+			t.Fatalf("%v, %+v", err, resp)
+		}
+		if !reflect.DeepEqual(<-got, req.Entries) {
+			t.Error("other entries came than raft believes")
+		}
+	}
+	if n := batches.Load(); n != calls {
+		t.Errorf("%d batches were sent", n)
 	}
 }
 

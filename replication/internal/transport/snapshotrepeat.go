@@ -45,7 +45,7 @@ func (t *Transport) confirmSnapshot(peer string, call raft.RPC) bool {
 	}
 	if bytes.Equal(req.Peers, inParts) {
 		t.arriving.drop()
-	} else if _, err := io.Copy(io.Discard, call.Reader); err != nil { // an older leader reads only after it has sent all
+	} else if _, err := io.Copy(io.Discard, call.Reader); err != nil { // raft's own transport reads the answer only after it has sent all
 		call.Respond(nil, err)
 		return true
 	}

@@ -23,9 +23,7 @@ import (
 // cut, and sends the rest in parts that are answered one by one. When all is there,
 // raft installs it as if it had come in one piece.
 //
-// The parts travel as appends with a kind of entry that raft does not have, so that an
-// older program refuses the question with notUsed, and gets its snapshot in one piece. The
-// numbers are on the wire.
+// The parts travel as appends with a kind of entry that raft does not have. The numbers are on the wire.
 const (
 	askPart   raft.LogType = 224 // how much is there?
 	beginPart raft.LogType = 225 // the header, in Data; what lies beyond Index bytes behind it is dropped
@@ -35,9 +33,6 @@ const (
 // inParts, where raft once had a list of peers, says that a snapshot has come in
 // parts.
 var inParts = []byte("in parts")
-
-// errInOne means that a peer takes a snapshot in one piece only.
-var errInOne = errors.New("replication: an older program takes a snapshot in one piece")
 
 // mostMore bounds what the leader holds in memory to see whether the other end has
 // it: the payloads behind the history.
@@ -84,8 +79,7 @@ type snapshotSender struct {
 	req *raft.InstallSnapshotRequest
 }
 
-// bring returns when all of data is at the other end. Data is untouched if the
-// error is errInOne.
+// bring returns when all of data is at the other end.
 func (s snapshotSender) bring(data io.Reader) error {
 	there, err := s.call(&raft.Log{Type: askPart})
 	if err != nil {
@@ -202,8 +196,5 @@ func (s snapshotSender) call(part *raft.Log) (*raft.AppendEntriesResponse, error
 	var there raft.AppendEntriesResponse
 	req := &raft.AppendEntriesRequest{RPCHeader: s.req.RPCHeader, Term: s.req.Term, Entries: []*raft.Log{part}}
 	err := s.t.NetworkTransport.AppendEntries(s.id, s.to, req, &there)
-	if err != nil && strings.Contains(err.Error(), notUsed) { // raft passes on only the text of an error
-		err = errInOne
-	}
 	return &there, err
 }

@@ -27,7 +27,6 @@ type Transport struct {
 	announcer              announcer
 	loads                  loads
 	hold                   snapshotHold
-	noBatches              sync.Map // addresses of peers whose program is older
 	arriving               *partialSnapshot
 	maxHeartbeatPause      time.Duration // the longest pause of raft between two heartbeats to a peer that is away
 

@@ -9,10 +9,6 @@ import (
 	"serasi/replication/internal/fsm"
 )
 
-// notUsed is what every program says of kinds of entries that it does not know. Peers
-// match this text: never change it.
-const notUsed = "is not used here"
-
 // verifyEntries checks what does not depend on the state of raft: that entries are
 // of a kind we use and that commands are signed by whom they name. It is most of
 // the work, and is done before the call takes its turn.
@@ -32,7 +28,7 @@ func (g *guard) verifyEntries(cmd any) error {
 			}
 		case raft.LogConfiguration, raft.LogNoop, raft.LogBarrier:
 		default: // the deprecated peer types replace the whole configuration
-			err = fmt.Errorf("type %v %s", e.Type, notUsed)
+			err = fmt.Errorf("type %v is not used here", e.Type)
 		}
 		if err == nil && len(e.Extensions) > 0 {
 			err = errors.New("extensions are not used here")
