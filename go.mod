@@ -56,6 +56,8 @@ require (
 
 require github.com/standard-webhooks/standard-webhooks/libraries v1.3.0
 
+require github.com/bmatcuk/doublestar/v4 v4.10.7
+
 require (
 	filippo.io/hpke v0.4.0 // indirect
 	github.com/a-h/parse v0.0.42 // indirect

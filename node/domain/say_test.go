@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/testdata/sourcefiles"
 )
 
 func TestSay(t *testing.T) {
@@ -86,10 +87,7 @@ var verbs = regexp.MustCompile(`%[a-zA-Z]`)
 // tables are the English texts that have Indonesian words of their own.
 func tables(t *testing.T) map[string]bool {
 	said := map[string]bool{}
-	names, err := filepath.Glob("say/*.json")
-	if err != nil {
-		t.Fatal(err)
-	}
+	names := sourcefiles.Matching(t, "say/*.json")
 	for _, name := range names {
 		raw, err := os.ReadFile(name)
 		if err != nil {
@@ -112,17 +110,15 @@ func tables(t *testing.T) map[string]bool {
 // rooms are the sources of all rooms that say something to people.
 func rooms(t *testing.T) map[string][]*ast.File {
 	found := map[string][]*ast.File{}
-	err := filepath.WalkDir("..", func(path string, d os.DirEntry, err error) error {
-		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") || strings.Contains(path, "nodetest") ||
-			strings.Contains(path, "webtest") || strings.Contains(path, "simyear") {
-			return err
+	for _, path := range sourcefiles.WithoutTests(t, "../**/*.go") {
+		if strings.Contains(path, "nodetest") || strings.Contains(path, "webtest") || strings.Contains(path, "simyear") {
+			continue
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
 		found[filepath.Dir(path)] = append(found[filepath.Dir(path)], file)
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
 	return found
 }

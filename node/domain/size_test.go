@@ -4,17 +4,15 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"path/filepath"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // Every room imports casework, so it must stay small enough to read in one sitting.
 func TestExportsFewerThan300Names(t *testing.T) {
-	paths, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	paths := sourcefiles.Matching(t, "*.go")
 	exported := 0
 	count := func(names ...*ast.Ident) {
 		for _, name := range names {

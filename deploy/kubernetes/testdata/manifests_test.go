@@ -56,7 +56,13 @@ func read(t *testing.T, file string) string {
 
 func TestManifestsFitTheVersionTheyName(t *testing.T) {
 	minor := regexp.MustCompile(`k8s.io/api v0\.(\d+)`).FindStringSubmatch(read(t, "go.mod"))[1]
-	files, _ := filepath.Glob("../*.yaml")
+	files, err := filepath.Glob("../*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(files) == 0 {
+		t.Fatal("found no manifests")
+	}
 	for _, file := range files {
 		if !strings.Contains(read(t, file), "# For Kubernetes 1."+minor+" ") {
 			t.Errorf("%s does not name version 1.%s", file, minor)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // printsForMany are the templates that print several people, each with a file that asks OwnSheet for them.
@@ -32,14 +34,7 @@ func TestEveryPrintForManyAsksForOwnSheets(t *testing.T) {
 		}
 		return bytes.Contains(src, []byte(text))
 	}
-	var prints []string
-	for _, pattern := range []string{"*.templ", "*/*.templ", "*/*/*.templ"} {
-		paths, err := filepath.Glob(web + pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
-		prints = append(prints, slices.DeleteFunc(paths, func(path string) bool { return !holds(path, "@ui.PrintButton(") })...)
-	}
+	prints := slices.DeleteFunc(sourcefiles.Matching(t, web+"**/*.templ"), func(path string) bool { return !holds(path, "@ui.PrintButton(") })
 	if listed := len(printsForMany) + len(otherPrints); len(prints) != listed {
 		t.Errorf("%d templates print, and %d are listed", len(prints), listed)
 	}

@@ -10,12 +10,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // A room that looks into a cursor has a pager of its own, and those lost rows when the list changed.
 func TestOnlyListingReadsACursor(t *testing.T) {
 	exempt := []string{
-		"cases/search",   // a promised package, with sort keys of its own
+		"cases/search",   // it has sort keys of its own
 		"server/monitor", // its cursor is an event of the ledger
 	}
 	for room := range importGraph(t) {
@@ -23,8 +25,7 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 		if !ours || name == "domain/data/paging" || slices.Contains(exempt, name) {
 			continue
 		}
-		files, _ := filepath.Glob(filepath.Join(top, room, "*.go")) // TestEveryRoomSaysItsJob finds them
-		for _, path := range slices.DeleteFunc(files, func(path string) bool { return strings.HasSuffix(path, "_test.go") }) {
+		for _, path := range sourcefiles.WithoutTests(t, filepath.Join(top, room, "*.go")) {
 			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
 			if err != nil {
 				t.Fatal(err)

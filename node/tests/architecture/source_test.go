@@ -17,6 +17,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // source is the node and its rooms as the compiler sees them, tests apart.
@@ -168,7 +170,7 @@ func (s *source) eachNode(f func(n ast.Node, in string, decl ast.Decl)) {
 // linesOf reads the lists that a pattern matches, without their comments. Each room may have its own.
 func linesOf(t *testing.T, pattern string) (lines []string) {
 	t.Helper()
-	files, _ := filepath.Glob(pattern) // without them, all is unlisted
+	files := sourcefiles.Matching(t, pattern)
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {

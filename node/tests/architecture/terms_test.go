@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // replacedTerms are words of the code for which deploy/guide/reference/glossary.md has a usual term.
@@ -51,10 +53,7 @@ func TestReplacedTermsAreNoticed(t *testing.T) {
 
 // Every error and finding that a person reads is a key of the translation tables.
 func TestErrorsAndFindingsUseTheUsualTerms(t *testing.T) {
-	files, err := filepath.Glob("../../domain/say/*.json")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("no translation tables: %v", err)
-	}
+	files := sourcefiles.Matching(t, "../../domain/say/*.json")
 	for _, file := range files {
 		if filepath.Base(file) == "released.json" {
 			continue

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 func TestEveryPagerGivesTheTotal(t *testing.T) {
@@ -13,10 +15,7 @@ func TestEveryPagerGivesTheTotal(t *testing.T) {
 		"list.templ":    "the total stands above the cases",
 		"batch.templ":   "a batch gives its counts above its people",
 	}
-	files, err := filepath.Glob(filepath.Join(top, "node/web/*/*ui/*.templ"))
-	if err != nil || len(files) == 0 {
-		t.Fatalf("no templates: %v", err)
-	}
+	files := sourcefiles.Matching(t, top+"/node/web/**/*.templ")
 	for _, path := range files {
 		text, err := os.ReadFile(path)
 		if err != nil {

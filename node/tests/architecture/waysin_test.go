@@ -5,10 +5,11 @@ import (
 	"go/types"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // Whatever stores a new case, a note, an answer, or words about somebody without a case, may be the first to learn of a danger.
@@ -39,15 +40,12 @@ func TestEveryWayInIsKnown(t *testing.T) {
 
 func testSources(t *testing.T) string {
 	var all strings.Builder
-	for _, pattern := range []string{"../*/*_test.go", "../../*/*_test.go", "../../*/*/*_test.go", "../../*/*/*/*_test.go"} {
-		files, _ := filepath.Glob(pattern) // the patterns are valid
-		for _, file := range files {
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			all.Write(text)
+	for _, file := range sourcefiles.Matching(t, "../../**/*_test.go") {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
 		}
+		all.Write(text)
 	}
 	return all.String()
 }

@@ -3,12 +3,12 @@ package browser_test
 import (
 	"net/http"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"serasi/node/tests/nodetest"
+	"serasi/testdata/sourcefiles"
 )
 
 // unseen are routes of GET that show no page of their own.
@@ -69,10 +69,7 @@ func TestEveryPageIsInTheTable(t *testing.T) {
 // sources are the flows of this package, as text.
 func sources(t *testing.T) string {
 	t.Helper()
-	files, err := filepath.Glob("*_test.go")
-	if err != nil {
-		t.Fatal(err)
-	}
+	files := sourcefiles.Matching(t, "*_test.go")
 	var all strings.Builder
 	for _, file := range files {
 		if file == "coverage_test.go" {

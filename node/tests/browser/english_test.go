@@ -3,22 +3,20 @@ package browser_test
 import (
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // catalogue holds the texts of the screens by their ids, in the forms of one and of
 // many.
 func catalogue(t testing.TB, lang string) map[string][]string {
 	t.Helper()
-	files, err := filepath.Glob("../../web/i18n/catalogue/*." + lang + ".json")
-	if err != nil || len(files) == 0 {
-		t.Fatal(files, err)
-	}
+	files := sourcefiles.Matching(t, "../../web/i18n/catalogue/*."+lang+".json")
 	all := map[string][]string{}
 	for _, file := range files {
 		b, err := os.ReadFile(file)

@@ -3,11 +3,12 @@ package browser_test
 import (
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"sync"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // english returns the words that only the English texts of the program have.
@@ -25,8 +26,7 @@ var english = sync.OnceValue(func() map[string]bool {
 			}
 		}
 	}
-	files, _ := filepath.Glob("../../domain/say/*.json")
-	for _, file := range files {
+	for _, file := range sourcefiles.Matching(&testing.T{}, "../../domain/say/*.json") {
 		var said map[string]string
 		if b, err := os.ReadFile(file); err == nil && json.Unmarshal(b, &said) == nil {
 			for en, id := range said {

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"net/http"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
+	"serasi/testdata/sourcefiles"
 )
 
 // parts are the roles that nodes have in a handoff, with the points at which the test kills
@@ -56,23 +56,13 @@ var isPoint = regexp.MustCompile(`(?:[pP]oint\(|w\.write\("[a-z ]+", )"([a-z]+\.
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
 	inCode := map[string]bool{}
-	rooms := []string{"referrals/handoff", "referrals/handoff/internal/*", "referrals/handoff/internal/*/*", "../replication", "../replication/internal/*"}
-	for _, room := range append(rooms, "platform/store", "server/datadir", "server/member", "server/backup", "server") {
-		files, err := filepath.Glob(filepath.Join("..", "..", room, "*.go"))
+	for _, path := range sourcefiles.WithoutTests(t, "../../**/*.go", "../../../replication/**/*.go") {
+		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, path := range files {
-			if strings.HasSuffix(path, "_test.go") {
-				continue
-			}
-			text, err := os.ReadFile(path)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, m := range isPoint.FindAllSubmatch(text, -1) {
-				inCode[string(m[1])] = true
-			}
+		for _, m := range isPoint.FindAllSubmatch(text, -1) {
+			inCode[string(m[1])] = true
 		}
 	}
 	if len(inCode) < 20 {

@@ -17,6 +17,7 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
+	"serasi/testdata/sourcefiles"
 )
 
 func TestMain(m *testing.M) {
@@ -38,15 +39,6 @@ type story struct {
 
 func (s story) isAboutAPerson() bool {
 	return slices.ContainsFunc(s.steps, func(s step) bool { return strings.Contains(s.text, "$case") })
-}
-
-func filesMatching(t *testing.T, pattern string) []string {
-	t.Helper()
-	names, err := filepath.Glob(pattern)
-	if err != nil || len(names) == 0 {
-		t.Fatalf("no files match %s: %v", pattern, err)
-	}
-	return names
 }
 
 func readFile(t *testing.T, name string) string {
@@ -80,7 +72,7 @@ func parseStories(text string) []story {
 func TestEveryButtonEndsItsTask(t *testing.T) {
 	long.Test(t)
 	var names []string
-	for _, path := range filesMatching(t, "testdata/*.txt") {
+	for _, path := range sourcefiles.Matching(t, "testdata/*.txt") {
 		names = append(names, filepath.Base(path))
 	}
 	virtual.Each(t, names, func(t *testing.T, name string) {
@@ -146,7 +138,7 @@ func covers(name, kind string) bool {
 
 func TestEveryKindOfTaskHasAStory(t *testing.T) {
 	var played []string
-	for _, name := range filesMatching(t, "testdata/*.txt") {
+	for _, name := range sourcefiles.Matching(t, "testdata/*.txt") {
 		for _, m := range regexp.MustCompile(`(?m)^[^#\n]*: task (.*)$`).FindAllStringSubmatch(readFile(t, name), -1) {
 			played = append(played, m[1])
 		}
@@ -161,7 +153,7 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 // A kind needs a constant in package waits or a text in the catalogue, so it cannot stay out of the registry.
 func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 	kinds := constantsOfWaits(t)
-	for _, name := range filesMatching(t, "../../web/i18n/catalogue/*.en.json") {
+	for _, name := range sourcefiles.Matching(t, "../../web/i18n/catalogue/*.en.json") {
 		for _, m := range regexp.MustCompile(`"errand\.([^"]*)":`).FindAllStringSubmatch(readFile(t, name), -1) {
 			kinds = append(kinds, m[1])
 		}
@@ -177,7 +169,7 @@ func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 
 // constantsOfWaits returns the values of the exported, untyped texts in the files that raise tasks.
 func constantsOfWaits(t *testing.T) (values []string) {
-	for _, name := range append(filesMatching(t, "../../office/tasklist/of*.go"), "../../office/tasklist/errand.go", "../../office/tasklist/news.go") {
+	for _, name := range append(sourcefiles.Matching(t, "../../office/tasklist/of*.go"), "../../office/tasklist/errand.go", "../../office/tasklist/news.go") {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 		if err != nil {
 			t.Fatal(err)

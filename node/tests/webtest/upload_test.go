@@ -7,13 +7,13 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"serasi/node/domain"
 	"serasi/node/tests/webtest"
+	"serasi/testdata/sourcefiles"
 )
 
 // fileForm is a form with a file of so many bytes.
@@ -85,19 +85,13 @@ func TestNoFormLiesOnTheDisk(t *testing.T) {
 var spools = regexp.MustCompile(`\.(ParseMultipartForm|FormFile|FormValue|PostFormValue)\(`)
 
 func TestNobodySpools(t *testing.T) {
-	for _, pattern := range []string{"*.go", "*/*.go", "*/*/*.go", "../api/staffapi/*.go"} {
-		files, err := filepath.Glob("../../web/" + pattern)
-		if err != nil || len(files) < 20 {
-			t.Fatalf("%d files, %v", len(files), err)
+	for _, name := range sourcefiles.WithoutTests(t, "../../web/**/*.go", "../../api/**/*.go") {
+		src, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
 		}
-		for _, name := range files {
-			src, err := os.ReadFile(name)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if found := spools.Find(src); found != nil && !strings.HasSuffix(name, "_test.go") {
-				t.Errorf("%s calls %s: use the file of the visit", name, found)
-			}
+		if found := spools.Find(src); found != nil {
+			t.Errorf("%s calls %s: use the file of the visit", name, found)
 		}
 	}
 }

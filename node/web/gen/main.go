@@ -17,13 +17,16 @@ import (
 	"strings"
 
 	"github.com/andybalholm/brotli"
+	"github.com/bmatcuk/doublestar/v4"
 	"github.com/evanw/esbuild/pkg/api"
 )
 
 func main() {
-	err := errors.Join(run("assets", "static", "assets_gen.go"), keepApart("*_templ.go", "*/*_templ.go", "*/*/*_templ.go"))
-	if err != nil {
+	if err := run("assets", "static", "assets_gen.go"); err != nil {
 		panic(err) // go generate shows it and stops
+	}
+	if err := keepApart(); err != nil {
+		panic(err)
 	}
 }
 
@@ -33,23 +36,24 @@ var template = regexp.MustCompile(`(?m)^(?://go:noinline\n)*(func .* templ\.Comp
 // keepApart marks the generated templates, so that they are not inlined. Each is
 // a closure that holds closures; inlined into one another they are compiled
 // again at every call, which takes four times as long and gains nothing.
-func keepApart(patterns ...string) error {
-	for _, pattern := range patterns {
-		files, err := filepath.Glob(pattern)
+func keepApart() error {
+	files, err := doublestar.FilepathGlob("**/*_templ.go")
+	if err != nil {
+		return err
+	}
+	if len(files) == 0 {
+		return errors.New("found no generated templates")
+	}
+	for _, path := range files {
+		code, err := os.ReadFile(path)
 		if err != nil {
 			return err
 		}
-		for _, path := range files {
-			code, err := os.ReadFile(path)
-			if err != nil {
-				return err
-			}
-			if code, err = format.Source(template.ReplaceAll(code, []byte("//go:noinline\n$1"))); err != nil {
-				return fmt.Errorf("%s: %w", path, err)
-			}
-			if err := os.WriteFile(path, code, 0o644); err != nil {
-				return err
-			}
+		if code, err = format.Source(template.ReplaceAll(code, []byte("//go:noinline\n$1"))); err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
+		if err := os.WriteFile(path, code, 0o644); err != nil {
+			return err
 		}
 	}
 	return nil

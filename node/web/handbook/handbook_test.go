@@ -16,6 +16,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/web/handbook"
 	"serasi/node/web/i18n"
+	"serasi/testdata/sourcefiles"
 )
 
 var update = flag.Bool("update", false, "write the words of the catalogue into the sources, and the index")
@@ -174,7 +175,7 @@ func TestPicturesAreUsedAndSmall(t *testing.T) {
 			t.Errorf("the pictures of %s weigh %d bytes", task, weight)
 		}
 	}
-	files, _ := filepath.Glob("pictures/*")
+	files := sourcefiles.Matching(t, "pictures/*")
 	for _, file := range files {
 		if all += len(read(t, file)); !used[filepath.ToSlash(file)] {
 			t.Errorf("no task shows %s", file)

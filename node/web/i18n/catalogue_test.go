@@ -15,16 +15,15 @@ import (
 
 	templparser "github.com/a-h/templ/parser/v2"
 	"github.com/a-h/templ/parser/v2/visitor"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // catalogue reads every text of a language, and the file it stands in.
 func catalogue(t *testing.T, lang string) (texts map[string][]string, files map[string]string) {
 	t.Helper()
 	texts, files = map[string][]string{}, map[string]string{}
-	names, err := filepath.Glob("catalogue/*." + lang + ".json")
-	if err != nil || len(names) == 0 {
-		t.Fatalf("no catalogue in %s: %v", lang, err)
-	}
+	names := sourcefiles.Matching(t, "catalogue/*."+lang+".json")
 	for _, name := range names {
 		raw, err := os.ReadFile(name)
 		if err != nil {

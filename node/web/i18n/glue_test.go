@@ -5,12 +5,13 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // A label may stand before a colon and its value, and whole sentences may follow each other. All
@@ -20,17 +21,9 @@ import (
 // follow a text that another function returns: TestNoTextBeginsWithALabel finds the worst of those.
 func TestNoSentenceIsGlued(t *testing.T) {
 	texts, _ := catalogue(t, "id")
-	files, _ := filepath.Glob("../*.go")
-	below, _ := filepath.Glob("../*/*.go")
-	shared, _ := filepath.Glob("../*/*/*.go")
-	if len(files) == 0 || len(below) == 0 || len(shared) == 0 {
-		t.Fatal("no source")
-	}
-	for _, name := range slices.Concat(files, below, shared) {
-		if !strings.HasSuffix(name, "_test.go") {
-			for _, fault := range glued(t, texts, name, nil) {
-				t.Error(fault)
-			}
+	for _, name := range sourcefiles.WithoutTests(t, "../**/*.go") {
+		for _, fault := range glued(t, texts, name, nil) {
+			t.Error(fault)
 		}
 	}
 }

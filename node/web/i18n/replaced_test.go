@@ -3,13 +3,13 @@ package i18n_test
 import (
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 	"unicode"
 
 	"serasi/node/domain"
+	"serasi/testdata/sourcefiles"
 )
 
 // replacedIndonesian maps translated metaphors to the terms of the ministry, the law and Indonesian IT.
@@ -72,8 +72,7 @@ func TestReplacedWordsStayOut(t *testing.T) {
 	for _, s := range sayings(t) {
 		indonesian[s.where()] = s.text.ID
 	}
-	code := readAll(t, "../../../cmd/*/*.go", "../../../cmd/internal/*/*.go", "../../../cmd/serasi/internal/*/*.go",
-		"../../../cmd/serasi/internal/*/*/*.go",
+	code := readAll(t, "../../../cmd/**/*.go",
 		"../../server/settings/settings.go", "../../cluster/officer/describe*.go", "../../domain/danger/kind.go")
 	for file, source := range code {
 		for _, m := range indonesianInCode.FindAllStringSubmatch(source, -1) {
@@ -123,18 +122,12 @@ func pageTexts(t *testing.T, lang string) map[string]string {
 func readAll(t *testing.T, patterns ...string) map[string]string {
 	t.Helper()
 	all := map[string]string{}
-	for _, pattern := range patterns {
-		files, err := filepath.Glob(pattern)
-		if err != nil || len(files) == 0 {
-			t.Fatalf("no file matches %s: %v", pattern, err)
+	for _, file := range sourcefiles.Matching(t, patterns...) {
+		raw, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
 		}
-		for _, file := range files {
-			raw, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			all[file] = string(raw)
-		}
+		all[file] = string(raw)
 	}
 	return all
 }

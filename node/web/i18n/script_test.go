@@ -2,16 +2,17 @@ package i18n_test
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 var scriptString = regexp.MustCompile(`(\bt\(|word: )?'([a-z.]+)'`)
 
 // readFieldScript adds the ids that the script of the field page asks for, and those that it may choose among.
 func (u usage) readFieldScript(t *testing.T) {
-	files, _ := filepath.Glob("../assets/field/*.js")
+	files := sourcefiles.Matching(t, "../assets/field/*.js")
 	for _, file := range files {
 		source, err := os.ReadFile(file)
 		if err != nil {

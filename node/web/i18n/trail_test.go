@@ -2,10 +2,11 @@ package i18n_test
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 // trailWords are where the rooms say what somebody did to a case, and to what part.
@@ -19,29 +20,22 @@ var trailWords = map[string]*regexp.Regexp{
 func TestTheTrailIsInWords(t *testing.T) {
 	id, _ := catalogue(t, "id")
 	found := 0
-	for _, room := range []string{"*", "*/*", "*/*/*", "*/*/internal/*", "*/*/internal/*/*"} {
-		files, err := filepath.Glob("../../" + room + "/*.go")
-		if err != nil || len(files) == 0 {
-			t.Fatal(room, err)
+	for _, file := range sourcefiles.WithoutTests(t, "../../**/*.go") {
+		// The parts of a packet and the next steps of a journey are declared alike, but never enter the trail.
+		if strings.HasSuffix(file, "packet/name.go") || strings.HasSuffix(file, "journey/next.go") {
+			continue
 		}
-		for _, file := range files {
-			src, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for prefix, say := range trailWords {
-				// The parts of a packet and the next steps of a journey are declared alike, but never enter the trail.
-				isLookalike := strings.HasSuffix(file, "packet/name.go") || strings.HasSuffix(file, "journey/next.go")
-				if strings.HasSuffix(file, "_test.go") || isLookalike {
-					continue
-				}
-				for _, m := range say.FindAllStringSubmatch(string(src), -1) {
-					found++
-					word := strings.Join(m[1:], "")
-					kind, _, _ := strings.Cut(word, " ")
-					if id[prefix+word] == nil && id[prefix+kind] == nil {
-						t.Errorf("%s: the trail says %q, which is no word of a page", file, word)
-					}
+		src, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for prefix, say := range trailWords {
+			for _, m := range say.FindAllStringSubmatch(string(src), -1) {
+				found++
+				word := strings.Join(m[1:], "")
+				kind, _, _ := strings.Cut(word, " ")
+				if id[prefix+word] == nil && id[prefix+kind] == nil {
+					t.Errorf("%s: the trail says %q, which is no word of a page", file, word)
 				}
 			}
 		}

@@ -21,10 +21,9 @@ var jargon = map[string]*regexp.Regexp{
 
 // transferErrors are the errors and reasons that the code of a transfer has, or passes on from the store.
 func transferErrors(t *testing.T) (found []saying) {
-	sources := readAll(t, "../../referrals/handoff/*.go", "../../referrals/handoff/internal/*/*.go", "../../referrals/handoff/internal/*/*/*.go",
-		"../../domain/referral/*.go", "../../referrals/directory/*.go",
-		"../../referrals/custody/*.go", "../../cluster/peerqueue/*.go", "../../cases/letter/*.go", "../../platform/store/fail.go", "../../platform/access/suspension.go",
-		"../../server/member/peers.go")
+	sources := readAll(t, "../../referrals/handoff/**/*.go", "../../referrals/directory/*.go", "../../referrals/custody/*.go",
+		"../../domain/referral/*.go", "../../cluster/peerqueue/*.go", "../../cases/letter/*.go", "../../platform/store/fail.go",
+		"../../platform/access/suspension.go", "../../server/member/peers.go")
 	maps.DeleteFunc(sources, func(file, _ string) bool { return strings.HasSuffix(file, "_test.go") })
 	code := strings.Join(slices.Collect(maps.Values(sources)), "\n")
 	tables := []string{"handoff.json", "handoffnote.json", "refer.json", "custody.json"}

@@ -15,6 +15,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
+	"serasi/testdata/sourcefiles"
 )
 
 // with is what braces are in a template: it gives a component its children.
@@ -40,19 +41,8 @@ func render(t *testing.T, c templ.Component) string {
 // readFiles returns the content of the files that match a pattern, by their paths.
 func readFiles(t *testing.T, patterns ...string) map[string]string {
 	t.Helper()
-	var paths []string
-	for _, pattern := range patterns {
-		found, err := filepath.Glob(pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
-		paths = append(paths, found...)
-	}
-	if len(paths) == 0 {
-		t.Fatalf("no files %s", patterns)
-	}
 	files := map[string]string{}
-	for _, path := range paths {
+	for _, path := range sourcefiles.Matching(t, patterns...) {
 		content, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 
 func TestNoPageNamesAClass(t *testing.T) {
 	look := regexp.MustCompile(`.*\s(class|style)=.*`)
-	for path, template := range readFiles(t, "../*.templ", "../*/*.templ", "../*/*/*.templ") {
+	for path, template := range readFiles(t, "../**/*.templ") {
 		if filepath.Base(filepath.Dir(path)) == "ui" {
 			continue
 		}
