@@ -99,7 +99,7 @@ generate:
 
 ## fresh: fail if a generated file is out of date
 fresh: generate
-	git diff --exit-code -- '*.pb.go' '*_templ.go' '*_gen.go' node/web/static node/web/handbook node/README.md deploy/guide
+	git diff --exit-code -- '*.pb.go' '*_templ.go' '*_gen.go' node/web/static node/web/handbook 'node/*/README.md' deploy/guide
 
 ## vuln: look for known vulnerabilities; needs the network
 vuln: $(GOVULNCHECK)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"serasi/testdata/sourcefiles"
 )
 
 var (
@@ -33,16 +35,9 @@ func readPage(t *testing.T, path string) string {
 	return string(read(t, path))
 }
 
-func manualPages(t *testing.T) (pages []string) {
+func manualPages(t *testing.T) []string {
 	t.Helper()
-	for _, pattern := range []string{"../*.md", "*.md", "guide/*.md", "guide/*/*.md", "../*/DESIGN.md", "../node/*/*/DESIGN.md", "../node/*/*/*/DESIGN.md"} {
-		found, err := filepath.Glob(pattern)
-		if err != nil || len(found) == 0 {
-			t.Fatalf("no page matches %s: %v", pattern, err)
-		}
-		pages = append(pages, found...)
-	}
-	return pages
+	return sourcefiles.Matching(t, "../*.md", "*.md", "guide/**/*.md", "../{federation,replication,node}/**/DESIGN.md", "../node/README.md", "../node/*/README.md")
 }
 
 func TestEveryLinkOfTheManualLeadsToItsHeading(t *testing.T) {
@@ -91,8 +86,7 @@ func TestAddressesThatReleasesPrintLeadToTheirPages(t *testing.T) {
 
 func TestThePilotPageNamesButtonsThatExist(t *testing.T) {
 	for page, language := range map[string]string{"guide/pilot.md": "en", "guide/pilot.id.md": "id"} {
-		files, err := filepath.Glob("../node/web/i18n/catalogue/*." + language + ".json")
-		must(t, err)
+		files := sourcefiles.Matching(t, "../node/web/i18n/catalogue/*."+language+".json")
 		var catalogue strings.Builder
 		for _, file := range files {
 			catalogue.Write(read(t, file))
@@ -110,8 +104,7 @@ func TestThePilotPageNamesButtonsThatExist(t *testing.T) {
 }
 
 func TestTheIndexListsEveryPage(t *testing.T) {
-	pages, err := filepath.Glob("guide/*/*.md")
-	must(t, err)
+	pages := sourcefiles.Matching(t, "guide/*/*.md")
 	for _, page := range pages {
 		index := "guide/README.md"
 		if subject, isIndonesian := strings.CutSuffix(page, ".id.md"); isIndonesian {

@@ -19,12 +19,6 @@ func readDocument(t *testing.T, name string) string {
 
 func TestTheArchitecturePageIsCurrent(t *testing.T) {
 	page := readDocument(t, "deploy/guide/development/architecture.md")
-	diagram := strings.Split(page, "```")[1]
-	for _, area := range areas {
-		if !strings.Contains(diagram, area.name) {
-			t.Errorf("the diagram lacks the area %s", area.name)
-		}
-	}
 	page += readDocument(t, "deploy/guide/development/features.md")
 	paths := regexp.MustCompile("`((?:node|cmd|federation|replication)/[a-z0-9_./-]+)`")
 	for _, path := range paths.FindAllStringSubmatch(page, -1) {

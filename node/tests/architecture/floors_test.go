@@ -25,27 +25,6 @@ const cliDir = "cmd/serasi/internal/"
 // sideBySide calls etcd's API. It is no part of the program.
 const sideBySide = "cmd/tools/sidebyside"
 
-// caseworkParts are the ground floor beside node/domain itself.
-var caseworkParts = []string{
-	"node/domain/copyrules",
-	"node/domain/care/medchart",
-	"node/domain/input/inputlimit",
-	"node/domain/input/spelling",
-	"node/domain/input/namematch",
-	"node/cases/caseload/noteindex",
-	"node/domain/data/restorestate",
-	"node/domain/data/writehook",
-	"node/domain/data/auditbatch",
-	"node/domain/data/paging",
-	"node/domain/danger",
-	"node/domain/data/rowcache",
-	"node/domain/input/photo",
-	"node/domain/revocation",
-	"node/domain/disclosure",
-	"node/domain/data/stored",
-	"node/domain/care", "node/domain/forms", "node/domain/refdata", "node/domain/referral", "node/domain/data/table",
-}
-
 // fences gives a library the only rooms it may be used in, so that replacing it
 // touches those rooms only. A path stands for itself and all below it.
 // node/platform/telemetry uses gRPC because its exporter takes roots in no other form.
@@ -89,9 +68,15 @@ var fences = map[string][]string{
 }
 
 // pure rooms run the same everywhere, so they may not touch the world.
-var pure = append([]string{
-	"node/domain", "node/cluster/membership", "node/office/tasklist", "replication/ledger", "replication/participation",
-}, caseworkParts...)
+var pure = []string{
+	"node/domain/...", "node/cases/caseload/noteindex", "node/cluster/membership", "node/office/tasklist",
+	"replication/ledger", "replication/participation",
+}
+
+// impure are the exceptions from pure. Only tests use them.
+var impure = []string{"node/domain/care/medchart/chartcheck"}
+
+func isPure(pkg string) bool { return matchesAny(pure, pkg) && !matchesAny(impure, pkg) }
 
 var world = []string{"os", "net", "math/rand", "math/rand/v2", "crypto/rand", "log", "log/slog", "runtime", "syscall", "unsafe"}
 
@@ -223,7 +208,7 @@ func faults(room string, file *ast.File) (all []string) {
 		}
 		all = append(all, importFaults(room, imp)...)
 	}
-	if slices.Contains(pure, room) {
+	if isPure(room) {
 		all = append(all, impurities(room, file)...)
 	}
 	return slices.Concat(all, habits(room, file), secondNames(room, file))
@@ -238,7 +223,7 @@ func importFaults(room, imp string) (all []string) {
 			all = append(all, fmt.Sprintf("%s is only for %v", imp, rooms))
 		}
 	}
-	if slices.Contains(pure, room) && slices.Contains(world, imp) {
+	if isPure(room) && slices.Contains(world, imp) {
 		all = append(all, fmt.Sprintf("%s is pure and must not import %s", room, imp))
 	}
 	return all

@@ -12,30 +12,9 @@ import (
 	"testing"
 )
 
-// layers is ordered from the bottom. A package may import its own layer and lower ones.
-// Each folder of node is one layer.
-var layers = []struct {
-	name     string
-	packages []string
-}{
-	{"network", []string{"federation/..."}},
-	{"replication", []string{"replication/..."}},
-	{"client", []string{"node/client", "testdata"}},
-	{"domain", []string{"node/domain/..."}},
-	{"platform", []string{"node/platform/..."}},
-	{"cluster", []string{"node/cluster/..."}},
-	{"cases", []string{"node/cases/..."}},
-	{"referrals", []string{"node/referrals/..."}},
-	{"care", []string{"node/care/..."}},
-	{"office", []string{"node/office/..."}},
-	{"api", []string{"node/api/..."}},
-	{"web", []string{"node/web/..."}},
-	{"server", []string{"node/server/..."}},
-	{"tests", []string{"node/tests/..."}},
-	{"commands", []string{"cmd/..."}},
-}
-
 var interfacePackages = []string{"node/web/...", "node/api/..."}
+
+var featurePackages = []string{"node/cluster/...", "node/cases/...", "node/referrals/...", "node/care/...", "node/office/..."}
 
 // runtimePackages open the data folder, join the federation and start the other packages.
 var runtimePackages = []string{"node/server/...", "node/tests/nodetest/..."}
@@ -77,26 +56,11 @@ func matchesAny(patterns []string, pkg string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, pkg) })
 }
 
-func layerOf(pkg string) int {
-	found, longest := 0, 0
-	for i, layer := range layers {
-		for _, pattern := range layer.packages {
-			if pattern == pkg {
-				return i
-			}
-			if matches(pattern, pkg) && len(pattern) > longest {
-				found, longest = i, len(pattern)
-			}
-		}
-	}
-	return found
-}
-
 // layerFaults returns the rules that pkg breaks by importing another package of this module.
 func layerFaults(pkg, imported string) (all []string) {
 	refuse := func(why string) { all = append(all, fmt.Sprintf("%s must not import %s: %s", pkg, imported, why)) }
 	if from, to := layerOf(pkg), layerOf(imported); to > from {
-		refuse(fmt.Sprintf("the layer %s is above %s", layers[to].name, layers[from].name))
+		refuse("a folder imports only those before it in node/README.md")
 	}
 	for pattern, users := range protected {
 		if matches(pattern, imported) && !matchesAny(users, pkg) {
@@ -179,7 +143,11 @@ func TestANewPackageGetsTheRulesOfItsFolder(t *testing.T) {
 		{"node/care/new", "node/cases/caseload", true},
 		{"node/web/new", "node/care/new", true},
 		{"node/domain/new", "node/cases/caseload", false},
+		{"node/care/new", "node/office/report", false},
+		{"node/office/new", "node/care/shift", true},
 		{"node/care/new", "node/web", false},
+		{"node/server/new", "node/tests/nodetest", false},
+		{"node/new", "node/domain", false},
 		{"node/care/new", "node/server", false},
 		{"node/care/new", "node/platform/vault", false},
 		{"node/care/new", "node/platform/store", false},
@@ -203,7 +171,7 @@ func TestAChangeToAFeatureDoesNotRecompileAllPages(t *testing.T) {
 	withCases := reachable(graph, "node/cases/caseload")
 	for _, pkg := range shared {
 		for imported := range reachable(graph, pkg) {
-			isFeature := matchesAny([]string{"node/cluster/...", "node/cases/...", "node/referrals/...", "node/care/...", "node/office/..."}, imported)
+			isFeature := matchesAny(featurePackages, imported)
 			if isFeature && !withCases[imported] && !matchesAny(allowed, imported) {
 				t.Errorf("%s depends on %s: give it an interface instead, or move the code to a package of fewer pages", pkg, imported)
 			}

@@ -14,7 +14,7 @@ import (
 	"serasi/node/tests/nodetest/guidepage"
 )
 
-var update = flag.Bool("update", false, "rewrite deploy/guide/reference/limits.md and node/README.md")
+var update = flag.Bool("update", false, "rewrite deploy/guide/reference/limits.md and the lists of packages")
 
 // The values come from the type checker, so that no constant has to be exported for the guide.
 func TestLimitsPageIsCurrent(t *testing.T) {
