@@ -34,7 +34,8 @@ func keepFolder(t *testing.T, to, program string) {
 	options := demo.Options{Dir: dir, Once: true, Keep: true, Program: func(string) string { return program }}
 	_, stop := playDemo(t, options)
 	writeSlips(t, readDemo(t, dir))
-	writeReturn(t, readDemo(t, dir))
+	writeReturnDuringTransfer(t, readDemo(t, dir))
+	writeReturn(t, readDemo(t, dir)) // while it waits for a deadline, the last entries of the other transfers arrive
 	charts := writeChart(t, readDemo(t, dir))
 	said := inquire(t, readDemo(t, dir))
 	said.addCharts(t, readDemo(t, dir), charts)
@@ -85,6 +86,18 @@ func writeReturn(t *testing.T, d demoFile) {
 	for _, n := range []neighbour{from, to} {
 		n.awaitHandoff(x.handoff, "the return", func(h referral.Handoff) bool { return h.AfterLapse == referral.LapseReturned })
 	}
+}
+
+// writeReturnDuringTransfer adds a transfer whose person left the destination again, and was back before its end.
+func writeReturnDuringTransfer(t *testing.T, d demoFile) {
+	from, to, ctx := neighbourIn(t, d, "GWA"), neighbourIn(t, d, "BTR"), t.Context()
+	x := arrive(from, to, "Sutinah Wiryo", 24*time.Hour)
+	returned := client.NewHandoffNote{Kind: "returned"}
+	to.ok(to.head.AddHandoffNote(ctx, x.handoff, returned))
+	from.awaitHandoff(x.handoff, "that she has left", func(h referral.Handoff) bool { return !h.Left.IsZero() })
+	from.ok(from.head.AddHandoffNote(ctx, x.handoff, returned))
+	to.awaitHandoff(x.handoff, "that she is back", func(h referral.Handoff) bool { return !h.Back.IsZero() })
+	from.awaitHandoff(x.handoff, "that all entries have arrived", func(h referral.Handoff) bool { return len(h.Delivery.Missing) == 0 })
 }
 
 const largestArchive = 7 << 20

@@ -37,7 +37,8 @@ func readPage(t *testing.T, path string) string {
 
 func manualPages(t *testing.T) []string {
 	t.Helper()
-	return sourcefiles.Matching(t, "../*.md", "*.md", "guide/**/*.md", "../{federation,replication,node}/**/DESIGN.md", "../node/README.md", "../node/*/README.md")
+	return sourcefiles.Matching(t, "../*.md", "*.md", "guide/**/*.md",
+		"../{federation,replication,node}/**/DESIGN.md", "../node/README.md", "../node/*/README.md")
 }
 
 func TestEveryLinkOfTheManualLeadsToItsHeading(t *testing.T) {

@@ -169,7 +169,8 @@ func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 
 // constantsOfWaits returns the values of the exported, untyped texts in the files that raise tasks.
 func constantsOfWaits(t *testing.T) (values []string) {
-	for _, name := range append(sourcefiles.Matching(t, "../../office/tasklist/of*.go"), "../../office/tasklist/errand.go", "../../office/tasklist/news.go") {
+	const folder = "../../office/tasklist/"
+	for _, name := range sourcefiles.Matching(t, folder+"of*.go", folder+"errand.go", folder+"news.go") {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 		if err != nil {
 			t.Fatal(err)
